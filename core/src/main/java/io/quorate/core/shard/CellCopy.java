@@ -95,7 +95,8 @@ final class CellCopy implements Copy {
 
     @Override
     public void sync(Runnable then) {
-        long newest = log.appendedLsn();
+        // The copy is told of progress only while it has records that are not synced. So it waits for its own.
+        long newest = Math.min(partition.rows().newestLsn(), log.appendedLsn());
         log.sync();
         await(awaitingSync, newest, log.syncedLsn(), then);
     }

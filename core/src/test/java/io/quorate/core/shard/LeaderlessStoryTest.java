@@ -3,8 +3,13 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.merge.Dotted;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.quorum.CellRow;
+import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.LeaderlessFigures.Event;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +81,33 @@ class LeaderlessStoryTest {
         cluster.rest();
         assertThat(session.lastHeard()).startsWith("ERR more than 100 concurrent values");
         assertThat(refused()).isEqualTo(1);
+    }
+
+    /// A replica syncs before it forgets. It must not wait for the sync of other partitions' records.
+    @Test
+    void removalsAreForgottenWhileAnotherPartitionIsWrittenAllTheTime() {
+        ClusterNode busy = cluster.node(2);
+        busy.connectPlain().say("SET lww:1 v", "DEL lww:1");
+        cluster.rest(QuorumConfig.DEFAULT.forgetTime().minusSeconds(5));
+        assertThat(storedCells(busy, "lww:1")).isEqualTo(1);
+        for (int i = 0; i < 200; i++) {
+            for (long id = 1; id <= 3; id++) cluster.node(id).env.advance(Duration.ofMillis(50));
+            busy.connectPlain().say("AT one INCR crdt:" + i);
+            cluster.deliver();
+            for (long id = 1; id <= 3; id++) cluster.work(id);
+        }
+        cluster.rest();
+        assertThat(storedCells(busy, "lww:1")).isZero();
+    }
+
+    /// Number of cells in the store of a key's partition.
+    private static long storedCells(ClusterNode node, String key) {
+        var tables = new MixedTables();
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        int partition = tables.partitionOf(tables.tableOf(bytes), HashSlot.of(bytes));
+        return node.store.rows(partition).keySet().stream()
+                .filter(row -> row.space() == CellRow.SPACE)
+                .count();
     }
 
     private long refused() {
