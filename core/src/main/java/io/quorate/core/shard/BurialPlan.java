@@ -6,6 +6,8 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes the elements of collections that were deleted or replaced, and ranges of elements that a stream has lost.
@@ -17,21 +19,19 @@ final class BurialPlan implements SweepPlan {
     /// Most elements that one step deletes: some hundred microseconds of work.
     private static final int ELEMENTS_PER_STEP_MAX = 128;
 
-    private static final int FIRST_DATABASE = 1;
-    private static final int ALL_DATABASES = (1 << RowKey.DATABASES_MAX) - 1;
-
     private final LongRun longRun;
     private final KnownCounts counts;
-    /// A bit for each database that may have buried generations that were not searched for. Nothing is known at the
+    /// By database, the row from which there may be buried generations that were not searched for. A search that began
+    /// at the start each time would pass all rows that the sweep has deleted already. Nothing is known at the
     /// start; databases above 0 are then searched if they were ever used.
-    private int unsearched = FIRST_DATABASE;
+    private final SortedMap<Integer, RowKey> unsearched = new TreeMap<>();
+    /// By database, the first generation that the search has passed over because it is still being made. That one must
+    /// be deleted, too, if it is never finished.
+    private final SortedMap<Integer, RowKey> passed = new TreeMap<>();
 
     private boolean knowsDatabases;
-    /// Databases in which the search has passed over a generation that is still being made. That one must be deleted,
-    /// too, if it is never finished.
-    private int passed;
-    /// The database that is searched.
-    private int database;
+    /// The step that is under way, or has failed and is repeated by the next sweep; null between complete sweeps.
+    private @Nullable Scan step;
     /// The generation or range whose elements are being deleted; null while the next one is searched for.
     private @Nullable RowKey buried;
     /// End of its element rows.
@@ -44,30 +44,36 @@ final class BurialPlan implements SweepPlan {
     BurialPlan(LongRun longRun, KnownCounts counts) {
         this.counts = counts;
         this.longRun = longRun;
+        note(unsearched, Key.buriedFrom(0));
     }
 
     @Override
     public @Nullable Scan next(long nowMillis) {
         isOverturned = false;
-        unsearched |= passed;
-        passed = 0;
+        passed.values().forEach(row -> note(unsearched, row));
+        passed.clear();
         if (!knowsDatabases && counts.now().isPresent()) {
             knowsDatabases = true;
-            if (counts.hasOthers()) unsearched = ALL_DATABASES;
+            int databases = counts.hasOthers() ? RowKey.DATABASES_MAX : 0;
+            for (int database = 0; database < databases; database++) note(unsearched, Key.buriedFrom(database));
         }
-        return more();
+        if (step == null) step = more();
+        return step;
     }
 
     private @Nullable Scan more() {
-        if (unsearched == 0) return null;
+        if (unsearched.isEmpty()) return null;
         buried = null;
-        database = Integer.numberOfTrailingZeros(unsearched);
-        unsearched &= ~(1 << database); // later burials set it again
-        return search(Key.buriedFrom(database));
+        return search(unsearched.pollFirstEntry().getValue()); // later burials note the database again
     }
 
-    private Scan search(RowKey from) {
-        return new Scan(from, Key.endOfBuried(database), 1, Scan.ALL);
+    /// Keeps the lowest row of each database.
+    private static void note(SortedMap<Integer, RowKey> lowest, RowKey row) {
+        lowest.merge(row.database(), row, (known, other) -> known.compareTo(other) <= 0 ? known : other);
+    }
+
+    private static Scan search(RowKey from) {
+        return new Scan(from, Key.endOfBuried(from.database()), 1, Scan.ALL);
     }
 
     @Override
@@ -82,6 +88,11 @@ final class BurialPlan implements SweepPlan {
 
     @Override
     public @Nullable Scan next(Page page, long nowMillis) {
+        step = after(page);
+        return step;
+    }
+
+    private @Nullable Scan after(Page page) {
         if (isOverturned) {
             isOverturned = false;
             return more();
@@ -90,17 +101,17 @@ final class BurialPlan implements SweepPlan {
         if (generation == null) {
             if (page.rows().isEmpty()) {
                 // Buried generations may follow behind rows that are deleted already.
-                return page.next().map(this::search).orElseGet(this::more);
+                return page.next().map(BurialPlan::search).orElseGet(this::more);
             }
             Page.Row found = page.rows().getFirst();
             generation = found.key();
             if (longRun.isMaking(generation)) {
-                passed |= 1 << database;
-                return page.next().map(this::search).orElseGet(this::more);
+                note(passed, generation);
+                return page.next().map(BurialPlan::search).orElseGet(this::more);
             }
             buried = generation;
             end = Key.endOfBuried(generation, found.value());
-            unsearched |= 1 << database; // this one until it is done, and perhaps others behind it
+            note(unsearched, generation); // this one until it is done, and perhaps others behind it
             return elements(Key.elementsOf(generation, false));
         }
         return page.next().isPresent() ? elements(page.next().get()) : more();
@@ -112,14 +123,14 @@ final class BurialPlan implements SweepPlan {
 
     @Override
     public void abandon() {
-        unsearched |= 1 << database;
+        // The next sweep begins with the same step.
     }
 
     @Override
     public void wrote(WriteSet writeSet) {
         for (WriteSet.Change change : writeSet.changes()) {
             if (change instanceof WriteSet.Change.Put put && put.key().kind() == RowKey.BURIED_SPACE) {
-                unsearched |= 1 << put.key().database();
+                note(unsearched, put.key());
             }
         }
     }
@@ -127,7 +138,8 @@ final class BurialPlan implements SweepPlan {
     @Override
     public void lookAnew() {
         buried = null;
-        unsearched = FIRST_DATABASE;
+        step = null;
+        note(unsearched, Key.buriedFrom(0));
         knowsDatabases = false;
         isOverturned = true;
     }
