@@ -30,8 +30,8 @@ final class RowCache {
     /// turn.
     private static final int SPARING_CHUNKS_MAX = 4;
 
-    /// Bytes of the cache for each slot of the index, which takes eight more. At most three of four slots are
-    /// used. So a cache whose size is a power of two is full with rows of 86 bytes; smaller rows fill the index
+    /// Bytes of the cache for each slot that the index may grow to; a slot takes eight more. At most three of four
+    /// are used. So a cache whose size is a power of two is full with rows of 86 bytes; smaller rows fill the index
     /// first.
     private static final int BYTES_PER_SLOT = 64;
 
@@ -111,7 +111,7 @@ final class RowCache {
         makeRoom(size);
         byte[] chunk = chunkAt(hand);
         write(partition, version, chunk, ends[hand]);
-        index.add(hash(partition, version.key), placeOf(hand, ends[hand]));
+        if (!index.add(hash(partition, version.key), placeOf(hand, ends[hand]))) return;
         ends[hand] += size;
         bytes += size;
     }
@@ -196,7 +196,7 @@ final class RowCache {
                 continue;
             }
             System.arraycopy(chunk, from, chunk, to, size);
-            index.put(slot, hash, placeOf(number, to));
+            index.move(slot, placeOf(number, to));
             to += size;
         }
         bytes -= ends[number] - to;
