@@ -8,45 +8,55 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
-/// A disk whose syncs are timed, for metrics and to choose the thread that runs them.
+/// A disk whose writes and syncs are timed, for metrics and to choose the thread that runs them.
 ///
 /// A sync on the shard's own thread saves two thread switches. That is worth more than the time that the shard waits,
 /// but only if there is nothing else to serve meanwhile: with readers beside writers it costs most of the reads
 /// (docs/internals/decisions/0001-where-the-time-goes.md, section 3). So the shard's thread runs a sync itself if few
 /// writes wait for it, no reads came with them, and the disk is fast.
+///
+/// A write without a sync only copies bytes into the page cache, which takes less time than a thread switch. The
+/// shard's thread does that itself, unless the write is large, or the kernel has begun to make writers wait.
 final class MeasuredDisk implements Disk {
     /// Two thread switches and cold processor caches cost about 40 us; 0.5 ms is an acceptable wait for readers.
     private static final long INLINE_NANOS_MAX = 500_000;
     /// With more clients, another thread has enough work to pay for the switches.
     private static final int INLINE_WRITES_MAX = 64;
+    /// A copy of this size takes about as long as two thread switches.
+    private static final int INLINE_COPY_BYTES_MAX = 256 << 10;
+    /// Number of copies that another thread makes after the shard's own have become slow: about a second's worth.
+    private static final int COPIES_AFTER_SLOW = 1_024;
     /// Each new sample counts for an eighth of the average.
     private static final int AVERAGE_SHIFT = 3;
 
     private final Disk disk;
+    private final LongSupplier nanoTime;
     private final LatencyBuckets syncs = new LatencyBuckets();
     private LongConsumer observer = _ -> {};
     private long averageNanos;
+    /// Average time of the copies on the shard's thread.
+    private long averageCopyNanos;
+    /// Copies that are left to another thread before the shard's thread tries again.
+    private int copiesToHandOver;
+    /// Whether the shard's thread runs the write that is being started.
+    private boolean isInline;
     /// Commands since the last write to the disk.
     private int commandsThatRead;
     private int commandsThatWrote;
 
     /// @param open opens the disk; its argument tells whether the shard's thread should run the next write itself
-    MeasuredDisk(Function<BooleanSupplier, Disk> open) {
-        disk = open.apply(this::isInline);
+    /// @param nanoTime a monotonic clock
+    MeasuredDisk(Function<BooleanSupplier, Disk> open, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        disk = open.apply(() -> isInline);
     }
 
     /// Counts a command that has run on the shard's thread.
     void ran(Command command) {
         if (command.mayWrite()) commandsThatWrote++;
         else commandsThatRead++;
-    }
-
-    private boolean isInline() {
-        boolean isAlone = commandsThatRead == 0 && commandsThatWrote <= INLINE_WRITES_MAX;
-        commandsThatRead = 0;
-        commandsThatWrote = 0;
-        return isAlone && averageNanos <= INLINE_NANOS_MAX;
     }
 
     /// Sets who learns the duration of each sync, in nanoseconds.
@@ -77,7 +87,27 @@ final class MeasuredDisk implements Disk {
     @Override
     public void write(
             String file, long position, byte[] bytes, int offset, int length, boolean sync, Consumer<Outcome> then) {
-        disk.write(file, position, bytes, offset, length, sync, sync ? timed(then) : then);
+        boolean isAlone = commandsThatRead == 0 && commandsThatWrote <= INLINE_WRITES_MAX;
+        commandsThatRead = 0;
+        commandsThatWrote = 0;
+        if (sync) {
+            isInline = isAlone && averageNanos <= INLINE_NANOS_MAX;
+            disk.write(file, position, bytes, offset, length, true, timed(then));
+            return;
+        }
+        if (copiesToHandOver > 0) copiesToHandOver--;
+        isInline = copiesToHandOver == 0 && length <= INLINE_COPY_BYTES_MAX;
+        long began = nanoTime.getAsLong();
+        disk.write(file, position, bytes, offset, length, false, then);
+        if (isInline) copied(nanoTime.getAsLong() - began);
+    }
+
+    private void copied(long nanos) {
+        // One long copy proves nothing: the thread may have lost its processor meanwhile.
+        averageCopyNanos += Math.min(nanos, 2 * INLINE_NANOS_MAX) - averageCopyNanos >> AVERAGE_SHIFT;
+        if (averageCopyNanos <= INLINE_NANOS_MAX) return;
+        averageCopyNanos = 0;
+        copiesToHandOver = COPIES_AFTER_SLOW;
     }
 
     @Override
@@ -96,9 +126,9 @@ final class MeasuredDisk implements Disk {
     }
 
     private Consumer<Outcome> timed(Consumer<Outcome> then) {
-        long began = System.nanoTime();
+        long began = nanoTime.getAsLong();
         return outcome -> {
-            long nanos = System.nanoTime() - began;
+            long nanos = nanoTime.getAsLong() - began;
             syncs.record(nanos);
             observer.accept(nanos);
             averageNanos += nanos - averageNanos >> AVERAGE_SHIFT;

@@ -77,11 +77,13 @@ final class Storage implements AutoCloseable {
             warnOfFileSystem(path);
             RocksStore store = RocksStore.open(folder.rows(), rocksConfig(configuration), shard);
             opened.push(store);
-            var disk = new MeasuredDisk(inline -> {
-                FileDisk files = FileDisk.open(folder.log(), shard, inline);
-                opened.push(files);
-                return withTestCache(files, shard);
-            });
+            var disk = new MeasuredDisk(
+                    inline -> {
+                        FileDisk files = FileDisk.open(folder.log(), shard, inline);
+                        opened.push(files);
+                        return withTestCache(files, shard);
+                    },
+                    System::nanoTime);
             StandingFile standing = folder.standing();
             boolean isAlone = standing.read().flatMap(Standing::cluster).isEmpty() || Adoption.isDue(store);
             long needless = isAlone ? store.applied(Shard.ONLY_PARTITION).lsn() : Recycling.notedLsn(store);
