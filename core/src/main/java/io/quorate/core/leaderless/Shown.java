@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Shown {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]{1,40}(\\.[0-9]{1,40})?([eE][-+]?[0-9]{1,2})?");
     private static final int NUMBER_BYTES_MAX = 90;
+    /// Digits that always fit into a `long`.
+    private static final int LONG_DIGITS = 18;
     /// Digits after the point that Redis prints.
     private static final int FRACTION_DIGITS = 17;
 
@@ -32,7 +34,9 @@ final class Shown {
     private static byte[] text(BigDecimal exact) {
         BigDecimal printed =
                 exact.scale() > FRACTION_DIGITS ? exact.setScale(FRACTION_DIGITS, RoundingMode.HALF_EVEN) : exact;
-        String text = printed.signum() == 0 ? "0" : printed.stripTrailingZeros().toPlainString();
+        String text = printed.scale() == 0 || printed.signum() == 0
+                ? printed.setScale(0, RoundingMode.UNNECESSARY).toString()
+                : printed.stripTrailingZeros().toPlainString();
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -47,7 +51,14 @@ final class Shown {
     static @Nullable BigDecimal number(byte[] text) {
         if (text.length == 0 || text.length > NUMBER_BYTES_MAX) return null;
         String string = new String(text, StandardCharsets.ISO_8859_1);
+        if (isShortCount(text)) return BigDecimal.valueOf(Long.parseLong(string));
         return NUMBER.matcher(string).matches() ? new BigDecimal(string) : null;
+    }
+
+    /// True for digits alone that fit into a `long`, as most counters are.
+    private static boolean isShortCount(byte[] text) {
+        for (byte digit : text) if (digit < '0' || digit > '9') return false;
+        return text.length <= LONG_DIGITS;
     }
 
     /// The score of a member.

@@ -52,7 +52,7 @@ final class Leaves {
     private void add(RowKey row, long digest, int prunableCount) {
         int leaf = leafOf(row);
         digests[leaf] += digest;
-        prunable[leaf] += prunableCount;
+        if (prunableCount != 0) prunable[leaf] += prunableCount; // seldom, and the array is not in the cache
     }
 
     /// Counts a row that was there at the start. Rows are counted in order.

@@ -7,6 +7,7 @@ import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Discard;
 import io.quorate.core.quorum.Found;
 import io.quorate.core.quorum.Marks;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
@@ -41,6 +42,8 @@ final class StoredCells implements Copy.Cells {
     private static final RowKey MARKS = new RowKey(new byte[] {MARKS_SPACE, 1});
     private static final RowKey SINCE = new RowKey(new byte[] {MARKS_SPACE, 2});
     private static final int CELL_BYTES = 64;
+    /// Enough for a deadline, an element and one that proves the key's type.
+    private static final int LAST_ROWS = 4;
     /// A part of a range is full with so many bytes. The store's pages add up to 8 MiB to that.
     private static final long PART_BYTES = 1 << 20;
 
@@ -49,12 +52,16 @@ final class StoredCells implements Copy.Cells {
     private SortedMap<RowKey, Cell> page = Collections.emptySortedMap();
     /// The range of which the page has all rows; null before the first page.
     private @Nullable Range pageRange;
-    /// Rows that were written since that page was read.
+    /// Rows that were written since that page was read; empty before the first page.
     private final SortedSet<RowKey> written = new TreeSet<>();
-    /// The row that was read or written last: an edit reads its row several times.
-    private @Nullable RowKey lastRow;
+    /// The rows that were read or written last, and their cells: a command reads its few rows several times.
+    private final @Nullable RowKey[] lastRows = new RowKey[LAST_ROWS];
 
-    private @Nullable Cell lastCell;
+    private final @Nullable Cell[] lastCells = new Cell[LAST_ROWS];
+    /// Index at which the next row is noted.
+    private int nextLast;
+    /// The rows that were announced last. They are fetched together once one row is missed.
+    private Collection<RowKey> announced = List.of();
     /// Null until they are read.
     private @Nullable Marks marks;
     /// Times of the hints that were read as a page, so that they need not be fetched again one by one.
@@ -81,23 +88,45 @@ final class StoredCells implements Copy.Cells {
 
     @Override
     public @Nullable Cell get(RowKey row) {
-        if (lastRow != null && row.equals(lastRow)) return lastCell;
+        int last = indexOfLast(row);
+        if (last >= 0) return lastCells[last];
         boolean isOnPage = pageRange != null && pageRange.has(row) && !written.contains(row);
-        Cell cell = isOnPage
-                ? page.get(row)
-                : transaction.row(row).map(StoredCells::cell).orElse(null);
+        Cell cell = isOnPage ? page.get(row) : stored(row);
         noteLast(row, cell);
         return cell;
     }
 
+    private @Nullable Cell stored(RowKey row) {
+        try {
+            return transaction.row(row).map(StoredCells::cell).orElse(null);
+        } catch (NotResidentException missing) {
+            transaction.requireRows(List.copyOf(announced));
+            throw missing;
+        }
+    }
+
+    private int indexOfLast(RowKey row) {
+        for (int i = 0; i < LAST_ROWS; i++) {
+            RowKey last = lastRows[i];
+            if (last != null && last.equals(row)) return i;
+        }
+        return -1;
+    }
+
     private void noteLast(RowKey row, @Nullable Cell cell) {
-        lastRow = row;
-        lastCell = cell;
+        int last = indexOfLast(row);
+        if (last < 0) {
+            last = nextLast;
+            nextLast = (nextLast + 1) % LAST_ROWS;
+        }
+        lastRows[last] = row;
+        lastCells[last] = cell;
     }
 
     @Override
     public void require(Collection<RowKey> rows) {
-        transaction.requireRows(List.copyOf(rows));
+        if (rows.size() > LAST_ROWS) transaction.requireRows(List.copyOf(rows));
+        else announced = rows;
     }
 
     private static Cell cell(byte[] value) {
@@ -106,14 +135,14 @@ final class StoredCells implements Copy.Cells {
 
     @Override
     public void put(RowKey row, Cell cell) {
-        written.add(row);
+        if (pageRange != null) written.add(row);
         noteLast(row, cell);
         transaction.putRow(row, cell.encoded());
     }
 
     @Override
     public void remove(RowKey row) {
-        written.add(row);
+        if (pageRange != null) written.add(row);
         noteLast(row, null);
         transaction.deleteRow(row);
     }
@@ -234,7 +263,7 @@ final class StoredCells implements Copy.Cells {
         transaction.clear();
         marks = Marks.NONE;
         pageRange = null;
-        lastRow = null;
+        Arrays.fill(lastRows, null);
         hintTimes.clear();
         transaction.putRow(SINCE, bytes(since));
     }
