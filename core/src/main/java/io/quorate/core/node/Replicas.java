@@ -16,6 +16,7 @@ import io.quorate.core.log.Peers;
 import io.quorate.core.log.Reception;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.ShardMessage;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.quorum.QuorumCodec;
 import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.quorum.QuorumMessage;
@@ -31,9 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
@@ -71,18 +70,17 @@ public final class Replicas {
     private final Outbox outbox;
     private final ProcessId self;
     private final Confirmations confirmations;
-    private final SortedMap<Integer, Hosted> partitions = new TreeMap<>();
+    private final PartitionTable<Hosted> partitions = new PartitionTable<>();
     private final Map<Reception, Long> ignored = new EnumMap<>(Reception.class);
 
-    /// Partitions with records that are not synced yet, and the last such record of each.
-    private final Map<Integer, Long> unsynced = new TreeMap<>();
+    private final LogProgress progress = new LogProgress();
     /// Partitions with input in this turn.
-    private final SortedSet<Integer> touched = new TreeSet<>();
+    private final PartitionSet touched = new PartitionSet();
     /// Partitions whose other copies have yet to learn something, see [Hosted#hasUntold()].
-    private final SortedSet<Integer> untold = new TreeSet<>();
+    private final PartitionSet untold = new PartitionSet();
 
     /// Partitions for which time matters, see [Hosted#isAtRest()].
-    private final SortedSet<Integer> restless = new TreeSet<>();
+    private final PartitionSet restless = new PartitionSet();
     private int tickCount;
 
     private Runnable turnEnded = () -> {};
@@ -191,11 +189,11 @@ public final class Replicas {
             LogRecord carrier = records.next();
             host(carrier.partition()).recover(carrier);
             // After a process was killed, its written records can be read before they are durable.
-            unsynced.put(carrier.partition(), carrier.lsn());
+            progress.recorded(carrier.partition(), carrier.lsn());
         }
-        partitions.values().forEach(Hosted::recovered);
+        partitions().values().forEach(Hosted::recovered);
         isRecovered = true;
-        touched.addAll(partitions.keySet());
+        partitions().keySet().forEach(touched::add);
         env.scheduleTick(TICK_NANOS, this::tick);
         endTurnSoon();
     }
@@ -205,7 +203,7 @@ public final class Replicas {
     /// A message may arrive before the metadata that assigns the partition to this node; to refuse it could cost a
     /// needed vote.
     public Hosted host(int partition) {
-        Hosted known = partitions.get(partition);
+        Hosted known = find(partition);
         if (known != null) return known;
         return PartitionId.of(partition).isLeaderless() ? makeLeaderless(partition) : make(partition, maker);
     }
@@ -254,7 +252,7 @@ public final class Replicas {
 
             @Override
             public void touch() {
-                unsynced.put(partition, log.appendedLsn());
+                progress.recorded(partition, log.appendedLsn());
                 Replicas.this.touch(partition);
             }
         });
@@ -286,7 +284,7 @@ public final class Replicas {
     /// Forgets a copy without a leader of which nothing is left.
     void forget(int partition) {
         partitions.remove(partition);
-        unsynced.remove(partition);
+        progress.forget(partition);
         touched.remove(partition);
         untold.remove(partition);
         restless.remove(partition);
@@ -295,7 +293,7 @@ public final class Replicas {
     /// Creates a partition with a maker of its own.
     <H extends HostedReplica> H make(int partition, HostedReplica.Maker<H> own) {
         var journal = new PartitionJournal(new CommitLogJournal(log, partition), lsn -> {
-            unsynced.put(partition, lsn);
+            progress.recorded(partition, lsn);
             touch(partition);
         });
         boolean isUrgent = partition == PartitionId.SYSTEM.code();
@@ -315,19 +313,19 @@ public final class Replicas {
 
     /// The replica of a partition with a leader; null if this node has none.
     public @Nullable HostedReplica replica(int partition) {
-        return partitions.get(partition) instanceof HostedReplica hosted ? hosted : null;
+        return find(partition) instanceof HostedReplica hosted ? hosted : null;
     }
 
     /// Calls a function for the replica of each partition with a leader, by number.
     public void forEachReplica(ObjIntConsumer<HostedReplica> each) {
-        partitions.forEach((number, partition) -> {
+        partitions().forEach((number, partition) -> {
             if (partition instanceof HostedReplica hosted) each.accept(hosted, number);
         });
     }
 
     /// All partitions on this node, by number.
     public SortedMap<Integer, Hosted> partitions() {
-        return Collections.unmodifiableSortedMap(partitions);
+        return partitions.all();
     }
 
     // ---- Input ----
@@ -364,7 +362,7 @@ public final class Replicas {
         }
         int partition = MessageCodec.partition(message);
         if (kind == LEADERLESS) {
-            Hosted copy = partitions.get(partition);
+            Hosted copy = find(partition);
             count(copy == null ? Reception.NO_COPY : copy.receive(from, kind, message));
             return;
         }
@@ -398,9 +396,9 @@ public final class Replicas {
     }
 
     private void tick() {
-        boolean isForAll = ++tickCount % TICKS_FOR_ALL == 0;
-        for (int number : (isForAll ? partitions.keySet() : restless).toArray(Integer[]::new)) {
-            Hosted its = partitions.get(number);
+        if (++tickCount % TICKS_FOR_ALL == 0) partitions().keySet().forEach(restless::add);
+        for (int number : restless.toArray()) {
+            Hosted its = find(number);
             if (its == null) continue;
             its.tick();
             touched.add(number);
@@ -424,7 +422,7 @@ public final class Replicas {
 
     /// LSN of the oldest record needed to restore all copies after a restart.
     public long oldestNeededLsn() {
-        return partitions.values().stream()
+        return partitions().values().stream()
                 .mapToLong(Hosted::oldestNeededLsn)
                 .min()
                 .orElse(1);
@@ -448,11 +446,9 @@ public final class Replicas {
     private void endTurn() {
         isTurnDue = false;
         reached.clear();
-        var ending = touched.toArray(Integer[]::new);
         // A reply that leaves may bring in the next request at once; that belongs to the next turn.
-        touched.clear();
-        for (int number : ending) {
-            Hosted its = partitions.get(number);
+        for (int number : touched.takeAll()) {
+            Hosted its = find(number);
             if (its == null) continue; // forgotten since
             its.endTurn();
             if (its.hasUntold()) untold.add(number);
@@ -472,8 +468,7 @@ public final class Replicas {
         isTellingDue = true;
         env.schedule(TELL_UNTOLD_NANOS, () -> {
             isTellingDue = false;
-            for (int number : untold) host(number).tellUntold();
-            untold.clear();
+            for (int number : untold.takeAll()) host(number).tellUntold();
             endTurnSoon();
         });
     }
@@ -493,11 +488,10 @@ public final class Replicas {
     private final class LogListener implements CommitLog.Listener {
         @Override
         public void progressed() {
-            for (int number : unsynced.keySet().toArray(Integer[]::new)) {
+            for (int number : progress.advance(log.writtenLsn(), log.syncedLsn())) {
                 touch(number);
                 host(number).logProgressed();
             }
-            unsynced.values().removeIf(lsn -> lsn <= log.syncedLsn());
         }
 
         @Override

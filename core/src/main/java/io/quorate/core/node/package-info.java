@@ -7,8 +7,8 @@
 /// plain registers when the simulator tests the protocol alone. Other components that talk to other nodes are
 /// [Passenger]s in its frames.
 ///
-/// May use `commitlog`, `control`, `identity`, `log`, `membership`, `merge`, `quorum`, `rule`, `store`, `table`, `time`
-/// and `wire`.
+/// May use `commitlog`, `control`, `identity`, `log`, `membership`, `merge`, `partition`, `quorum`, `rule`, `store`,
+/// `table`, `time` and `wire`.
 @NullMarked
 package io.quorate.core.node;
 

@@ -40,6 +40,12 @@ final class ApplyQueue {
         return entries.isEmpty();
     }
 
+    /// True if there is a record at or below an offset.
+    boolean hasUpTo(long offset) {
+        Entry first = entries.peek();
+        return first != null && first.offset() <= offset;
+    }
+
     /// Drops the records above an offset.
     ///
     /// @return the write sets of these records

@@ -348,7 +348,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
 
     @Override
     public void endTurn() {
-        parts.feed().settled();
+        parts.feed().settled(partition);
     }
 
     // ---- The store and the commit log ----

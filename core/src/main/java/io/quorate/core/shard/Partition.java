@@ -65,12 +65,18 @@ final class Partition {
         keyEvents = parts.keyEvents();
         rows = new Rows(parts.store(), number, parts.memory(), rules);
         fetches = new Fetches(env, parts.store(), number, rows);
-        sweepPlans =
-                List.of(counts, new DeadlinePlan(slots, counts), new BurialPlan(longRun, counts), new OutcomePlan());
+        sweepPlans = hasKeys()
+                ? List.of(counts, new DeadlinePlan(slots, counts), new BurialPlan(longRun, counts), new OutcomePlan())
+                : List.of();
         var applied = parts.store().applied(number);
         unapplied = new ApplyQueue(applied);
         flushedOffset = applied.lsn();
         witness(applied.time());
+    }
+
+    /// False without a leader: the rows are cells then, not heads and elements of keys.
+    private boolean hasKeys() {
+        return !(log instanceof LeaderlessLog);
     }
 
     /// The partition's number in the commit log and in the store.
@@ -176,7 +182,7 @@ final class Partition {
         becomeNewest(offset, writeSet);
         if (rules.hold(Rule.WRITE_BREAKS_WATCH)) watches.wrote(writeSet);
         if (rules.hold(Rule.WRITE_WAKES_WAITS)) keyWaits.wrote(writeSet);
-        if (!(log instanceof LeaderlessLog)) changes.wrote(writeSet); // those rows are cells
+        if (hasKeys()) changes.wrote(writeSet);
         longRun.wrote(writeSet);
         return offset;
     }

@@ -209,7 +209,7 @@ public final class ReplicatedPartition implements HostedReplica {
         state.advance();
         state.look();
         replies.held().release();
-        feed.settled();
+        feed.settled(partition);
         replica.sendGathered();
         interim.look(env.monotonicNanos());
     }

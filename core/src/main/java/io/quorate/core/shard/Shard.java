@@ -436,7 +436,9 @@ public final class Shard {
         home.tick(backpressure);
         leaderlessSweep.tick();
         for (Partition partition : home.partitions().all()) {
-            sweeps.computeIfAbsent(partition, this::sweepsOf).forEach(Sweep::tick);
+            if (partition.sweepPlans().isEmpty() || !Sweep.isServed(partition)) continue;
+            long nowMillis = partition.nowMillis();
+            for (Sweep sweep : sweeps.computeIfAbsent(partition, this::sweepsOf)) sweep.tick(nowMillis);
         }
     }
 

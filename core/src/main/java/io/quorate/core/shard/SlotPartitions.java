@@ -9,6 +9,7 @@ import io.quorate.core.command.Terms;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.Durability;
@@ -18,11 +19,8 @@ import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The partitions of a cluster that a shard has copies of. All keys of a request lie in one partition and, unless that
@@ -38,8 +36,8 @@ final class SlotPartitions implements Partitions {
     private final Partition nowhere;
     /// Stands for the partitions that this node has no copy of.
     private final Partition absent;
-    private final SortedMap<Integer, Partition> byNumber = new TreeMap<>();
-    private final SortedMap<Integer, LeaderlessPartition> leaderless = new TreeMap<>();
+    private final PartitionTable<Partition> byNumber = new PartitionTable<>();
+    private final PartitionTable<LeaderlessPartition> leaderless = new PartitionTable<>();
 
     SlotPartitions(SlotMap map, ShardParts parts) {
         this.map = map;
@@ -74,7 +72,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Iterable<Partition> all() {
-        return Collections.unmodifiableCollection(byNumber.values());
+        return byNumber.all().values();
     }
 
     @Override
@@ -123,8 +121,7 @@ final class SlotPartitions implements Partitions {
                 && !transactionCommands.isWatch(command)
                 && connection.watchedCount() == 0
                 && mayReadCopies(connection, level, demand);
-        return new Target(
-                byNumber.getOrDefault(number, absent), number, demand, mayWrite, mayBeStale, map.version(), tables);
+        return new Target(byNumber.getOr(number, absent), number, demand, mayWrite, mayBeStale, map.version(), tables);
     }
 
     private Target leaderless(Connection connection, Table table, List<byte[]> keys, Terms terms, boolean mayWrite) {
@@ -147,7 +144,7 @@ final class SlotPartitions implements Partitions {
             if (map.partitionOf(its, own) != number) throw acrossClasses(table, its);
             tables = Target.withTable(tables, its.name());
         }
-        Partition copy = byNumber.getOrDefault(number, absent);
+        Partition copy = byNumber.getOr(number, absent);
         return new Target(copy, number, demandOf(table), mayWrite, false, map.version(), tables);
     }
 
@@ -301,7 +298,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Iterable<LeaderlessPartition> leaderless() {
-        return Collections.unmodifiableCollection(leaderless.values());
+        return leaderless.all().values();
     }
 
     @Override
@@ -309,8 +306,7 @@ final class SlotPartitions implements Partitions {
         Demand demand = NONE;
         for (Table table : map.tablesOf(partition)) demand = demand.and(demandOf(table));
         boolean mayWrite = command.mayWrite();
-        return new Target(
-                byNumber.getOrDefault(partition, absent), partition, demand, mayWrite, false, map.version(), "");
+        return new Target(byNumber.getOr(partition, absent), partition, demand, mayWrite, false, map.version(), "");
     }
 
     @Override

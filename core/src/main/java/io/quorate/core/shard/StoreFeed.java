@@ -115,6 +115,13 @@ final class StoreFeed {
         if (isWorthwhile() || !checkpoints.isEmpty()) apply();
     }
 
+    /// As [#settled()], for one partition. A turn may end for hundreds of partitions, and a batch looks at all of them:
+    /// so none is begun for a partition without settled records.
+    void settled(Partition partition) {
+        boolean isWanted = isWorthwhile() || !checkpoints.isEmpty();
+        if (isWanted && partition.unapplied().hasUpTo(partition.log().settledOffset())) apply();
+    }
+
     /// True if the queued records, settled or not, are worth a batch.
     private boolean isWorthwhile() {
         return waitingChanges >= WORTHWHILE_CHANGES || waitingBytes >= StoreBatch.BYTES_MAX;

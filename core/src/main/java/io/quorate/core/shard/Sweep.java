@@ -44,13 +44,15 @@ final class Sweep {
         this.keyspaceCounts = keyspaceCounts;
     }
 
-    /// Starts the work that is due, unless a sweep is under way, a script keeps the partition, or this node
-    /// does not serve it: only the leader sweeps.
-    void tick() {
-        if (!isUnderWay && isServing()) goOn(plan.next(partition.nowMillis()));
+    /// Starts the work that is due, unless a sweep is under way. Called where [#isServed].
+    ///
+    /// @param nowMillis the partition's time
+    void tick(long nowMillis) {
+        if (!isUnderWay) goOn(plan.next(nowMillis));
     }
 
-    private boolean isServing() {
+    /// True if this node serves a partition, and no script keeps it: only the leader sweeps.
+    static boolean isServed(Partition partition) {
         return partition.log().isServing() && !partition.log().isPaused() && !partition.isKept();
     }
 
@@ -61,7 +63,7 @@ final class Sweep {
 
     private void attempt(Scan step, Request request) {
         if (!lifecycle.isServing()) return;
-        if (!isServing()) {
+        if (!isServed(partition)) {
             rest(request);
             return;
         }
