@@ -8,6 +8,7 @@ import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Dotted;
 import io.quorate.core.merge.Stamp;
 import io.quorate.core.store.Head;
+import io.quorate.core.store.RowKey;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -50,11 +51,17 @@ class WitnessesTest {
     void theOldestGiveWayToNewOnes() {
         for (int i = 0; i < 1_000; i++) {
             var key = new KeyRows(bytes("key" + i));
-            witnesses.saw(key.element(Head.SET, NAME), cell(0));
+            witnesses.saw(key.element(Head.SET, bytes("name" + i)), cell(0));
             assertThat(witnesses.of(key, Head.SET)).isNotNull();
         }
         int known = 0;
-        for (int i = 0; i < 1_000; i++) if (witnesses.of(new KeyRows(bytes("key" + i)), Head.SET) != null) known++;
-        assertThat(known).isBetween(16, 64);
+        for (int i = 0; i < 1_000; i++) {
+            var key = new KeyRows(bytes("key" + i));
+            RowKey witness = witnesses.of(key, Head.SET);
+            if (witness == null) continue;
+            assertThat(witness).isEqualTo(key.element(Head.SET, bytes("name" + i)));
+            known++;
+        }
+        assertThat(known).isEqualTo(64);
     }
 }

@@ -141,6 +141,8 @@ class LatestTest {
         Latest written = set(at(2, A), "written");
         Latest again = written.restamped(at(6, A), held.stamp());
         assertThat(again.origin()).isEqualTo(written.stamp());
+        assertThat(again.isStampedAgain()).isTrue();
+        assertThat(written.isStampedAgain()).isFalse();
         assertThat(written.merge(again)).isSameAs(again);
         assertThat(written.isDiscardedBy(again)).isFalse();
         assertThat(held.isDiscardedBy(again)).isFalse();

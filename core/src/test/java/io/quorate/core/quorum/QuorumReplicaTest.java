@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class QuorumReplicaTest {
@@ -327,6 +329,20 @@ class QuorumReplicaTest {
                 .isLessThan(45);
     }
 
+    /// A replica that has confirmed a write under the old version may have been copied before it had the write.
+    @Test
+    void aWriteUnderWayIsConfirmedAgainWhenTheReplicaSetsChange() {
+        var replicas = new Replicas(3, 3, QuorumConfig.DEFAULT);
+        replicas.delays = (from, _) -> from.value() == 3 ? 5_000_000 : Replicas.DELAY_NANOS;
+        set(replicas.member(1), CART, "milk", 3);
+        replicas.pass(1); // node 2 has confirmed, node 3 not yet
+        replicas.cutOff(2);
+        List<NodeId> all = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
+        for (int i = 1; i <= 3; i++) replicas.member(i).replica.seats(new Seats(2, all, all.reversed()));
+        replicas.pass(4_000);
+        assertThat(answers).containsExactly("uncertain: 2 replicas have confirmed the write, and 3 must");
+    }
+
     /// With `w=1` a write may be on the leaving replica alone.
     @Test
     void aSetLosesASilentReplicaOnceThatIsGivenUp() {
@@ -365,6 +381,15 @@ class QuorumReplicaTest {
         assertThat(smaller.mustFill(new NodeId(4))).isTrue();
         var equal = new Seats(2, all, List.of(new NodeId(1), new NodeId(2), new NodeId(4)));
         assertThat(equal.mustFill(new NodeId(1))).isFalse();
+    }
+
+    @Test
+    void whileASetChangesEnoughOfBothSetsMustAnswer() {
+        List<NodeId> nodes = LongStream.rangeClosed(1, 4).mapToObj(NodeId::new).toList();
+        var seats = new Seats(2, nodes.subList(0, 3), nodes.subList(1, 4));
+        assertThat(seats.isMet(new TreeSet<>(nodes.subList(0, 2)), 2)).isFalse();
+        assertThat(seats.isMet(new TreeSet<>(nodes.subList(1, 3)), 2)).isTrue();
+        assertThat(seats.isMet(new TreeSet<>(nodes.subList(2, 4)), 2)).isFalse();
     }
 
     @Test
