@@ -77,6 +77,7 @@ final class Storage implements AutoCloseable {
             warnOfFileSystem(path);
             RocksStore store = RocksStore.open(folder.rows(), rocksConfig(configuration), shard);
             opened.push(store);
+            store.readFromPageCache(System::nanoTime);
             var disk = new MeasuredDisk(
                     inline -> {
                         FileDisk files = FileDisk.open(folder.log(), shard, inline);

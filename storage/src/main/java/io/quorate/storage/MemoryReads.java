@@ -17,11 +17,12 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
-/// Reads that never touch the disk: they use the write buffers, cached blocks and Bloom filters.
+/// Reads on the shard's thread. They use the write buffers, cached blocks and Bloom filters, and the files only while
+/// [InlineReads] finds these in the kernel's page cache.
 ///
-/// A lookup calls `keyMayExist` rather than `get`. Both search the same places, but `get` reports "not in memory" by
-/// an exception, which costs three times as much as the lookup. Direct buffers are reused, because an array would be
-/// copied twice and pinned. For the shard's thread only.
+/// A lookup without the files calls `keyMayExist` rather than `get`. Both search the same places, but `get` reports
+/// "not in memory" by an exception, which costs three times as much as the lookup. Direct buffers are reused, because
+/// an array would be copied twice and pinned.
 final class MemoryReads implements AutoCloseable {
     /// Largest key that fits the reused buffer; longer keys are looked up by `get`.
     private static final int KEY_BYTES = 1024;
@@ -31,11 +32,19 @@ final class MemoryReads implements AutoCloseable {
     private final RocksDB db;
     private final LookedPages looked = new LookedPages();
     private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
+    private final ReadOptions withFiles = new ReadOptions();
     private final ByteBuffer keyBuffer = ByteBuffer.allocateDirect(KEY_BYTES);
     private final ByteBuffer valueBuffer = ByteBuffer.allocateDirect(VALUE_BYTES);
+    /// Null if files are never read.
+    private @Nullable InlineReads inline;
 
     MemoryReads(RocksDB db) {
         this.db = db;
+    }
+
+    /// Allows lookups in the files.
+    void readFiles(InlineReads judge) {
+        inline = judge;
     }
 
     /// @return the value, [OrderedStore#ABSENT] or [OrderedStore#NOT_RESIDENT]
@@ -45,6 +54,7 @@ final class MemoryReads implements AutoCloseable {
         keyBuffer.clear();
         keyBuffer.put(run.prefix()).put(key).flip();
         valueBuffer.clear();
+        if (inline != null && inline.begin()) return getFromFiles(inline, run, row);
         KeyMayExist found = db.keyMayExist(memoryOnly, keyBuffer, valueBuffer);
         return switch (found.exists) {
             case kNotExist -> OrderedStore.ABSENT;
@@ -55,6 +65,18 @@ final class MemoryReads implements AutoCloseable {
                         ? take(found.valueLength)
                         : getSlowly(run.keyOf(row));
         };
+    }
+
+    private byte[] getFromFiles(InlineReads begun, Run run, RowKey row) {
+        try {
+            int length = db.get(withFiles, keyBuffer, valueBuffer);
+            if (length == RocksDB.NOT_FOUND) return OrderedStore.ABSENT;
+            return length <= VALUE_BYTES ? take(length) : getSlowly(run.keyOf(row));
+        } catch (RocksDBException failure) {
+            return OrderedStore.NOT_RESIDENT; // reported by the fetch that follows, as below
+        } finally {
+            begun.end();
+        }
     }
 
     private byte[] take(int length) {
@@ -114,5 +136,6 @@ final class MemoryReads implements AutoCloseable {
     @Override
     public void close() {
         memoryOnly.close();
+        withFiles.close();
     }
 }

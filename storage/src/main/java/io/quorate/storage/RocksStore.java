@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -109,6 +110,14 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// @throws UnusableStoreException if the folder is damaged, foreign, of a newer version or in use
     public static RocksStore open(Path folder, RocksConfig config, Executor shard) throws UnusableStoreException {
         return new RocksStore(RocksDatabase.open(folder, config), config, shard);
+    }
+
+    /// Lets [#get] read rows from the files, too, for as long as that is fast: see [InlineReads]. Called before the
+    /// shard uses the store.
+    ///
+    /// @param nanoTime a monotonic clock
+    public void readFromPageCache(LongSupplier nanoTime) {
+        memoryReads.readFiles(new InlineReads(shard, nanoTime));
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,30 @@ class RocksStoreTest {
                     .isTrue();
             assertThat(answerOf(driver.fetch("k500"))).hasSize(100);
             assertThat(driver.store.get(0, key("k500"))).hasSize(100);
+        }
+    }
+
+    @Test
+    void rowsAreReadFromTheFilesAtOnceUntilThatIsSlow() throws UnusableStoreException {
+        fill(1_000);
+        try (var driver = new StoreDriver(folder)) {
+            driver.apply(1_001, put("empty", new byte[0]), put("large", new byte[100_000]));
+            driver.flush();
+            var nanos = new AtomicLong();
+            var stepNanos = new AtomicLong();
+            driver.store.readFromPageCache(() -> nanos.addAndGet(stepNanos.get()));
+            assertThat(driver.store.get(0, key("k500"))).hasSize(100);
+            assertThat(driver.store.get(0, key("large"))).hasSize(100_000);
+            byte[] empty = driver.store.get(0, key("empty"));
+            assertThat(empty).isEmpty();
+            assertThat(OrderedStore.isAbsent(empty) || OrderedStore.isNotResident(empty))
+                    .isFalse();
+            assertThat(OrderedStore.isAbsent(driver.store.get(0, key("k5000")))).isTrue();
+            stepNanos.set(2 * InlineReads.EXCESS_NANOS_MAX);
+            assertThat(driver.store.get(0, key("k200"))).hasSize(100);
+            driver.runWhatCame();
+            assertThat(OrderedStore.isNotResident(driver.store.get(0, key("k800"))))
+                    .isTrue();
         }
     }
 

@@ -113,7 +113,7 @@ public interface OrderedStore {
         return applied().getOrDefault(partition, Applied.NOTHING);
     }
 
-    /// The row's value, from memory only.
+    /// The row's value, from memory only; that includes the kernel's page cache.
     ///
     /// @return the value, not to be changed; [#ABSENT]; or [#NOT_RESIDENT]
     byte[] get(int partition, RowKey key);

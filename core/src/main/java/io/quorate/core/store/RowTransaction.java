@@ -121,11 +121,15 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// The version of a row without the transaction's own writes; null if the row is not in memory.
     final @Nullable Version version(RowKey row) {
+        // A row that was fetched is not looked for in the store again, which would take half as long as the fetch.
+        if (shownLsn == NEWEST && !fetched.isTooLarge()) {
+            byte[] value = fetched.row(row);
+            return value == null ? rows.find(row) : rows.newest(row, value);
+        }
         Version version = shownLsn == NEWEST ? rows.find(row) : rows.findAsOf(row, shownLsn);
         if (version != null) return version;
         byte[] value = fetched.row(row);
-        if (value == null) return null;
-        return shownLsn == NEWEST ? rows.newest(row, value) : new Version(row, value, 0);
+        return value == null ? null : new Version(row, value, 0);
     }
 
     /// True if [#peek] or [#prefix] finds the row without a fetch.
