@@ -11,6 +11,7 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.tracking.Tracking;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
+import io.quorate.server.command.WholeCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -57,7 +58,9 @@ final class AloneEngine implements Engine {
     }
 
     @Override
-    public void connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {} // there are no other nodes
+    public Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
+        return Optional.empty();
+    }
 
     @Override
     public void start(Runnable whenServing) {

@@ -10,6 +10,7 @@ import io.quorate.core.tracking.Tracking;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
+import io.quorate.server.command.WholeCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,8 +48,8 @@ record ClusterEngine(ClusterNode node) implements Engine {
     }
 
     @Override
-    public void connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
-        node.connect(exchange, tracking, scripts);
+    public Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
+        return Optional.of(node.connect(exchange, tracking, scripts));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.tracking.Tracking;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
+import io.quorate.server.command.WholeCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,7 +33,9 @@ interface Engine {
     TableCatalog tables();
 
     /// Takes published messages to the other nodes, too. Called once, before [#start].
-    void connect(Exchange exchange, Tracking tracking, ScriptSpread scripts);
+    ///
+    /// @return the cluster as one server; empty for a single node
+    Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts);
 
     /// Replays the commit log, then serves.
     void start(Runnable whenServing);

@@ -30,6 +30,7 @@ import io.quorate.server.command.Membership;
 import io.quorate.server.command.NodeCommands;
 import io.quorate.server.command.StoreCheckpoints;
 import io.quorate.server.command.Topology;
+import io.quorate.server.command.WholeCluster;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
@@ -78,6 +79,7 @@ final class ShardHost implements Figures {
     private final Clients clients;
     private final EventLoopEnv env;
     private final Engine engine;
+    private final Optional<WholeCluster> wholeCluster;
     private final StoreCheckpoints checkpoints;
     private final Backups backups;
     private final SideThread sideThread;
@@ -140,7 +142,7 @@ final class ShardHost implements Figures {
         env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts);
         engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
-        engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
+        wholeCluster = engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
         engine.shard().listen((writeSet, writer) -> clients.tracking().wrote(writeSet, trackerOf(writer)));
         clients.exchange().announce(engine.shard().keyEvents());
     }
@@ -352,6 +354,11 @@ final class ShardHost implements Figures {
     @Override
     public Optional<Membership> membership() {
         return engine.membership();
+    }
+
+    @Override
+    public Optional<WholeCluster> wholeCluster() {
+        return wholeCluster;
     }
 
     @Override

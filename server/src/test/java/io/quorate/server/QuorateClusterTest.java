@@ -87,7 +87,7 @@ class QuorateClusterTest {
                         .contains("mode\r\n$7\r\ncluster\r\n", "redis_mode:cluster", "cluster_enabled:1");
                 String own = RunningNode.talk(cluster.directPort(node), "DBSIZE\r\nQUIT\r\n");
                 led += Integer.parseInt(own.substring(1, own.indexOf('\r')));
-                String info = ask(cluster, "INFO keyspace", node);
+                String info = RunningNode.talk(cluster.directPort(node), "INFO keyspace\r\nQUIT\r\n");
                 if (info.contains("db0:keys=")) {
                     told += Integer.parseInt(info.substring(info.indexOf("keys=") + 5, info.indexOf(",expires")));
                 }

@@ -40,6 +40,10 @@ public final class FeatureLevel {
     /// databases, the first use raises a cluster.
     public static final int FIELD_TIMES = 1;
 
+    /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
+    /// adds only messages, so no cluster is raised for it.
+    public static final int ONE_SERVER = 1;
+
     /// The level to which a cluster is raised once all its nodes know it; from then on, older programs are refused.
     /// Only as high as this program's own decisions need: until a cluster is raised, every node can return to the
     /// previous release.

@@ -57,6 +57,11 @@ public final class ClusterShard {
         return home.host(slots, ports);
     }
 
+    /// Makes a counter of the keys in this node's copies.
+    public CopyCounts counts() {
+        return home.counts();
+    }
+
     /// Takes requests from now on. Each partition refuses them until this node leads it.
     public void start() {
         shard.start(Collections.emptyIterator(), () -> {});

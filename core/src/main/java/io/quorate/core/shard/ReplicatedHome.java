@@ -43,6 +43,10 @@ final class ReplicatedHome implements Home {
         return made;
     }
 
+    CopyCounts counts() {
+        return new CopyCounts(partitions, parts.store());
+    }
+
     @Override
     public void attach(Backpressure its) {
         backpressure = its;

@@ -23,6 +23,11 @@ public record RowFigures(
         long overlayBytes,
         long cacheBytes,
         int cachedRowCount) {
+    /// The counts of the keys that this node leads.
+    public KeyCounts led() {
+        return new KeyCounts(ledKeyCount, ledExpiringCount, ledOthers);
+    }
+
     static RowFigures of(Partitions partitions, RowMemory memory) {
         long keyCount = 0;
         long expiringCount = 0;

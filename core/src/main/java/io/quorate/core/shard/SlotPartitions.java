@@ -55,6 +55,12 @@ final class SlotPartitions implements Partitions {
         leaderless.put(copy.partition().number(), copy);
     }
 
+    /// This node's copy of a partition; null if there is none.
+    @Nullable
+    Partition find(int number) {
+        return byNumber.get(number);
+    }
+
     void remove(int number) {
         byNumber.remove(number);
         leaderless.remove(number);

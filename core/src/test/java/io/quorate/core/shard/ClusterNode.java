@@ -163,6 +163,10 @@ final class ClusterNode {
         clusterShard.start();
     }
 
+    CopyCounts counts() {
+        return clusterShard.counts();
+    }
+
     /// All commands, and `LINGER key`, which stands for a script that takes longer than a turn. It says whether the key
     /// exists.
     private List<Command> commands() {

@@ -47,6 +47,7 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
 import io.quorate.core.tracking.Tracking;
 import io.quorate.server.command.Membership;
+import io.quorate.server.command.WholeCluster;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.peer.PeerBridge;
 import io.quorate.server.peer.PeerLink;
@@ -103,6 +104,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private final Standing.Belonging belonging;
     private final ShardEnv env;
     private final Node node;
+    private final TableMap map;
     private final ClusterShard shard;
     private final ClusterBackup backup;
     private @Nullable Runnable whenServing;
@@ -136,7 +138,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 RouteConfig.DEFAULT,
                 Rules.ALL,
                 node.replicas()::carry);
-        var map = new TableMap(node::metadata, node::propose);
+        map = new TableMap(node::metadata, node::propose);
         shard = new ClusterShard(
                 env,
                 terms.commands(),
@@ -204,12 +206,13 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     /// Takes published messages to the other nodes, too. Called once, before [#start].
-    public void connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
+    public WholeCluster connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
         // The order is the same on all nodes: it tells their messages apart.
         exchange.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
         tracking.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
         this.tracking = tracking;
         scripts.join(env, () -> others, node.replicas()::carry);
+        return new OneServer(parts.standing().process(), env, node, shard, map);
     }
 
     /// Replays the commit log, then takes part in the cluster.

@@ -55,6 +55,9 @@ public interface Host {
     /// The same cluster, for commands that change its members.
     Optional<Membership> membership();
 
+    /// The same cluster, as one server.
+    Optional<WholeCluster> wholeCluster();
+
     /// The store's checkpoints.
     StoreCheckpoints checkpoints();
 

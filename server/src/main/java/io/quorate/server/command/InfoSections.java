@@ -1,9 +1,8 @@
 package io.quorate.server.command;
 
 import io.quorate.core.publish.Kind;
+import io.quorate.core.shard.KeyCounts;
 import io.quorate.core.shard.KeyspaceCounts;
-import io.quorate.core.shard.RowFigures;
-import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.RowKey;
 import io.quorate.server.config.Keys;
 import io.quorate.server.stats.CommandStats;
@@ -66,7 +65,7 @@ final class InfoSections {
             case ERRORSTATS -> errors(lines);
             case LATENCYSTATS -> latencies(lines);
             case CLUSTER -> lines.add("cluster_enabled", mode == Mode.CLUSTER ? 1 : 0);
-            case KEYSPACE -> keyspace(lines);
+            case KEYSPACE -> keyspace(lines, mode);
             case QUORATE -> quorate(lines);
         }
         return lines.text();
@@ -247,19 +246,21 @@ final class InfoSections {
         }
     }
 
-    private void keyspace(Lines lines) {
-        RowFigures rows = host.shard().rows();
-        DatabaseCounts others = rows.ledOthers();
+    /// The plain port counts all keys of a cluster. The direct port counts those that this node leads, because its
+    /// clients add up the nodes.
+    private void keyspace(Lines lines, Mode mode) {
+        KeyCounts counts = host.wholeCluster()
+                .filter(_ -> mode == Mode.STANDALONE)
+                .map(WholeCluster::keys)
+                .orElseGet(() -> host.shard().rows().led());
         for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
-            boolean isFirst = database == 0;
-            long keys = isFirst ? rows.ledKeyCount() - others.keyCount() : others.keyCount(database);
-            long expiring = isFirst ? rows.ledExpiringCount() - others.expiringCount() : others.expiringCount(database);
+            long keys = counts.keysIn(database);
             if (keys == 0) continue;
             // Redis also reports an average of 0 as long as it does not know the average.
             lines.add(
                     "db" + database,
-                    "keys=" + keys + ",expires=" + expiring + ",avg_ttl=0,subexpiry="
-                            + others.timedHashCount(database));
+                    "keys=" + keys + ",expires=" + counts.expiringIn(database) + ",avg_ttl=0,subexpiry="
+                            + counts.others().timedHashCount(database));
         }
     }
 
