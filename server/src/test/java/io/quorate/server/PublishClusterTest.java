@@ -102,7 +102,7 @@ class PublishClusterTest {
         try (var client = new LineClient(cluster.port(0))) {
             assertThat(client.ask("CONFIG SET notify-keyspace-events K$gx", 1)).isEqualTo("+OK");
             assertThat(client.ask("CONFIG GET notify-keyspace-events", 5)).endsWith(" g$xK");
-            // The other nodes learn of the wish a moment later.
+            // The other nodes may learn of the value a moment later.
             for (int i = 0; i < 20; i++) {
                 do client.ask("SET event-" + i + " v", 1);
                 while (!subscribers.getFirst().isReady());

@@ -10,7 +10,6 @@ import io.quorate.cli.node.NodeProcess;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.ClusterReport.Partition;
 import io.quorate.core.partition.HashSlot;
-import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,13 +79,6 @@ class ApplicationsTest {
     @Test
     void applicationsWorkOnWhileLeadersDie() throws Exception {
         try (var cluster = ClusterProcesses.startWhole(NODES, folder)) {
-            // Spring Session asks for events only when it starts; one node that remembers is enough.
-            for (int node = 0; node < NODES; node++) {
-                try (var client = new RespClient(cluster.port(node))) {
-                    assertThat(client.ask("CONFIG", "SET", "notify-keyspace-events", "Egx"))
-                            .isEqualTo("OK");
-                }
-            }
             Reign first = Reign.of(cluster);
             int port = cluster.port(first.leader());
             int otherPort = cluster.port((first.leader() + 1) % NODES);

@@ -26,8 +26,7 @@ public final class Exchange {
     private final Subscriptions subscriptions = new Subscriptions();
     private final KeyspaceChannels keyspaceChannels = new KeyspaceChannels(this);
     private @Nullable KeyEvents keyEvents;
-    /// The value of `notify-keyspace-events` on this node.
-    private String letters = "";
+    private final EventSetting setting = new EventSetting(this::settingChanged);
     private @Nullable Neighbours neighbours;
 
     /// Joins the exchanges of the other nodes of a cluster.
@@ -41,6 +40,16 @@ public final class Exchange {
             Supplier<? extends Collection<NodeId>> others,
             Function<Passenger, Carriage> carriage) {
         neighbours = new Neighbours(self, env, others, carriage, subscriptions, this::publish, this::applyLetters);
+        settingChanged();
+    }
+
+    /// Has [#setEvents] hold for all nodes of a cluster.
+    ///
+    /// @param others the other nodes that can answer, at any time
+    /// @param carriage as for [#join]
+    public void shareEvents(
+            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<Passenger, Carriage> carriage) {
+        setting.join(env, others, carriage);
     }
 
     // ---- Events of keys ----
@@ -52,18 +61,40 @@ public final class Exchange {
         applyLetters();
     }
 
-    /// Sets which events are published, in a cluster by all nodes.
+    /// Takes the value in this node's configuration. While this node runs, all nodes of a cluster publish these events,
+    /// until [#setEvents] is called on any of them.
     ///
-    /// @param wanted letters of `notify-keyspace-events`
-    public void wantEvents(String wanted) {
-        letters = wanted;
-        if (neighbours != null) neighbours.wish(wanted);
+    /// @param letters letters of `notify-keyspace-events`
+    public void configureEvents(String letters) {
+        setting.configure(letters);
+    }
+
+    /// Sets which events are published, in a cluster by all nodes. Only a single node runs `then` inside the call.
+    ///
+    /// @param letters letters of `notify-keyspace-events`
+    /// @param then runs once the other nodes have the value, or after about a second
+    public void setEvents(String letters, Runnable then) {
+        setting.set(letters, then);
+    }
+
+    /// The letters of `notify-keyspace-events` on this node, in any order; a letter may occur twice.
+    public String events() {
+        return setting.letters();
+    }
+
+    /// True if [#setEvents] was called, on any node.
+    public boolean areEventsSet() {
+        return setting.isSet();
+    }
+
+    private void settingChanged() {
+        if (neighbours != null) neighbours.wish(setting.configured());
         applyLetters();
     }
 
     private void applyLetters() {
         if (keyEvents == null) return;
-        var all = new StringBuilder(letters);
+        var all = new StringBuilder(setting.letters());
         for (Neighbour other : others()) all.append(other.wishes());
         keyspaceChannels.want(all.toString(), keyEvents);
     }

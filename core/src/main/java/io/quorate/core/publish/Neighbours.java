@@ -39,8 +39,11 @@ final class Neighbours implements Passenger {
     private final Own own;
     /// Runs when other nodes wish for other events than before.
     private final Runnable wished;
-    /// The events that this node wishes for: letters of `notify-keyspace-events`.
+    /// The events that this node wishes for: letters of `notify-keyspace-events` in its configuration.
     private String wishes = "";
+    /// True once this node has wished for events. The end of a wish is repeated, too, because it may be lost.
+    private boolean hasWished;
+
     private final Carriage carriage;
     private final Map<NodeId, Neighbour> neighbours = new TreeMap<>();
     /// Topics whose number of subscribers has changed in this turn.
@@ -183,6 +186,8 @@ final class Neighbours implements Passenger {
     /// Asks all other nodes for events of keys.
     void wish(String letters) {
         wishes = letters;
+        hasWished |= !letters.isEmpty();
+        if (!hasWished) return;
         for (NodeId node : others.get()) say(node, new PublishMessage.Wished(self.start(), letters));
     }
 
@@ -194,7 +199,7 @@ final class Neighbours implements Passenger {
         for (Neighbour its : neighbours.values()) {
             if (its.isSilent(now, SILENCE_NANOS)) its.forget();
         }
-        if (!wishes.isEmpty()) wish(wishes);
+        wish(wishes);
         wished.run(); // a node may have gone with its wishes
         for (NodeId node : all) {
             long number = of(node).reportSent;

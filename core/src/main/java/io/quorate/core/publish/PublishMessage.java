@@ -45,7 +45,7 @@ sealed interface PublishMessage {
 
     /// Asks for the events of the keys that the receiver leads.
     ///
-    /// @param letters the sender's `notify-keyspace-events`
+    /// @param letters the `notify-keyspace-events` of the sender's configuration
     record Wished(long start, String letters) implements PublishMessage {}
 
     /// Number of subscribers of a topic; 0 if there are none any more.

@@ -2,7 +2,7 @@
 ///
 /// Begin at [Exchange]: it takes each published message to the subscribers of this node, and in a cluster to the
 /// [Neighbours], which are all other nodes. [Subscriptions] knows the subscribers of this node, and a [Neighbour] the
-/// number of those at another one.
+/// number of those at another one. [EventSetting] says which events of keys are published.
 ///
 /// Holds: a message reaches each subscriber at most once, and the messages of one client in their order. It may be lost
 /// with a connection, as in Redis: nothing is stored. May use `command`, `identity`, `node`, `shard`, `store` and

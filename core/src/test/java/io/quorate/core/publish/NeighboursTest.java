@@ -7,6 +7,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +22,7 @@ class NeighboursTest {
     private static final NodeId A = new NodeId(1);
     private static final NodeId B = new NodeId(2);
     private static final byte[] CHANNEL = bytes("c");
+    private static final Key KEY = Key.of(0, bytes("k"));
 
     private record Task(long dueNanos, long number, Runnable work) implements Comparable<Task> {
         @Override
@@ -76,7 +79,10 @@ class NeighboursTest {
     private int copies = 1;
 
     private Exchange join(NodeId self, NodeId other, long start) {
-        var exchange = new Exchange();
+        return join(new Exchange(), self, other, start);
+    }
+
+    private Exchange join(Exchange exchange, NodeId self, NodeId other, long start) {
         exchange.join(new ProcessId(self, start), time, () -> List.of(other), passenger -> {
             passengers.add(passenger);
             return (to, message) -> {
@@ -146,6 +152,29 @@ class NeighboursTest {
         isCut = false;
         time.run(3);
         assertThat(a.receivers(Kind.CHANNEL, CHANNEL)).isEqualTo(1);
+    }
+
+    @Test
+    void theEventsInOneConfigurationArePublishedByAllUntilOthersAreSet() {
+        var a = new Exchange();
+        a.configureEvents("Eg");
+        join(a, A, B, 1);
+        var events = new KeyEvents();
+        join(B, A, 1).announce(events);
+        List<Reply> inbox = new ArrayList<>();
+        a.subscriptions().subscribe(new Subscriber(inbox::add), Kind.PATTERN, bytes("*"));
+        time.run(2);
+        events.happened(KeyEvents.Type.GENERIC, "del", KEY);
+        time.run(1);
+        assertThat(inbox).hasSize(1);
+
+        isCut = true;
+        a.setEvents("", () -> {});
+        isCut = false;
+        time.run(2);
+        events.happened(KeyEvents.Type.GENERIC, "del", KEY);
+        time.run(1);
+        assertThat(inbox).hasSize(1);
     }
 
     /// Otherwise a slow node would keep the replicas' messages waiting.

@@ -212,7 +212,7 @@ public final class ClusterNode implements PeerListener, Membership {
         tracking.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
         this.tracking = tracking;
         scripts.join(env, () -> others, node.replicas()::carry);
-        return new OneServer(parts.standing().process(), env, node, shard, map);
+        return new OneServer(parts.standing().process(), env, node, shard, map, exchange);
     }
 
     /// Replays the commit log, then takes part in the cluster.

@@ -8,6 +8,7 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Node;
+import io.quorate.core.publish.Exchange;
 import io.quorate.core.shard.ClusterShard;
 import io.quorate.core.shard.CopyCounts;
 import io.quorate.core.shard.KeyCounts;
@@ -25,10 +26,11 @@ final class OneServer implements WholeCluster {
     private final KeyCensus census;
 
     /// Adds passengers to the node's frames: see [io.quorate.core.node.Replicas#carry] for their order.
-    OneServer(ProcessId process, ShardEnv env, Node node, ClusterShard shard, SlotMap map) {
+    OneServer(ProcessId process, ShardEnv env, Node node, ClusterShard shard, SlotMap map, Exchange exchange) {
         self = process.node();
         this.node = node;
         census = new KeyCensus(env, new Counted(map, shard.counts()), node.replicas()::carry);
+        exchange.shareEvents(env, this::listeners, node.replicas()::carry);
     }
 
     @Override

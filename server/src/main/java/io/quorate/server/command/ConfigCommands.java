@@ -81,6 +81,12 @@ final class ConfigCommands {
                 .summary(summary);
     }
 
+    /// The configuration with `notify-keyspace-events` as it holds now: a client of another node may have set it.
+    private Configuration current() {
+        Parameter events = Objects.requireNonNull(Parameter.find(Keys.KEYSPACE_EVENTS.name()));
+        return events.set(host.configuration(), host.clients().exchange().events());
+    }
+
     private Reply get(Execution execution) {
         List<Reply> found = new ArrayList<>();
         List<Glob> patterns = new ArrayList<>();
@@ -89,12 +95,13 @@ final class ConfigCommands {
                     Arguments.text(execution, i).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8)));
         }
         Mode mode = Mode.of(host, execution.caller());
+        Configuration current = current();
         for (Parameter parameter : Parameter.all()) {
             byte[] name = parameter.name().getBytes(StandardCharsets.UTF_8);
             if (patterns.stream().noneMatch(pattern -> pattern.matches(name, 0, name.length))) continue;
             found.add(Reply.bulk(name));
             boolean isOfCluster = parameter.name().equals("cluster-enabled") && mode == Mode.CLUSTER;
-            found.add(Reply.bulk(isOfCluster ? "yes" : parameter.value(host.configuration())));
+            found.add(Reply.bulk(isOfCluster ? "yes" : parameter.value(current)));
         }
         return new Reply.Pairs(found);
     }
@@ -133,15 +140,24 @@ final class ConfigCommands {
                     "client",
                     execution.caller().id());
         });
-        return Reply.OK;
+        boolean setsEvents = values.containsKey(Keys.KEYSPACE_EVENTS.name());
+        return setsEvents ? setEvents(execution, result.get(Keys.KEYSPACE_EVENTS)) : Reply.OK;
+    }
+
+    /// In a cluster the reply waits for the other nodes, so that the value outlasts this node. `EXEC` cannot wait.
+    private Reply setEvents(Execution execution, String letters) {
+        var reply = new Reply.Later();
+        execution.effect(() -> host.clients().exchange().setEvents(letters, () -> reply.complete(Reply.OK)));
+        return execution.isAlone() && host.wholeCluster().isPresent() ? reply : Reply.OK;
     }
 
     private Reply rewrite(Execution execution) {
-        Configuration configuration = host.configuration();
+        Configuration configuration = current();
         if (!configuration.hasFile()) throw new Refusal("ERR The server is running without a config file");
         if (!execution.isAlone()) {
             throw new Refusal("ERR CONFIG REWRITE waits for the disk, and so is not allowed inside a transaction");
         }
+        if (host.clients().exchange().areEventsSet()) changedKeys.add(Keys.KEYSPACE_EVENTS);
         List<Key<?>> keys = List.copyOf(changedKeys);
         var reply = new Reply.Later();
         execution.effect(() -> host.aside(() -> written(configuration, keys), answer -> reply.complete(answer)));

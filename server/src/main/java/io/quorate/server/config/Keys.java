@@ -253,8 +253,9 @@ public final class Keys {
 
     public static final Key<String> KEYSPACE_EVENTS = live("notify-keyspace-events", new Kind.EventClasses(), "", """
         Events of keys that are published, as letters of Redis: `K` on channels named after the key, `E` on channels \
-        named after the event, and the classes `g$lshzxetdmn`, of which `A` means all but `mn`. In a cluster the \
-        events that one node asks for are published by all.\
+        named after the event, and the classes `g$lshzxetdmn`, of which `A` means all but `mn`. In a cluster \
+        `CONFIG SET` changes it on all nodes, until all of them are down at once. The events in the configuration of \
+        one node are published by all while that node runs, from its start until the next `CONFIG SET`.\
         """);
 
     public static final Key<Long> TRACKING_KEYS_MAX = live(

@@ -64,7 +64,7 @@ public final class Clients {
         tracking = new Tracking(loop::execute, Rules.ALL);
         this.configuration = configuration;
         this.limits = ClientLimits.of(configuration);
-        exchange.wantEvents(configuration.get(Keys.KEYSPACE_EVENTS));
+        exchange.configureEvents(configuration.get(Keys.KEYSPACE_EVENTS));
         limitTracking(configuration);
         this.traffic = traffic;
         this.bugs = bugs;
@@ -85,9 +85,7 @@ public final class Clients {
 
     /// Applies a configuration changed by `CONFIG SET`.
     public void configure(Configuration changed) {
-        boolean wantsOthers = !changed.get(Keys.KEYSPACE_EVENTS).equals(configuration.get(Keys.KEYSPACE_EVENTS));
         configuration = changed;
-        if (wantsOthers) exchange.wantEvents(changed.get(Keys.KEYSPACE_EVENTS));
         limits = ClientLimits.of(changed);
         memory.configure(limits);
         limitTracking(changed);

@@ -1,0 +1,160 @@
+package io.quorate.core.publish;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.node.Carriage;
+import io.quorate.core.node.Passenger;
+import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The value of `notify-keyspace-events`, which `CONFIG SET` changes for all nodes of a cluster.
+///
+/// The last value wins everywhere. Each node keeps it in memory, and sends it to every node that has not shown the same
+/// or a later one. So the value lasts until all nodes are down at once, as that of one server lasts until its restart.
+///
+/// The value in a node's configuration holds in addition, from the start of that node until the next `CONFIG SET`.
+///
+/// ```
+/// message:  | wants an answer u8 | version | letters |
+/// ```
+final class EventSetting implements Passenger {
+    /// Interval at which the value is sent to nodes that may lack it.
+    private static final long REPEAT_NANOS = 250_000_000;
+    /// Longest wait of a client for the other nodes.
+    private static final long WAIT_NANOS = 1_000_000_000;
+
+    /// @param version 0 if no value was set; else the time of the change, milliseconds since 1970, but above the
+    ///     version that it replaced
+    private record Value(long version, String letters) {
+        static final Comparator<Value> ORDER =
+                Comparator.comparingLong(Value::version).thenComparing(Value::letters);
+
+        boolean isBefore(Value other) {
+            return ORDER.compare(this, other) < 0;
+        }
+    }
+
+    /// A client that waits until the other nodes have its value.
+    private record Wait(Value value, long sinceNanos, Runnable then) {}
+
+    /// @param startedMillis the time at which this process joined
+    private record Joined(
+            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Carriage carriage, long startedMillis) {}
+
+    private final Runnable changed;
+    /// The value that each other node has last shown to this process.
+    private final Map<NodeId, Value> shown = new TreeMap<>();
+
+    private final ArrayDeque<Wait> waits = new ArrayDeque<>();
+    private Value value = new Value(0, "");
+    private String configured = "";
+    private @Nullable Joined joined;
+
+    /// @param changed runs after each change
+    EventSetting(Runnable changed) {
+        this.changed = changed;
+    }
+
+    /// Parameters as of [Exchange#shareEvents].
+    void join(ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<Passenger, Carriage> carry) {
+        var cluster = new Joined(env, others, carry.apply(this), env.wallMillis());
+        joined = cluster;
+        env.scheduleTick(REPEAT_NANOS, () -> tick(cluster));
+    }
+
+    /// Takes the value in this node's configuration.
+    void configure(String letters) {
+        configured = letters;
+        changed.run();
+    }
+
+    /// The letters of this node's configuration; empty once `CONFIG SET` has replaced them.
+    String configured() {
+        return configured;
+    }
+
+    /// The letters that hold on this node, in any order; a letter may occur twice.
+    String letters() {
+        return configured + value.letters();
+    }
+
+    boolean isSet() {
+        return value.version() > 0;
+    }
+
+    /// Parameters as of [Exchange#setEvents].
+    void set(String letters, Runnable then) {
+        Joined cluster = joined;
+        long nowMillis = cluster == null ? 0 : cluster.env().wallMillis();
+        value = new Value(Math.max(value.version() + 1, nowMillis), letters);
+        configured = "";
+        changed.run();
+        if (cluster == null) {
+            then.run();
+            return;
+        }
+        waits.add(new Wait(value, cluster.env().monotonicNanos(), then));
+        spread(cluster);
+        cluster.env().schedule(0, () -> endWaits(cluster));
+    }
+
+    @Override
+    public void receive(NodeId from, ByteSource message) {
+        Joined cluster = joined;
+        if (cluster == null) return;
+        boolean wantsAnswer = message.getByte() == 1;
+        var its = new Value(message.getVarint(), message.getText());
+        shown.put(from, its); // also an earlier one: the node may have restarted
+        if (value.isBefore(its)) {
+            value = its;
+            if (cluster.startedMillis() <= its.version()) configured = "";
+            changed.run();
+        }
+        if (wantsAnswer) send(cluster, from, false);
+        endWaits(cluster);
+    }
+
+    private void tick(Joined cluster) {
+        cluster.env().scheduleTick(REPEAT_NANOS, () -> tick(cluster));
+        spread(cluster);
+        endWaits(cluster);
+    }
+
+    /// A process that starts has been shown nothing. So it sends its value to all nodes, and their answers have theirs.
+    private void spread(Joined cluster) {
+        for (NodeId node : lacking(cluster, value)) send(cluster, node, true);
+    }
+
+    private List<NodeId> lacking(Joined cluster, Value wanted) {
+        return cluster.others().get().stream()
+                .filter(node -> {
+                    Value its = shown.get(node);
+                    return its == null || its.isBefore(wanted);
+                })
+                .toList();
+    }
+
+    private void send(Joined cluster, NodeId to, boolean wantsAnswer) {
+        cluster.carriage().send(to, sink -> {
+            sink.putByte(wantsAnswer ? 1 : 0);
+            sink.putVarint(value.version());
+            sink.putText(value.letters());
+        });
+    }
+
+    private void endWaits(Joined cluster) {
+        for (Wait first; (first = waits.peek()) != null; ) {
+            boolean isOver = cluster.env().monotonicNanos() - first.sinceNanos() >= WAIT_NANOS;
+            if (!isOver && !lacking(cluster, first.value()).isEmpty()) return;
+            waits.remove().then().run();
+        }
+    }
+}
