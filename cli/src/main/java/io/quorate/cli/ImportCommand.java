@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         description = {
             "Copies all keys of a running Redis, with their times to live, into a running node or cluster; then checks"
                     + " that every key exists, and compares samples. Existing keys of the same names are overwritten,"
-                    + " others stay.",
-            "To continue after an interruption, run the same command again. Status 1 if not all keys could be copied."
+                    + " others stay. Libraries of functions are copied in the same way.",
+            "To continue after an interruption, run the same command again. Status 1 if not everything could be copied."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

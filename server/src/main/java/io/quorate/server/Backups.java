@@ -4,6 +4,7 @@ import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.script.LibraryFile;
 import io.quorate.storage.Backup;
 import io.quorate.storage.BackupManifest;
 import io.quorate.storage.BackupWriter;
@@ -67,7 +68,7 @@ final class Backups implements AutoCloseable {
             long began = System.nanoTime();
             shard.checkpoint(outcome -> {
                 if (outcome instanceof OrderedStore.Outcome.Done) {
-                    write(() -> made(folder, Backup.write(store, folder), began), end);
+                    write(() -> made(folder, Backup.write(store, folder, functions()), began), end);
                 } else {
                     end.accept(outcome);
                 }
@@ -123,6 +124,10 @@ final class Backups implements AutoCloseable {
         return DONE;
     }
 
+    private byte[] functions() throws IOException {
+        return new LibraryFile(data).content();
+    }
+
     private BackupWriter writer() {
         if (unfinished == null) throw new IllegalStateException("no backup is being written");
         return unfinished;
@@ -132,7 +137,7 @@ final class Backups implements AutoCloseable {
             throws IOException, UnusableStoreException {
         try (BackupWriter whole = writer()) {
             return switch (gathered) {
-                case OrderedStore.Outcome.Done _ -> made(folder, whole.finish(), began);
+                case OrderedStore.Outcome.Done _ -> made(folder, whole.finish(functions()), began);
                 case OrderedStore.Outcome.NoSpace full -> full;
                 case OrderedStore.Outcome.Failed(String why) ->
                     new OrderedStore.Outcome.Failed("no backup was made in " + folder + ": " + why);

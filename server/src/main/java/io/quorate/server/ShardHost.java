@@ -449,7 +449,7 @@ final class ShardHost implements Figures {
 
     @Override
     public void backUp(Path folder, Consumer<OrderedStore.Outcome> then) {
-        engine.backUp(backups, folder, then);
+        scriptSpread.catchUp(() -> engine.backUp(backups, folder, then));
     }
 
     @Override

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 /// A consistent copy of the rows, made while the node serves requests.
 ///
 /// ```
-/// BACKUP   the manifest, see [BackupManifest]
-/// rows/    the rows in RocksDB, in files that are hard links where the file system allows it, else copies
+/// BACKUP     the manifest, see [BackupManifest]
+/// FUNCTIONS  the libraries of functions, as in a data folder; missing if there are none
+/// rows/      the rows in RocksDB, in files that are hard links where the file system allows it, else copies
 /// ```
 /// A backup is made in a folder with a temporary name, verified, and renamed once it is durable: a folder under the
 /// backup's name is complete. Linked files share their blocks with the node's files, so a backup that must survive a
@@ -21,11 +22,12 @@ public final class Backup {
     /// Makes a backup of all rows that are applied when it is called. Blocks; for any thread but the shard's.
     ///
     /// @param target the backup's folder, which must not exist; its parent must
+    /// @param functions the content of the file [DataFolder#FUNCTIONS]; empty if there are no libraries
     /// @throws UnusableStoreException if the backup fails; the target then does not exist
-    public static BackupManifest write(RocksStore store, Path target) throws UnusableStoreException {
+    public static BackupManifest write(RocksStore store, Path target, byte[] functions) throws UnusableStoreException {
         try (var unfinished = UnfinishedBackup.begin(target)) {
             store.checkpoint(unfinished.rows());
-            return unfinished.complete();
+            return unfinished.complete(functions);
         } catch (IOException | UnusableStoreException failure) {
             throw notMade(target, failure);
         }

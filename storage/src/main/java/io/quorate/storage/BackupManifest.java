@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -27,10 +28,14 @@ import java.util.zip.CRC32C;
 /// crc32c 5e6f7a8b
 /// ```
 ///
+/// A backup with libraries of functions has version 3, and a line such as `functions 93 5e6f7a8b` before the
+/// files of rows. So a program that would lose the libraries refuses this backup, and restores any other.
+///
 /// @param applied the mark of the last applied record; its time is the hybrid time of the newest record
 /// @param made time of completion, by this machine's clock
 /// @param files all files in the folder of rows, sorted by name
-public record BackupManifest(OrderedStore.Applied applied, Instant made, List<File> files) {
+/// @param functions the file with the libraries of functions; empty if there are none
+public record BackupManifest(OrderedStore.Applied applied, Instant made, List<File> files, Optional<File> functions) {
     /// Name of the file in the backup's folder. A folder without it is not a backup.
     static final String NAME = "BACKUP";
     /// Room for a hundred thousand files, which hold a few terabytes of rows.
@@ -38,11 +43,13 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
 
     private static final String FIRST_LINE = "quorate backup ";
     private static final int VERSION = 2;
+    private static final int FUNCTIONS_VERSION = 3;
+    private static final Pattern FUNCTIONS = Pattern.compile("functions ([0-9]{1,18}) ([0-9a-f]{8})");
     /// The line of a file. Its name has no separators, so a restored file cannot end up in another folder.
     private static final Pattern FILE =
             Pattern.compile("file ([A-Za-z0-9][A-Za-z0-9._-]*) ([0-9]{1,18}) ([0-9a-f]{8})");
 
-    /// A file of rows.
+    /// A file of the backup.
     ///
     /// @param crc CRC-32C of the bytes
     public record File(String name, long bytes, int crc) {}
@@ -53,17 +60,21 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
 
     /// Total size of the files, in bytes.
     public long bytes() {
-        return files.stream().mapToLong(File::bytes).sum();
+        return files.stream().mapToLong(File::bytes).sum()
+                + functions.map(File::bytes).orElse(0L);
     }
 
     byte[] encode() {
         var text = new StringBuilder();
-        text.append(FIRST_LINE).append(VERSION).append('\n');
+        text.append(FIRST_LINE)
+                .append(functions.isPresent() ? FUNCTIONS_VERSION : VERSION)
+                .append('\n');
         text.append("lsn ").append(applied.lsn()).append('\n');
         text.append("keys ").append(applied.keyCount()).append('\n');
         text.append("expiring ").append(applied.expiringCount()).append('\n');
         text.append("time ").append(applied.time()).append('\n');
         text.append("made ").append(made).append('\n');
+        functions.ifPresent(file -> text.append("functions " + file.bytes() + " " + hex(file.crc()) + "\n"));
         for (File file : files) {
             text.append("file ").append(file.name()).append(' ').append(file.bytes());
             text.append(' ').append(hex(file.crc())).append('\n');
@@ -79,18 +90,19 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
         if (!text.startsWith(FIRST_LINE)) throw new UnusableStoreException("its first line is not that of a backup");
         // The version is checked before the checksum, because other versions may place the checksum elsewhere.
         String version = text.substring(FIRST_LINE.length()).lines().findFirst().orElse("");
-        if (!version.equals(String.valueOf(VERSION))) {
-            throw new UnusableStoreException(
-                    "it has version " + version + ", but this program reads version " + VERSION);
+        boolean hasFunctions = version.equals(String.valueOf(FUNCTIONS_VERSION));
+        if (!hasFunctions && !version.equals(String.valueOf(VERSION))) {
+            throw new UnusableStoreException("it has version " + version + ", but this program reads versions "
+                    + VERSION + " and " + FUNCTIONS_VERSION);
         }
         int last = text.lastIndexOf("crc32c ");
         if (last < 0 || !text.substring(last).equals("crc32c " + hex(crcOf(text.substring(0, last))) + "\n")) {
             throw new UnusableStoreException("its checksum does not match");
         }
-        return parse(text.substring(0, last).lines().toList());
+        return parse(text.substring(0, last).lines().toList(), hasFunctions);
     }
 
-    private static BackupManifest parse(List<String> lines) throws UnusableStoreException {
+    private static BackupManifest parse(List<String> lines, boolean hasFunctions) throws UnusableStoreException {
         try {
             var applied = new OrderedStore.Applied(
                     Long.parseLong(after("lsn ", lines.get(1))),
@@ -98,17 +110,24 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
                     Long.parseLong(after("expiring ", lines.get(3))),
                     Long.parseLong(after("time ", lines.get(4))));
             Instant made = Instant.parse(after("made ", lines.get(5)));
+            Optional<File> functions = hasFunctions ? Optional.of(functions(lines.get(6))) : Optional.empty();
             List<File> files = new ArrayList<>();
-            for (String line : lines.subList(6, lines.size())) {
+            for (String line : lines.subList(hasFunctions ? 7 : 6, lines.size())) {
                 Matcher file = FILE.matcher(line);
                 if (!file.matches()) throw new IllegalArgumentException(line);
                 files.add(
                         new File(file.group(1), Long.parseLong(file.group(2)), HexFormat.fromHexDigits(file.group(3))));
             }
-            return new BackupManifest(applied, made, files);
+            return new BackupManifest(applied, made, files, functions);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException malformed) {
             throw new UnusableStoreException("it is malformed: " + malformed.getMessage(), malformed);
         }
+    }
+
+    private static File functions(String line) {
+        Matcher file = FUNCTIONS.matcher(line);
+        if (!file.matches()) throw new IllegalArgumentException(line);
+        return new File(DataFolder.FUNCTIONS, Long.parseLong(file.group(1)), HexFormat.fromHexDigits(file.group(2)));
     }
 
     private static String after(String word, String line) {

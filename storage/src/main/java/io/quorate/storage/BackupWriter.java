@@ -64,8 +64,9 @@ public final class BackupWriter implements AutoCloseable {
 
     /// Completes the backup after the last row.
     ///
+    /// @param functions as for [Backup#write]
     /// @throws UnusableStoreException if that fails; the target then does not exist
-    public BackupManifest finish() throws UnusableStoreException {
+    public BackupManifest finish(byte[] functions) throws UnusableStoreException {
         try {
             OrderedStore.Outcome flushed = writes.flush();
             if (!(flushed instanceof OrderedStore.Outcome.Done))
@@ -73,7 +74,7 @@ public final class BackupWriter implements AutoCloseable {
             database.checkpoint(unfinished.rows());
             closeDatabase();
             BackupFiles.delete(unfinished.scratch());
-            return unfinished.complete();
+            return unfinished.complete(functions);
         } catch (IOException | RocksDBException | UnusableStoreException failure) {
             throw Backup.notMade(target, failure);
         }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// LOCK       locked by the process that uses the folder; holds its process id
 /// FORMAT     "quorate data " and the version of everything else
 /// NODE       the node's identity and its cluster, if it belongs to one ([StandingFile])
+/// FUNCTIONS  the libraries of functions, if any were loaded
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open
@@ -31,6 +32,9 @@ public final class DataFolder implements AutoCloseable {
     /// The version of a folder whose streams were changed. Format 3 otherwise; but its programs would delete entries of
     /// trimmed streams that are still there.
     static final int STREAMS_VERSION = 4;
+
+    /// Name of the file with the libraries of functions.
+    public static final String FUNCTIONS = "FUNCTIONS";
 
     private static final String FORMAT = "FORMAT";
     private static final String NEW_FORMAT = "FORMAT.new";

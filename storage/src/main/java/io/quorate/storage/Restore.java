@@ -71,10 +71,14 @@ public final class Restore {
             copyRows(backup.resolve(Backup.ROWS), manifest, rows);
             requireWhole(rows, manifest);
             BackupFiles.syncFolder(rows);
+            if (manifest.functions().isPresent())
+                copy(backup, manifest.functions().get(), target);
+            BackupFiles.syncFolder(target);
             DataFolder.take(target).close();
         } catch (IOException | UnusableStoreException failure) {
             try {
                 BackupFiles.delete(rows);
+                Files.deleteIfExists(target.resolve(DataFolder.FUNCTIONS));
             } catch (IOException second) {
                 failure.addSuppressed(second);
             }
@@ -85,13 +89,16 @@ public final class Restore {
     private static void copyRows(Path from, BackupManifest manifest, Path to)
             throws IOException, UnusableStoreException {
         Files.createDirectory(to);
-        for (BackupManifest.File file : manifest.files()) {
-            Path source = from.resolve(file.name());
-            if (!Files.isRegularFile(source)) throw new UnusableStoreException("the backup lacks " + source);
-            BackupManifest.File copied = BackupFiles.copy(source, to.resolve(file.name()));
-            if (!copied.equals(file)) {
-                throw new UnusableStoreException("the backup is damaged: " + source + " does not match its checksum");
-            }
+        for (BackupManifest.File file : manifest.files()) copy(from, file, to);
+    }
+
+    /// Copies a file from one folder to another, and compares its checksum.
+    private static void copy(Path from, BackupManifest.File file, Path to) throws IOException, UnusableStoreException {
+        Path source = from.resolve(file.name());
+        if (!Files.isRegularFile(source)) throw new UnusableStoreException("the backup lacks " + source);
+        BackupManifest.File copied = BackupFiles.copy(source, to.resolve(file.name()));
+        if (!copied.equals(file)) {
+            throw new UnusableStoreException("the backup is damaged: " + source + " does not match its checksum");
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The folder of a backup that is being made: the target's name with `.incomplete` appended, locked by one process.
 /// Closing deletes it unless the backup is complete.
@@ -57,24 +58,26 @@ final class UnfinishedBackup implements AutoCloseable {
         }
     }
 
-    /// Folder for the backup's rows; must be filled before [#complete()].
+    /// Folder for the backup's rows; must be filled before [#complete].
     Path rows() {
         return folder.resolve(Backup.ROWS);
     }
 
-    /// Folder for temporary files; must be deleted before [#complete()].
+    /// Folder for temporary files; must be deleted before [#complete].
     Path scratch() {
         return folder.resolve("scratch");
     }
 
     /// Verifies the rows, writes the manifest, and renames the folder to the target once everything is durable.
-    BackupManifest complete() throws IOException, UnusableStoreException {
+    ///
+    /// @param functions as for [Backup#write]
+    BackupManifest complete(byte[] functions) throws IOException, UnusableStoreException {
         // Better to find a damaged backup now than when it is needed.
         var applied = RocksDatabase.verifyAlone(rows());
         List<BackupManifest.File> files = new ArrayList<>();
         for (Path file : BackupFiles.list(rows())) files.add(BackupFiles.check(file));
         BackupFiles.syncFolder(rows());
-        var manifest = new BackupManifest(applied, Instant.now(), files);
+        var manifest = new BackupManifest(applied, Instant.now(), files, write(functions));
         BackupFiles.write(folder.resolve(BackupManifest.NAME), manifest.encode());
         BackupFiles.syncFolder(folder);
         Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
@@ -82,6 +85,13 @@ final class UnfinishedBackup implements AutoCloseable {
         BackupFiles.syncFolder(target);
         BackupFiles.syncFolder(parent);
         return manifest;
+    }
+
+    private Optional<BackupManifest.File> write(byte[] functions) throws IOException {
+        if (functions.length == 0) return Optional.empty();
+        Path file = folder.resolve(DataFolder.FUNCTIONS);
+        BackupFiles.write(file, functions);
+        return Optional.of(BackupFiles.check(file));
     }
 
     /// Deletes the folder, unless it was renamed to the target, and releases the lock.

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,8 @@ class BackupManifestTest {
             Instant.parse("2026-11-20T11:30:00Z"),
             List.of(
                     new BackupManifest.File("000011.sst", 1_837_405, 0x1a2b3c4d),
-                    new BackupManifest.File("CURRENT", 16, -1)));
+                    new BackupManifest.File("CURRENT", 16, -1)),
+            Optional.empty());
 
     @Test
     void whatIsWrittenIsRead() throws UnusableStoreException {
@@ -40,6 +42,17 @@ class BackupManifestTest {
     }
 
     @Test
+    void functionsNeedTheNextVersion() throws UnusableStoreException {
+        var functions = new BackupManifest.File("FUNCTIONS", 93, 0x5e6f7a8b);
+        var manifest =
+                new BackupManifest(MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), Optional.of(functions));
+        assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
+                .startsWith("quorate backup 3\n")
+                .contains("\nfunctions 93 5e6f7a8b\nfile ");
+        assertThat(BackupManifest.decode(manifest.encode())).isEqualTo(manifest);
+    }
+
+    @Test
     void whateverIsCutOffIsMissed() {
         byte[] whole = MANIFEST.encode();
         for (int length = 0; length < whole.length; length++) assertRefused(Arrays.copyOf(whole, length), "");
@@ -56,7 +69,7 @@ class BackupManifestTest {
 
     @Test
     void anotherVersionIsNamed() {
-        assertRefused(sealed("quorate backup 3\nwhat only version 3 knows\n"), "version 3");
+        assertRefused(sealed("quorate backup 4\nwhat only version 4 knows\n"), "version 4");
         assertRefused(sealed("quorate backup 1\nlsn 7\nkeys 5\n"), "version 1");
     }
 

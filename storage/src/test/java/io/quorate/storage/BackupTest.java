@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupTest {
+    private static final byte[] FUNCTIONS = {1, 2, 3, 4};
+
     private static final OrderedStore.Outcome DONE = new OrderedStore.Outcome.Done();
 
     @TempDir
@@ -76,7 +78,7 @@ class BackupTest {
             applyNumber(driver, 1);
             Thread maker = Thread.ofPlatform().start(() -> {
                 try {
-                    Backup.write(driver.store, backup);
+                    Backup.write(driver.store, backup, new byte[0]);
                 } catch (UnusableStoreException refused) {
                     failure.set(refused);
                 }
@@ -157,7 +159,7 @@ class BackupTest {
                     .findFirst()
                     .orElseThrow();
             flipBit(file, 40);
-            assertRefused(() -> Backup.write(driver.store, backup), "no backup was made", ".sst");
+            assertRefused(() -> Backup.write(driver.store, backup, new byte[0]), "no backup was made", ".sst");
             assertThat(backup).doesNotExist();
         }
     }
@@ -168,7 +170,7 @@ class BackupTest {
         try (var driver = new StoreDriver(rows)) {
             closed = driver.store;
         }
-        assertRefused(() -> Backup.write(closed, backup), "stopping");
+        assertRefused(() -> Backup.write(closed, backup, new byte[0]), "stopping");
     }
 
     @Test
@@ -176,6 +178,7 @@ class BackupTest {
         makeBackup();
         List<Path> files = BackupFiles.list(backup.resolve("rows"));
         files.add(backup.resolve("BACKUP"));
+        files.add(backup.resolve("FUNCTIONS"));
         for (Path file : files) {
             long size = Files.size(file);
             if (size == 0) continue; // RocksDB's write-ahead log, which is not used
@@ -187,6 +190,21 @@ class BackupTest {
             }
         }
         assertThat(Restore.run(backup, restored).applied().lsn()).isEqualTo(20);
+    }
+
+    @Test
+    void theFunctionsAreRestored() throws UnusableStoreException {
+        makeBackup();
+        Restore.run(backup, restored);
+        assertThat(restored.resolve("FUNCTIONS")).hasBinaryContent(FUNCTIONS);
+    }
+
+    @Test
+    void aBackupThatLacksItsFunctionsIsRefused() throws UnusableStoreException, IOException {
+        makeBackup();
+        Files.delete(backup.resolve("FUNCTIONS"));
+        assertRefused(() -> Restore.run(backup, restored), "lacks", "FUNCTIONS");
+        assertThat(restored).isEmptyDirectory();
     }
 
     @Test
@@ -221,7 +239,7 @@ class BackupTest {
     private void makeBackup() throws UnusableStoreException {
         try (var driver = new StoreDriver(rows)) {
             fill(driver);
-            BackupManifest manifest = Backup.write(driver.store, backup);
+            BackupManifest manifest = Backup.write(driver.store, backup, FUNCTIONS);
             assertThat(manifest.applied()).isEqualTo(new OrderedStore.Applied(20, 20, 20, 20));
         }
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Copies all keys of one or several databases, and verifies the copy. Each database is copied to that of the same
-/// number, unless the target's address names another.
+/// number, unless the target's address names another. The libraries of functions are copied, too.
 ///
 /// Both servers may serve clients meanwhile. If a key changes after it was copied, the copy keeps the old value,
 /// unless the second pass finds a difference.
@@ -23,7 +23,7 @@ public record Migration(
         Server from, Server to, Databases.Choice choice, Path state, boolean isTerminal, PrintWriter out) {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
 
-    /// @return whether all keys exist at the target, and all compared samples are equal
+    /// @return whether all keys and libraries exist at the target, and all compared samples are equal
     public boolean run() throws IOException {
         try {
             return copyAndVerify();
@@ -64,6 +64,10 @@ public record Migration(
                     var target = new Target(to, to.database().orElse(number))) {
                 isSame &= run(source, target, number, process, leftovers);
             }
+        }
+        try (RespClient source = from.connect(0);
+                var target = new Target(to, 0)) {
+            isSame &= LibraryCopy.run(source, target, out);
         }
         leftovers.lines().forEach(out::println);
         if (!databases.others().isEmpty()) {

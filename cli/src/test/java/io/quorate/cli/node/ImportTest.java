@@ -51,6 +51,33 @@ class ImportTest {
         }
     }
 
+    @Test
+    void librariesOfFunctionsAreCopiedAndRefusedOnesNamed() throws Exception {
+        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
+        try (var redis = redis();
+                var source = new RespClient(redis.port());
+                var node = NodeProcess.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var target = new RespClient(node.port())) {
+            source.call("FUNCTION", "LOAD", library("shared", "answer", 42));
+            target.call("FUNCTION", "LOAD", library("shared", "answer", 1));
+            target.call("FUNCTION", "LOAD", library("own", "kept", 2));
+            var copied = copy(redis.port(), node.port());
+            assertThat(copied.awaitEnd()).as(copied::output).isZero();
+            assertThat(target.ask("FCALL", "answer", "0")).isEqualTo(42L);
+
+            source.call("FUNCTION", "LOAD", library("rival", "kept", 3));
+            var again = copy(redis.port(), node.port());
+            assertThat(again.awaitEnd()).as(again::output).isEqualTo(1);
+            assertThat(again.output()).contains("library rival was not copied: ERR Function kept already exists");
+            assertThat(target.ask("FCALL", "kept", "0")).isEqualTo(2L);
+        }
+    }
+
+    private static String library(String name, String function, int result) {
+        return "#!lua name=" + name + "\nredis.register_function('" + function + "', function() return " + result
+                + " end)";
+    }
+
     /// From another node: the Redis of most machines is older than such fields.
     @Test
     void fieldsComeWithTheirDeadlines() throws Exception {

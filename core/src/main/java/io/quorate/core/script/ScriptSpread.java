@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// The command is answered when all nodes that can be reached have the script. A node that starts asks the others for
 /// theirs, and so does one that is asked for a script that it lacks.
 ///
+/// Libraries of functions spread in the same way. A node that has some also names their version once a second, so that
+/// a node that was away gets them.
+///
 /// `SCRIPT KILL` and `FUNCTION KILL` end a script on any node, because clients do not know which one runs it.
 ///
 /// All methods are called on the shard's thread.
@@ -37,6 +40,7 @@ public final class ScriptSpread implements Passenger {
     private static final int LIBRARIES = 5;
     private static final int KILL = 6;
     private static final int KILLED = 7;
+    private static final int VERSION = 8;
 
     /// Time after which an order is sent again.
     private static final long REPEAT_NANOS = 100_000_000;
@@ -46,6 +50,9 @@ public final class ScriptSpread implements Passenger {
 
     /// Least time between two questions for all scripts.
     private static final long ASK_NANOS = 1_000_000_000;
+
+    /// Interval at which the version of the libraries is sent.
+    private static final long ANNOUNCE_NANOS = 1_000_000_000;
 
     /// An order to the other nodes that some of them have not taken yet.
     private record Order(
@@ -68,6 +75,7 @@ public final class ScriptSpread implements Passenger {
     private long lastOrder;
     private long askedNanos;
     private boolean isTicking;
+    private boolean isAnnouncing;
 
     /// @param forgetAll forgets all scripts of this node
     /// @param libraries the libraries of this node
@@ -92,6 +100,7 @@ public final class ScriptSpread implements Passenger {
         carriage = carry.apply(this);
         askedNanos = surroundings.monotonicNanos() - ASK_NANOS;
         surroundings.schedule(ASK_NANOS, this::askFirst);
+        beginAnnouncing();
     }
 
     private void askFirst() {
@@ -118,7 +127,17 @@ public final class ScriptSpread implements Passenger {
     Reply share(Libraries changed, Reply reply, boolean mayWait) {
         long version = changed.version();
         byte[] dump = changed.dump();
+        beginAnnouncing();
         return order(sink -> putLibraries(sink, version, dump), LIBRARIES, reply, mayWait);
+    }
+
+    /// Gets the libraries of the other nodes that can be reached, if they are newer.
+    ///
+    /// @param then runs afterwards, perhaps inside the call
+    public void catchUp(Runnable then) {
+        Reply done = order(sink -> sink.putVarint(libraries.get().version()), VERSION, Reply.OK, true);
+        if (done instanceof Reply.Later later) later.whenComplete(then);
+        else then.run();
     }
 
     /// Ends the script that runs on this node or, if there is none, on another one.
@@ -195,6 +214,34 @@ public final class ScriptSpread implements Passenger {
         for (NodeId node : others.get()) send(node, sink -> sink.putByte(WANTED));
     }
 
+    private void beginAnnouncing() {
+        if (env == null || isAnnouncing || libraries.get().version() == 0) return;
+        isAnnouncing = true;
+        env.scheduleTick(ANNOUNCE_NANOS, this::announce);
+    }
+
+    private void announce() {
+        if (env != null) env.scheduleTick(ANNOUNCE_NANOS, this::announce);
+        others.get().forEach(this::sendVersion);
+    }
+
+    private void sendVersion(NodeId to) {
+        send(to, sink -> {
+            sink.putByte(VERSION);
+            sink.putVarint(0);
+            sink.putVarint(libraries.get().version());
+        });
+    }
+
+    private void sendLibraries(NodeId to) {
+        Libraries mine = libraries.get();
+        send(to, sink -> {
+            sink.putByte(LIBRARIES);
+            sink.putVarint(0);
+            putLibraries(sink, mine.version(), mine.dump());
+        });
+    }
+
     // ---- What other nodes say ----
 
     @Override
@@ -242,17 +289,18 @@ public final class ScriptSpread implements Passenger {
                 long number = message.getVarint();
                 long version = message.getVarint();
                 libraries.get().take(version, message.getBytes(message.remaining()));
+                beginAnnouncing();
+                take(from, number);
+            }
+            case VERSION -> {
+                long number = message.getVarint();
+                long its = message.getVarint();
+                if (its < libraries.get().version()) sendLibraries(from);
+                else if (its > libraries.get().version()) sendVersion(from);
                 take(from, number);
             }
             case WANTED -> {
-                Libraries mine = libraries.get();
-                if (mine.version() > 0) {
-                    send(from, sink -> {
-                        sink.putByte(LIBRARIES);
-                        sink.putVarint(0);
-                        putLibraries(sink, mine.version(), mine.dump());
-                    });
-                }
+                if (libraries.get().version() > 0) sendLibraries(from);
                 for (Script script : new ArrayList<>(cache.loaded())) {
                     send(from, sink -> {
                         sink.putByte(SCRIPT);

@@ -1,8 +1,10 @@
 package io.quorate.server.script;
 
 import io.quorate.core.rdb.Dump;
+import io.quorate.core.rdb.FunctionDump;
 import io.quorate.core.script.Libraries;
 import io.quorate.server.log.NodeLog;
+import io.quorate.storage.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -19,7 +21,7 @@ public final class LibraryFile {
 
     /// @param folder the data folder
     public LibraryFile(Path folder) {
-        file = folder.resolve("FUNCTIONS");
+        file = folder.resolve(DataFolder.FUNCTIONS);
     }
 
     /// Gives the libraries on disk to the node that starts.
@@ -27,12 +29,27 @@ public final class LibraryFile {
         if (!Files.exists(file)) return;
         try {
             byte[] bytes = Files.readAllBytes(file);
-            byte[] dump = Arrays.copyOfRange(bytes, Math.min(Long.BYTES, bytes.length), bytes.length);
+            byte[] dump = dumpIn(bytes);
             if (Dump.isWhole(dump)) libraries.recover(ByteBuffer.wrap(bytes).getLong(), dump);
             else NodeLog.warn("functions.damaged", "file", file, "effect", "the node has no functions");
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /// The content of the file, for a backup; empty if the node has no libraries. Any thread may call.
+    public byte[] content() throws IOException {
+        if (!Files.exists(file)) return new byte[0];
+        byte[] bytes = Files.readAllBytes(file);
+        byte[] dump = dumpIn(bytes);
+        if (!Dump.isWhole(dump)) {
+            throw new IOException(file + " is damaged: load the functions again, or delete the file if there are none");
+        }
+        return FunctionDump.libraries(dump).isEmpty() ? new byte[0] : bytes;
+    }
+
+    private static byte[] dumpIn(byte[] bytes) {
+        return Arrays.copyOfRange(bytes, Math.min(Long.BYTES, bytes.length), bytes.length);
     }
 
     /// Replaces the libraries on disk. They survive a loss of power when this returns.

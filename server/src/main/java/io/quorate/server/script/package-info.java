@@ -3,7 +3,7 @@
 /// Begin at [LuaInterpreter]. [Lua] and [LuaStrings] are the interpreter's C interface, and [LuaMemory] bounds its
 /// memory. The functions that scripts find are in `sandbox.lua` and in the families [BaseFunctions], [StringFunctions],
 /// [RedisFunctions], [Json], [MessagePack], [Struct] and [Bits].
-/// [Values] converts between replies and Lua's values. May use `core` and `log`. Used by the node.
+/// [Values] converts between replies and Lua's values. May use `core`, `log` and `storage`. Used by the node.
 ///
 /// An error in Lua is a jump over the frames of C functions, which must never cross a frame of Java. So Java calls Lua
 /// only in ways that cannot fail, and a function written in Java that fails returns its error first and has Lua raise

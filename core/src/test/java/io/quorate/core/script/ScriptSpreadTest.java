@@ -1,0 +1,62 @@
+package io.quorate.core.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.node.HandNetwork;
+import io.quorate.core.rdb.FunctionDump;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Libraries of functions reach a node that has missed their change.
+class ScriptSpreadTest {
+    private static final NodeId A = new NodeId(1);
+    private static final NodeId B = new NodeId(2);
+    /// Libraries travel as dumps, which nobody runs.
+    private static final Interpreter UNUSED = (Interpreter) Proxy.newProxyInstance(
+            Interpreter.class.getClassLoader(), new Class<?>[] {Interpreter.class}, (_, method, _) -> {
+                throw new AssertionError(method);
+            });
+
+    private final HandNetwork network = new HandNetwork();
+    private final Libraries ofA = new Libraries(UNUSED, (_, _) -> {});
+    private final Libraries ofB = new Libraries(UNUSED, (_, _) -> {});
+
+    private ScriptSpread join(NodeId self, Libraries libraries) {
+        var spread = new ScriptSpread(new ScriptCache(), () -> {}, () -> libraries, () -> {
+            throw new AssertionError("no script runs");
+        });
+        spread.join(network, () -> network.others(self), network.at(self));
+        return spread;
+    }
+
+    /// Starts both nodes while they are cut off from each other; only the first has a library.
+    private ScriptSpread second() {
+        ofA.recover(7, FunctionDump.of(List.of(new byte[] {1})));
+        join(A, ofA);
+        ScriptSpread spread = join(B, ofB);
+        network.isolate(B);
+        network.run(Duration.ofSeconds(5));
+        network.heal();
+        assertThat(ofB.version()).isZero();
+        return spread;
+    }
+
+    @Test
+    void aNodeThatWasCutOffGetsTheLibrariesUnasked() {
+        second();
+        network.run(Duration.ofSeconds(2));
+        assertThat(ofB.dump()).isEqualTo(ofA.dump());
+    }
+
+    @Test
+    void aNodeHasTheLibrariesWhenItHasCaughtUp() {
+        List<Long> versions = new ArrayList<>();
+        second().catchUp(() -> versions.add(ofB.version()));
+        network.run(Duration.ofMillis(1));
+        assertThat(versions).containsExactly(7L);
+    }
+}
