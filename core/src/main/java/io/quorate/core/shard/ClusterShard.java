@@ -8,6 +8,7 @@ import io.quorate.core.store.OrderedStore;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 
 /// A shard of a cluster's node: a [Shard] whose partitions have replicas on other nodes.
 ///
@@ -60,6 +61,13 @@ public final class ClusterShard {
     /// Makes a counter of the keys in this node's copies.
     public CopyCounts counts() {
         return home.counts();
+    }
+
+    /// Sets the ids of later connections.
+    ///
+    /// @param ids gives an id for the number of a connection among those of the shard, from 1
+    public void numberConnections(LongUnaryOperator ids) {
+        home.numberConnections(ids);
     }
 
     /// Takes requests from now on. Each partition refuses them until this node leads it.

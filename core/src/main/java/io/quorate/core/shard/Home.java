@@ -12,6 +12,13 @@ interface Home {
     /// The partitions of the shard.
     Partitions partitions();
 
+    /// The id of a connection.
+    ///
+    /// @param count number of the connection among those of the shard, from 1
+    default long connectionId(long count) {
+        return count;
+    }
+
     /// The name of a node in a receipt.
     String nameOf(NodeId node);
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The partitions of a cluster's node, above their replicas. The replicas read the commit log themselves, and
@@ -20,6 +21,7 @@ final class ReplicatedHome implements Home {
     private final List<ReplicatedPartition> hosted = new ArrayList<>();
     private final SnapshotTurns turns = new SnapshotTurns();
     private @Nullable Backpressure backpressure;
+    private LongUnaryOperator connectionIds = LongUnaryOperator.identity();
 
     ReplicatedHome(ShardParts parts, SlotMap map, ReplicatedPartition.Surroundings surroundings) {
         this.parts = parts;
@@ -45,6 +47,15 @@ final class ReplicatedHome implements Home {
 
     CopyCounts counts() {
         return new CopyCounts(partitions, parts.store());
+    }
+
+    void numberConnections(LongUnaryOperator ids) {
+        connectionIds = ids;
+    }
+
+    @Override
+    public long connectionId(long count) {
+        return connectionIds.applyAsLong(count);
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class Shard {
     /// The sweeps of each partition, made when they are first due.
     private final Map<Partition, List<Sweep>> sweeps = new TreeMap<>(Partition.BY_NUMBER);
 
-    private long lastConnectionId;
+    private long connectionCount;
     private long lastSyncNanos;
 
     /// A single node's shard, which serves requests once [#start] has replayed the log.
@@ -244,7 +244,7 @@ public final class Shard {
     ///
     /// @param kind decides what happens to requests for keys that another node leads
     public Connection connect(Client client, Connection.Kind kind) {
-        return new Connection(++lastConnectionId, kind, client, home.partitions());
+        return new Connection(home.connectionId(++connectionCount), kind, client, home.partitions());
     }
 
     /// Disconnects a client, and drops its requests that were not carried out yet.

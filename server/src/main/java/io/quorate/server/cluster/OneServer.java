@@ -1,7 +1,10 @@
 package io.quorate.server.cluster;
 
 import io.quorate.core.census.KeyCensus;
+import io.quorate.core.clients.ClientIds;
+import io.quorate.core.clients.RemoteClients;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.Reply;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
@@ -18,19 +21,32 @@ import io.quorate.server.command.WholeCluster;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A node's part in what makes its cluster look like one server to commands that name no key.
 final class OneServer implements WholeCluster {
     private final NodeId self;
     private final Node node;
+    private final SlotMap map;
     private final KeyCensus census;
+    private final RemoteClients clients;
 
     /// Adds passengers to the node's frames: see [io.quorate.core.node.Replicas#carry] for their order.
     OneServer(ProcessId process, ShardEnv env, Node node, ClusterShard shard, SlotMap map, Exchange exchange) {
         self = process.node();
         this.node = node;
-        census = new KeyCensus(env, new Counted(map, shard.counts()), node.replicas()::carry);
+        this.map = map;
+        census = new KeyCensus(env, new Counted(shard.counts()), node.replicas()::carry);
         exchange.shareEvents(env, this::listeners, node.replicas()::carry);
+        clients = new RemoteClients(
+                process,
+                env,
+                map::nameOf,
+                (request, then) -> Errand.run(shard.shard(), env, request, then),
+                node.replicas()::carry);
+        shard.numberConnections(count ->
+                ClientIds.of(process, count, node.metadata().members().byId().keySet()));
     }
 
     @Override
@@ -38,22 +54,38 @@ final class OneServer implements WholeCluster {
         return census.total();
     }
 
-    /// The other nodes that are not known to be down, and that read the messages.
+    @Override
+    public Optional<String> otherNodeOf(long client) {
+        return nodesOf(client).stream().findFirst().map(map::nameOf);
+    }
+
+    @Override
+    public void askNodeOf(long client, byte[][] request, Consumer<Reply> then) {
+        clients.ask(nodesOf(client), request, then);
+    }
+
+    private List<NodeId> nodesOf(long client) {
+        return others().filter(other -> ClientIds.mayBeOf(other, client)).toList();
+    }
+
+    /// The other nodes that read the messages, and are not known to be down.
     private List<NodeId> listeners() {
+        return others().filter(node::isAlive).toList();
+    }
+
+    /// The other nodes that read the messages.
+    private Stream<NodeId> others() {
         return node.metadata().members().byId().values().stream()
                 .filter(member -> !member.is(Member.State.REMOVED))
                 .filter(member -> member.description().level() >= FeatureLevel.ONE_SERVER)
                 .map(Member::id)
-                .filter(id -> !id.equals(self) && node.isAlive(id))
-                .toList();
+                .filter(id -> !id.equals(self));
     }
 
     private final class Counted implements KeyCensus.Cluster {
-        private final SlotMap map;
         private final CopyCounts counts;
 
-        Counted(SlotMap map, CopyCounts counts) {
-            this.map = map;
+        Counted(CopyCounts counts) {
             this.counts = counts;
         }
 

@@ -16,8 +16,10 @@ import io.quorate.server.net.ReplySwitch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// `CLIENT`: names and options of a client's own connection, and the administration of all connections.
 final class ClientCommands {
@@ -273,7 +275,7 @@ final class ClientCommands {
     }
 
     private Reply kill(Execution execution) {
-        ClientConnection self = ClientConnection.of(execution.caller());
+        ClientConnection self = ClientNodes.own(execution.caller()).orElse(null);
         if (execution.count() == 3) {
             String address = Arguments.text(execution, 2);
             ClientConnection found = host.clients().all().stream()
@@ -283,6 +285,8 @@ final class ClientCommands {
             return kill(execution, self, List.of(found)) ? new Reply.Closing(Reply.OK) : Reply.OK;
         }
         var filter = ClientFilter.parse(execution, 2, ClientCommands::ofType);
+        Optional<Reply> elsewhere = filter.id().flatMap(id -> ClientNodes.passOn(host, execution, id));
+        if (elsewhere.isPresent()) return elsewhere.get();
         List<ClientConnection> found = host.clients().all().stream()
                 .filter(client -> filter.fits(client, self))
                 .toList();
@@ -290,10 +294,11 @@ final class ClientCommands {
         return kill(execution, self, found) ? new Reply.Closing(count) : count;
     }
 
+    /// @param self the calling client; null if it belongs to another node
     /// @return whether the calling client is among them: it gets its reply before its connection closes
-    private static boolean kill(Execution execution, ClientConnection self, List<ClientConnection> found) {
+    private static boolean kill(Execution execution, @Nullable ClientConnection self, List<ClientConnection> found) {
         execution.effect(() -> found.stream().filter(client -> client != self).forEach(ClientConnection::close));
-        return found.contains(self);
+        return self != null && found.contains(self);
     }
 
     private Reply pause(Execution execution) {
@@ -325,6 +330,8 @@ final class ClientCommands {
         if (execution.count() > 4 || asError == asTimeout) {
             throw new Refusal("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
         }
+        Optional<Reply> elsewhere = ClientNodes.passOn(host, execution, id);
+        if (elsewhere.isPresent()) return elsewhere.get();
         ClientConnection client = host.clients().find(id);
         if (client != null && client.connection().isBlocked()) {
             execution.effect(() -> host.shard().unblock(client.connection(), asError));

@@ -7,7 +7,9 @@ import io.quorate.server.net.ClientConnection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The filters of `CLIENT KILL`: a client matches if all of them match. Of two with the same name the last one counts,
 /// as in Redis.
@@ -20,6 +22,7 @@ final class ClientFilter {
 
     private final Map<String, Predicate<ClientConnection>> filters = new HashMap<>();
     private boolean skipsSelf = true;
+    private Optional<Long> wantedId = Optional.empty();
 
     private ClientFilter() {}
 
@@ -42,6 +45,7 @@ final class ClientFilter {
                 long id = Arguments.integer(execution, place + 1, "ERR client-id should be greater than 0");
                 if (id < 1) throw new Refusal("ERR client-id should be greater than 0");
                 filters.put(name, client -> client.id() == id);
+                wantedId = Optional.of(id);
             }
             case "ADDR" -> filters.put(name, client -> client.state().address().equals(value));
             case "LADDR" ->
@@ -66,7 +70,13 @@ final class ClientFilter {
         }
     }
 
-    boolean fits(ClientConnection client, ClientConnection self) {
+    /// The id that a client must have; empty if any may match.
+    Optional<Long> id() {
+        return wantedId;
+    }
+
+    /// @param self the calling client; null if it belongs to another node
+    boolean fits(ClientConnection client, @Nullable ClientConnection self) {
         if (client == self && skipsSelf) return false;
         return filters.values().stream().allMatch(filter -> filter.test(client));
     }

@@ -103,9 +103,7 @@ final class TrackingCommands {
             if (Arguments.is(execution, place, "REDIRECT") && hasMore) {
                 if (redirection != 0) throw new Refusal("ERR A client can only redirect to a single other client");
                 redirection = Arguments.integer(execution, ++place, Errors.NOT_AN_INTEGER);
-                if (host.clients().find(redirection) == null) {
-                    throw new Refusal("ERR The client ID you want redirect to does not exist");
-                }
+                refuseUnlessHere(redirection);
             } else if (Arguments.is(execution, place, "BCAST")) {
                 isBroadcast = true;
             } else if (Arguments.is(execution, place, "OPTIN")) {
@@ -143,6 +141,15 @@ final class TrackingCommands {
         }
         if (isBroadcast) prefixes = together(former == null ? List.of() : former.prefixes(), prefixes);
         return new Tracker.Mode(prefixes, choice, ignoresOwn, redirection);
+    }
+
+    /// An invalidation must not be lost unnoticed, as it could be on its way to another node.
+    private void refuseUnlessHere(long receiver) {
+        if (host.clients().find(receiver) != null) return;
+        throw new Refusal(ClientNodes.otherNodeOf(host, receiver)
+                .map(node -> "ERR The client ID you want redirect to belongs to node " + node
+                        + ": open both connections to the same node, or use RESP3 without REDIRECT")
+                .orElse("ERR The client ID you want redirect to does not exist"));
     }
 
     /// The prefixes that a client has, and new ones; no two may have keys in common.

@@ -1,9 +1,21 @@
 package io.quorate.server.command;
 
+import io.quorate.core.command.Reply;
 import io.quorate.core.shard.KeyCounts;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A cluster as the one server that clients of the plain port see. Called on the shard's thread only.
 public interface WholeCluster {
     /// The numbers of keys in all tables with leaders.
     KeyCounts keys();
+
+    /// The name of the other node that has given out a client's id; empty if there is none. The client may have left.
+    Optional<String> otherNodeOf(long client);
+
+    /// Carries out a command on the node that [#otherNodeOf] has just named.
+    ///
+    /// @param request a command whose reply is 1 if it has found the client, and else 0
+    /// @param then receives the reply, never inside the call
+    void askNodeOf(long client, byte[][] request, Consumer<Reply> then);
 }

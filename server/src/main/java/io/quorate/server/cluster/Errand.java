@@ -1,0 +1,41 @@
+package io.quorate.server.cluster;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.core.shard.Client;
+import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.ShardEnv;
+import java.util.function.Consumer;
+
+/// A single command that another node has this one carry out, on a connection of its own. That node has admitted the
+/// command's user.
+final class Errand implements Client {
+    private final Shard shard;
+    private final ShardEnv env;
+    private final Consumer<Reply> then;
+    private final Connection connection;
+
+    private Errand(Shard shard, ShardEnv env, Consumer<Reply> then) {
+        this.shard = shard;
+        this.env = env;
+        this.then = then;
+        connection = shard.connect(this, Connection.Kind.PLAIN);
+    }
+
+    /// @param then receives the reply
+    static void run(Shard shard, ShardEnv env, byte[][] request, Consumer<Reply> then) {
+        shard.receive(new Errand(shard, env, then).connection, request);
+    }
+
+    @Override
+    public void reply(Reply reply) {
+        then.accept(reply);
+        env.schedule(0, () -> shard.disconnect(connection));
+    }
+
+    @Override
+    public User user() {
+        return User.DEFAULT;
+    }
+}

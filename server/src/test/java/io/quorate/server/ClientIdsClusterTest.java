@@ -1,0 +1,93 @@
+package io.quorate.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Commands that name a client by its id, sent to another node than the client's, as behind a balancer.
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ClientIdsClusterTest {
+    private static final int NODES = 3;
+
+    private static QuorateCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws StartException {
+        cluster = QuorateCluster.start(NODES, folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static long idOf(LineClient client) throws IOException {
+        return Long.parseLong(client.ask("CLIENT ID", 1).substring(1));
+    }
+
+    @Test
+    void idsDifferOverAllNodesAndGrowOnEach() throws IOException {
+        List<Long> all = new ArrayList<>();
+        for (int node = 0; node < NODES; node++) {
+            List<Long> its = new ArrayList<>();
+            for (int i = 0; i < 50; i++) {
+                try (var client = new LineClient(i % 2 == 0 ? cluster.port(node) : cluster.directPort(node))) {
+                    its.add(idOf(client));
+                }
+            }
+            assertThat(its).isSorted();
+            all.addAll(its);
+        }
+        assertThat(all).doesNotHaveDuplicates().allMatch(id -> 0 < id && id < 1L << 53);
+    }
+
+    @Test
+    void aClientIsUnblockedThroughAnyNode() throws IOException {
+        try (var waiting = new LineClient(cluster.port(0))) {
+            long id = idOf(waiting);
+            for (int node = 0; node < NODES; node++) {
+                try (var other = new LineClient(cluster.port(node))) {
+                    assertThat(other.ask("CLIENT UNBLOCK " + id, 1)).isEqualTo(":0");
+                    waiting.send("BLPOP queue" + node + " 0");
+                    other.askUntil("CLIENT UNBLOCK " + id + " ERROR", 1, ":1");
+                    assertThat(waiting.read(1)).startsWith("-UNBLOCKED");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aClientIsKilledThroughAnotherNodeIfAllFiltersMatch() throws IOException {
+        try (var victim = new LineClient(cluster.port(1));
+                var other = new LineClient(cluster.port(2))) {
+            long id = idOf(victim);
+            assertThat(other.ask("CLIENT KILL ID " + id + " TYPE pubsub", 1)).isEqualTo(":0");
+            assertThat(other.ask("MULTI\r\nCLIENT KILL ID " + id + "\r\nEXEC", 4))
+                    .contains("-ERR client " + id + " belongs to node n2");
+            assertThat(victim.ask("PING", 1)).isEqualTo("+PONG");
+            assertThat(other.ask("CLIENT KILL ID " + id + " TYPE normal", 1)).isEqualTo(":1");
+            assertThatIOException().isThrownBy(() -> victim.read(1));
+            other.askUntil("CLIENT KILL ID " + id, 1, ":0");
+        }
+    }
+
+    @Test
+    void aRedirectionToAnotherNodeIsRefusedWithTheReason() throws IOException {
+        try (var receiver = new LineClient(cluster.port(0));
+                var near = new LineClient(cluster.port(0));
+                var far = new LineClient(cluster.port(1))) {
+            String request = "CLIENT TRACKING ON REDIRECT " + idOf(receiver);
+            assertThat(near.ask(request, 1)).isEqualTo("+OK");
+            assertThat(far.ask(request, 1)).startsWith("-ERR The client ID you want redirect to belongs to node n1:");
+        }
+    }
+}
