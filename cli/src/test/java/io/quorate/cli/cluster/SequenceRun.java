@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a sequence of commands on a cluster and on a Redis. Its keys have their own hash tag.
@@ -65,11 +64,8 @@ final class SequenceRun {
     }
 
     private byte[][] tagged(byte[][] arguments) {
-        Command command = COMMANDS.find(arguments[0]);
-        if (command == null || !command.accepts(arguments.length)) return arguments;
         byte[][] tagged = arguments.clone();
-        for (int place : CommandTable.resolve(command, arguments).keyPlaces(arguments))
-            tagged[place] = key(bytesToText(arguments[place]));
+        for (int place : COMMANDS.keyPlaces(arguments)) tagged[place] = key(bytesToText(arguments[place]));
         return tagged;
     }
 
@@ -79,6 +75,11 @@ final class SequenceRun {
 
     private static String bytesToText(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /// Number of commands that are sent: without those that are about several slots.
+    int length() {
+        return commands.size();
     }
 
     // ---- Runs ----
@@ -93,7 +94,7 @@ final class SequenceRun {
 
     /// Kills the leader of the keys while a command is in progress, and continues.
     ///
-    /// @param index index of the command
+    /// @param index index of the command, below [#length()]
     /// @return the outcome of the command; empty if there was a reply
     Optional<Fate> withLeaderKilledAt(int index, Leader leader) throws IOException, InterruptedException {
         redis.run("FLUSHALL");
@@ -189,7 +190,7 @@ final class SequenceRun {
         List<Reply> runAll(List<byte[][]> requests) throws IOException;
     }
 
-    /// The values of all keys.
+    /// The values and deadlines of all keys. [#fateOf] takes a command for not applied if its change is not seen here.
     private String keys(Server server) throws IOException {
         List<Reply> types =
                 server.runAll(KEYS.stream().map(name -> request("type", name)).toList());
@@ -203,22 +204,36 @@ final class SequenceRun {
                         case "set" -> request("smembers", name);
                         case "list" -> request("lrange", name, "0", "-1");
                         case "zset" -> request("zrange", name, "0", "-1", "withscores");
-                        default -> request("exists", name);
+                        case "stream" -> wholeStream(name);
+                        case "none" -> request("exists", name);
+                        default -> throw new AssertionError("a key of the type " + types.get(i));
                     });
+            reads.add(request("pexpiretime", name));
         }
         List<Reply> values = server.runAll(reads);
         List<String> held = new ArrayList<>();
-        for (int i = 0; i < KEYS.size(); i++)
-            held.add(KEYS.get(i) + " " + ComparableReply.of(reads.get(i), values.get(i)));
-        return held.stream().collect(Collectors.joining(", "));
+        for (int i = 0; i < reads.size(); i++) {
+            held.add(ComparableReply.lines(reads.subList(i, i + 1)).strip() + ": "
+                    + ComparableReply.of(reads.get(i), values.get(i)));
+        }
+        return String.join(", ", held);
+    }
+
+    /// Asks for all entries, groups and pending entries of a stream.
+    private byte[][] wholeStream(String name) {
+        return words(List.of("xinfo", "stream", tag + name, "full", "count", "0"));
     }
 
     private byte[][] request(String command, String name, String... more) {
-        byte[][] request = new byte[2 + more.length][];
-        request[0] = command.getBytes(StandardCharsets.ISO_8859_1);
-        request[1] = key(name);
-        for (int i = 0; i < more.length; i++) request[2 + i] = more[i].getBytes(StandardCharsets.ISO_8859_1);
-        return request;
+        List<String> words = new ArrayList<>(List.of(command, tag + name));
+        words.addAll(List.of(more));
+        return words(words);
+    }
+
+    private static byte[][] words(List<String> words) {
+        return words.stream()
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toArray(byte[][]::new);
     }
 
     // ---- The cluster ----

@@ -166,6 +166,8 @@ public record Command(
     }
 
     /// Indices of the keys among a request's arguments; the name is at 0.
+    ///
+    /// @param arguments as many as the command [#accepts]; for other requests see [CommandTable#keyPlaces]
     public int[] keyPlaces(byte[][] arguments) {
         if (keys.size() == 1 && keys.getFirst().isOneKey())
             return new int[] {keys.getFirst().first()};

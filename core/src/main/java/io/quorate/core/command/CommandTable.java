@@ -49,6 +49,16 @@ public final class CommandTable {
         return command;
     }
 
+    /// Indices of the keys in a request that has not been checked; the name is at 0.
+    ///
+    /// @return no index for an unknown command, or a wrong number of arguments for the command or its subcommand
+    public int[] keyPlaces(byte[][] request) {
+        Command named = find(request[0]);
+        if (named == null) return new int[0];
+        Command command = resolve(named, request);
+        return command.accepts(request.length) ? command.keyPlaces(request) : new int[0];
+    }
+
     /// The documented commands, in the order of their names.
     public List<Command> listed() {
         return byName.values().stream().filter(Command::isListed).toList();

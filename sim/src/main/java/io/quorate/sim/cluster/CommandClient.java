@@ -1,7 +1,5 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.core.command.Command;
-import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.User;
@@ -225,9 +223,7 @@ final class CommandClient {
     /// A copy of a request with the hash tag in front of its keys.
     private byte[][] tagged(Shard shard, byte[][] request) {
         byte[][] tagged = request.clone();
-        Command command = shard.commands().find(request[0]);
-        if (command == null) return tagged;
-        for (int place : CommandTable.resolve(command, request).keyPlaces(request)) {
+        for (int place : shard.commands().keyPlaces(request)) {
             String key = tag + new String(request[place], StandardCharsets.UTF_8);
             tagged[place] = key.getBytes(StandardCharsets.UTF_8);
         }
