@@ -2,6 +2,7 @@ package io.quorate.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
@@ -15,7 +16,7 @@ class SequenceStormTest {
 
     @Test
     void sequencesAreAnsweredInAStormAsIfThereWereNone() {
-        var seeds = new SplittableRandom(System.nanoTime());
+        var seeds = new SplittableRandom(ComparisonSeed.FIRST);
         int answered = 0;
         int unknown = 0;
         for (int i = 0; i < SEEDS; i++) {

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.command.RandomSequence;
 import io.quorate.core.command.RedisServer;
 import io.quorate.core.command.Reply;
@@ -39,7 +40,7 @@ class ClusterSequencesTest {
     @Test
     void sequencesAreAnsweredAsRedisAnswersThemThoughLeadersDie(@TempDir Path folder) throws Exception {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
-        long seed = System.nanoTime();
+        long seed = ComparisonSeed.FIRST;
         var random = new SplittableRandom(seed);
         Map<SequenceRun.Fate, Integer> fates = new EnumMap<>(SequenceRun.Fate.class);
         try (var redis = RedisServer.start(folder);
@@ -53,11 +54,11 @@ class ClusterSequencesTest {
                 int leader = leaderOf(tag, cluster);
                 try (var delay = new RespConnection(cluster.port(leader))) {
                     int roundTrips = random.nextInt(ROUND_TRIPS_MAX);
-                    Optional<SequenceRun.Fate> fate = run(cluster, redis, tag, random)
-                            .withLeaderKilledAt(random.nextInt(LENGTH / 2), () -> {
-                                for (int i = 0; i < roundTrips; i++) delay.run("PING");
-                                cluster.kill(leader);
-                            });
+                    SequenceRun run = run(cluster, redis, tag, random);
+                    Optional<SequenceRun.Fate> fate = run.withLeaderKilledAt(random.nextInt(run.length() / 2), () -> {
+                        for (int i = 0; i < roundTrips; i++) delay.run("PING");
+                        cluster.kill(leader);
+                    });
                     fate.ifPresent(known -> fates.merge(known, 1, Integer::sum));
                 }
                 cluster.launch(leader);

@@ -42,7 +42,7 @@ class DumpsTest {
             "--hash-max-listpack-entries", packed, "--zset-max-listpack-entries", packed
         };
         try (RedisServer redis = RedisServer.start(folder, options)) {
-            var random = new SplittableRandom(nodeSize.hashCode());
+            var random = new SplittableRandom(ComparisonSeed.of(nodeSize));
             CommandRunner.Where[] places = CommandRunner.Where.values();
             for (int i = 0; i < VALUES; i++) {
                 redis.run("DEL", "key");
@@ -106,7 +106,7 @@ class DumpsTest {
     void streamsGoThereAndBack(CommandRunner.Where where, @TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder, "--enable-debug-command", "yes")) {
-            var random = new SplittableRandom(where.name().hashCode());
+            var random = new SplittableRandom(ComparisonSeed.of(where.name()));
             for (int i = 0; i < STREAMS; i++) {
                 redis.run("DEL", "key");
                 redis.run("XADD", "key", "1", "n", "1");

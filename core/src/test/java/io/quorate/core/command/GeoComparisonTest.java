@@ -18,7 +18,7 @@ class GeoComparisonTest {
     void positionsAreFoundAsRedisFindsThem(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
-            for (int seed = 1; seed <= SEQUENCES; seed++) {
+            for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
                 List<byte[][]> commands = new RandomPositions(seed).next(LENGTH);
                 CommandRunner.Where where = SequenceComparisonTest.where(seed);
                 if (SequenceComparisonTest.difference(redis, commands, where).isEmpty()) continue;

@@ -21,7 +21,7 @@ class HyperLogLogComparisonTest {
     void elementsAreCountedAsRedisCountsThem(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
-            for (int seed = 1; seed <= SEQUENCES; seed++) {
+            for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
                 List<byte[][]> commands = new RandomCounts(seed).next(LENGTH);
                 CommandRunner.Where where = SequenceComparisonTest.where(seed);
                 assertThat(SequenceComparisonTest.difference(redis, commands, where))
@@ -35,7 +35,7 @@ class HyperLogLogComparisonTest {
     void valuesArePassedOnInBothDirections(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
-            var random = new SplittableRandom(7);
+            var random = new SplittableRandom(ComparisonSeed.FIRST);
             var ours = new CommandRunner(CommandRunner.Where.STORE, CommandLimits.of(1 << 20));
             for (int size : new int[] {0, 1, 10, 300, 2_000, 40_000}) {
                 byte[][] add = new byte[size + 2][];

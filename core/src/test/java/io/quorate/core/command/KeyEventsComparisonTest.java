@@ -36,7 +36,7 @@ class KeyEventsComparisonTest {
     @Test
     void commandsCauseTheEventsOfRedis(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
-        long first = System.nanoTime();
+        long first = ComparisonSeed.FIRST;
         try (RedisServer redis = RedisServer.start(
                         folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX, "--notify-keyspace-events", "EAn");
                 var subscriber = new RespConnection(redis.port())) {

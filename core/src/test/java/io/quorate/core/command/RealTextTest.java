@@ -68,7 +68,7 @@ class RealTextTest {
     @Test
     void numbersAreWrittenAsByAllVersionsOfRedis(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(ComparisonSeed.FIRST);
         try (RedisServer redis = RedisServer.start(folder)) {
             for (int i = 0; i < NUMBERS; i++) {
                 double value = random.nextLong(-WHOLE_MAX, WHOLE_MAX) >> random.nextInt(57);

@@ -63,7 +63,7 @@ class RedisComparisonTest {
     @ParameterizedTest
     @EnumSource
     void randomCommandsAreAnsweredAsRedisAnswersThem(CommandRunner.Where where) throws IOException {
-        long seed = where.name().hashCode();
+        long seed = ComparisonSeed.of(where.name());
         var ours = new CommandRunner(where, VALUE_BYTES_MAX);
         ours.advance(System.currentTimeMillis() - ours.nowMillis());
         var commands = new RandomCommands(seed);
@@ -142,7 +142,7 @@ class RedisComparisonTest {
 
     @Test
     void patternsMatchAsInRedis() throws IOException {
-        var random = new SplittableRandom(5);
+        var random = new SplittableRandom(ComparisonSeed.FIRST);
         var ours = new CommandRunner(CommandRunner.Where.STORE, VALUE_BYTES_MAX);
         for (int i = 0; i < 300; i++) {
             byte[] key = bytes(drawn(random, "ab-]\\^*\u00ff", 6));
@@ -158,7 +158,7 @@ class RedisComparisonTest {
 
     @Test
     void floatsAreAddedAsInRedis() throws IOException {
-        var random = new SplittableRandom(6);
+        var random = new SplittableRandom(ComparisonSeed.FIRST);
         var ours = new CommandRunner(CommandRunner.Where.STORE, VALUE_BYTES_MAX);
         for (int i = 0; i < 4_000; i++) {
             if (random.nextInt(4) == 0) {

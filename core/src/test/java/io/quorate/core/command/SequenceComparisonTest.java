@@ -35,7 +35,7 @@ class SequenceComparisonTest {
     @Test
     void shortSequencesAreAnsweredAsRedisAnswersThem(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
-        long first = System.nanoTime();
+        long first = ComparisonSeed.FIRST;
         try (RedisServer redis = RedisServer.start(folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX)) {
             SortedMap<String, String> found = new TreeMap<>();
             for (long seed = first; seed < first + SEQUENCES && found.size() < SHOWN; seed++) {

@@ -27,7 +27,7 @@ class StreamsTest {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             var ours = new CommandRunner(where, VALUE_BYTES_MAX);
-            var random = new SplittableRandom(where.name().hashCode());
+            var random = new SplittableRandom(ComparisonSeed.of(where.name()));
             var streams = new RandomStreams(random, () -> random.nextInt(4) == 0 ? "a" : "b");
             List<byte[][]> done = new ArrayList<>();
             for (int i = 0; i < COMMANDS; i++) {
@@ -48,7 +48,7 @@ class StreamsTest {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             var ours = new CommandRunner(where, VALUE_BYTES_MAX);
-            var random = new SplittableRandom(where.name().hashCode());
+            var random = new SplittableRandom(ComparisonSeed.of(where.name()));
             List<byte[][]> done = new ArrayList<>();
             int newest = 1;
             compare(Transcript.arguments("XADD s 1 n 0"), ours, redis, done);

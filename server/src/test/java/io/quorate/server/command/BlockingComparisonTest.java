@@ -3,6 +3,7 @@ package io.quorate.server.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
@@ -110,7 +111,8 @@ class BlockingComparisonTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 2", "3, 2", "4, 2", "5, 2", "6, 2", "1, 3", "7, 3", "8, 3", "9, 3"})
-    void waitingClientsGetTheSame(long seed, int protocol) throws IOException {
+    void waitingClientsGetTheSame(int sequence, int protocol) throws IOException {
+        long seed = ComparisonSeed.FIRST + sequence - 1;
         List<List<String>> expected = replies(redis.port(), seed, protocol);
         List<List<String>> actual = replies(node.port(), seed, protocol);
         for (int client = 0; client < CLIENTS; client++) {

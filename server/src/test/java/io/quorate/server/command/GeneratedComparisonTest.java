@@ -3,10 +3,10 @@ package io.quorate.server.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.ComparableReply;
+import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.command.DataCommands;
 import io.quorate.core.command.RandomCounts;
 import io.quorate.core.command.RandomPositions;
@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,7 +82,7 @@ class GeneratedComparisonTest {
     void clientsGetTheSame(String protocol) throws IOException {
         try (var ours = new RespConnection(node.port())) {
             greet(ours, protocol);
-            for (long seed = 1; seed <= SEQUENCES; seed++) {
+            for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
                 List<byte[][]> commands = commands(seed);
                 compare(ours, seed, commands, commands);
             }
@@ -97,7 +96,7 @@ class GeneratedComparisonTest {
             greet(ours, protocol);
             redis.run("FUNCTION", "LOAD", "REPLACE", LIBRARY);
             ours.run("FUNCTION", "LOAD", "REPLACE", LIBRARY);
-            for (long seed = 1; seed <= SEQUENCES; seed++) {
+            for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
                 var random = new SplittableRandom(seed);
                 List<byte[][]> commands = commands(seed);
                 List<byte[][]> calls = commands.stream()
@@ -126,8 +125,7 @@ class GeneratedComparisonTest {
             case 1 -> words.addAll(List.of(bytes("FCALL"), bytes("typed")));
             default -> words.addAll(List.of(bytes("EVAL"), bytes(SCRIPTS.get(random.nextInt(SCRIPTS.size())))));
         }
-        Command resolved = CommandTable.resolve(Objects.requireNonNull(COMMANDS.find(command[0])), command);
-        int[] places = resolved.accepts(command.length) ? resolved.keyPlaces(command) : new int[0];
+        int[] places = COMMANDS.keyPlaces(command);
         words.add(bytes("" + places.length));
         for (int place : places) words.add(command[place]);
         words.addAll(List.of(command));

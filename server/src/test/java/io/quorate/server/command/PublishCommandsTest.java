@@ -3,6 +3,7 @@ package io.quorate.server.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.ComparisonSeed;
 import io.quorate.server.BesideRedis;
 import io.quorate.server.RunningNode;
 import java.io.IOException;
@@ -134,8 +135,9 @@ class PublishCommandsTest extends BesideRedis {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void eachClientGetsTheSameMessages(long seed) throws IOException {
+    @ValueSource(ints = {0, 1, 2})
+    void eachClientGetsTheSameMessages(int sequence) throws IOException {
+        long seed = ComparisonSeed.FIRST + sequence;
         var random = new SplittableRandom(seed);
         boolean[] areThree = new boolean[CLIENTS];
         for (int i = 0; i < CLIENTS; i++) areThree[i] = random.nextBoolean();
