@@ -19,6 +19,12 @@ public abstract class BesideRedis {
         node = RunningNode.start(folder.resolve("node"), "slowlog-log-slower-than=-1"); // the machine may be busy
     }
 
+    /// A reply of Redis with the wording that 7.4 has.
+    protected static String reworded(String reply) {
+        if (redis.version().isFollowed()) return reply;
+        return reply.replace("Prints this help", "Print this help").replace("Invalid debug level", "Invalid log level");
+    }
+
     @AfterAll
     static void stop() throws IOException {
         redis.close();

@@ -3,6 +3,7 @@ package io.quorate.sim;
 import io.quorate.core.command.CommandRunner;
 import io.quorate.core.command.ComparableReply;
 import io.quorate.core.command.RandomSequence;
+import io.quorate.core.command.RedisVersion;
 import io.quorate.core.command.Reply;
 import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Script;
@@ -52,7 +53,7 @@ final class SequenceScript implements Script {
     private boolean isOver;
 
     SequenceScript(long seed) {
-        sequence = new RandomSequence(seed);
+        sequence = new RandomSequence(seed, RedisVersion.V7_4);
     }
 
     @Override

@@ -69,7 +69,7 @@ class CollectionsTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         Scripts.install();
-        redis = RedisServer.start(Files.createDirectory(folder.resolve("redis")));
+        redis = RedisServer.startFromPath(Files.createDirectory(folder.resolve("redis")));
         String data = folder.resolve("node").toString();
         node = NodeProcess.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data);
         plain = List.of(redis.port(), node.port(), CLUSTER.nodes().port(0));

@@ -70,7 +70,7 @@ class ClusterSequencesTest {
     }
 
     private static SequenceRun run(ClusterProcesses cluster, RedisServer redis, String tag, SplittableRandom random) {
-        List<byte[][]> commands = new RandomSequence(random.nextLong()).next(LENGTH);
+        List<byte[][]> commands = new RandomSequence(random.nextLong(), redis.version()).next(LENGTH);
         return new SequenceRun(cluster, redis, tag, commands, random.nextInt(NODES));
     }
 

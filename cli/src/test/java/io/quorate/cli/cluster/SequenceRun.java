@@ -7,6 +7,7 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.ComparableReply;
 import io.quorate.core.command.DataCommands;
+import io.quorate.core.command.RandomSequence;
 import io.quorate.core.command.RedisServer;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.RespConnection;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class SequenceRun {
     /// The names of the keys, without the hash tag.
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "lex", "bits");
+
+    private static final List<String> FIELDS = RandomSequence.members();
     /// A cluster that answers no client for this long hangs.
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -166,8 +169,8 @@ final class SequenceRun {
     }
 
     private void compare(byte[][] command, Reply here, Reply there) {
-        String expected = ComparableReply.of(command, there);
-        String found = ComparableReply.of(command, here);
+        String expected = ComparableReply.of(redis.version(), command, there);
+        String found = ComparableReply.of(redis.version(), command, here);
         if (found.equals(expected)) return;
         int until = commands.indexOf(command) + 1;
         fail(ComparableReply.lines(commands.subList(0, until)) + "Redis answers " + expected + "\nand the cluster "
@@ -209,14 +212,22 @@ final class SequenceRun {
                         default -> throw new AssertionError("a key of the type " + types.get(i));
                     });
             reads.add(request("pexpiretime", name));
+            if (redis.version().isFollowed()) reads.add(fieldDeadlines(name));
         }
         List<Reply> values = server.runAll(reads);
         List<String> held = new ArrayList<>();
         for (int i = 0; i < reads.size(); i++) {
             held.add(ComparableReply.lines(reads.subList(i, i + 1)).strip() + ": "
-                    + ComparableReply.of(reads.get(i), values.get(i)));
+                    + ComparableReply.of(redis.version(), reads.get(i), values.get(i)));
         }
         return String.join(", ", held);
+    }
+
+    /// Asks for the deadlines of all fields that a sequence may name.
+    private byte[][] fieldDeadlines(String name) {
+        List<String> words = new ArrayList<>(List.of("hpexpiretime", tag + name, "fields", "" + FIELDS.size()));
+        words.addAll(FIELDS);
+        return words(words);
     }
 
     /// Asks for all entries, groups and pending entries of a stream.

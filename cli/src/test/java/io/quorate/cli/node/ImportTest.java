@@ -27,7 +27,7 @@ class ImportTest {
 
     @Test
     void allKeysComeWithTheirDeadlines() throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
+        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = NodeProcess.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -166,7 +166,7 @@ class ImportTest {
 
     @Test
     void eachDatabaseIsCopiedToThatOfTheSameNumber() throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
+        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = NodeProcess.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -210,7 +210,7 @@ class ImportTest {
     /// An interrupted import leaves a file with its progress; here the test has written it.
     @Test
     void anInterruptedCopyGoesOnAndFindsWhatIsMissing() throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
+        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = NodeProcess.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -234,7 +234,7 @@ class ImportTest {
 
     @Test
     void anImportSurvivesTheDeathOfANode() throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
+        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
@@ -251,7 +251,7 @@ class ImportTest {
     }
 
     private RedisServer redis() throws IOException {
-        return RedisServer.start(Files.createDirectory(folder.resolve("redis")), "--rdbcompression", "no");
+        return RedisServer.startFromPath(Files.createDirectory(folder.resolve("redis")), "--rdbcompression", "no");
     }
 
     private NodeProcess copy(int from, int to, String... options) throws IOException {

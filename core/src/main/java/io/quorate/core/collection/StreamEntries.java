@@ -8,6 +8,7 @@ import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// A stream: its entries by id, and what it remembers of entries that are gone. Its [ConsumerGroup]s lie beside them.
@@ -443,16 +444,16 @@ public final class StreamEntries {
         group.delete();
     }
 
-    /// Number of entries that a group has not read yet, or [ConsumerGroup#UNKNOWN].
+    /// Number of entries that a group has not read yet; empty if unknown. `ENTRIESREAD` can make it negative.
     ///
     /// As in Redis: known if no entry behind the group's place was deleted by its id, or if the place is at one of
     /// the two ends.
-    public long lag(ConsumerGroup group) {
-        if (addedCount == 0 || count == 0) return 0;
-        if (group.last().isBelow(first) && highestDeleted.isBelow(first)) return count;
+    public OptionalLong lag(ConsumerGroup group) {
+        if (addedCount == 0 || count == 0) return OptionalLong.of(0);
+        if (group.last().isBelow(first) && highestDeleted.isBelow(first)) return OptionalLong.of(count);
         boolean isCounted = group.readCount() != ConsumerGroup.UNKNOWN && !hasDeletedFrom(group.last());
         long read = isCounted ? group.readCount() : readCount(group.last());
-        return read == ConsumerGroup.UNKNOWN ? read : addedCount - read;
+        return read == ConsumerGroup.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(addedCount - read);
     }
 
     /// Notes that a group has read an entry.

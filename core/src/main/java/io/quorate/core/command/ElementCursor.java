@@ -45,7 +45,7 @@ public final class ElementCursor {
                 at += 2;
             } else {
                 int taken = other.applyAsInt(at);
-                if (taken == 0) throw new Refusal(Errors.SYNTAX);
+                if (taken == 0) throw new Refusal(Errors.unknownScanOption(execution.argument(at)));
                 at += taken;
             }
         }

@@ -60,6 +60,11 @@ public final class Errors {
                 + " HELP.";
     }
 
+    /// The error for an option that `SCAN` or one of its kind does not have.
+    static String unknownScanOption(byte[] option) {
+        return Execution.says(option, "NOVALUES") ? "ERR NOVALUES option can only be used in HSCAN" : SYNTAX;
+    }
+
     /// A client's argument as an error repeats it: the beginning, up to the first NUL, on one line.
     public static String quoted(byte[] argument) {
         int length = 0;

@@ -71,7 +71,7 @@ public final class Execution {
     }
 
     /// True if a script has called the command.
-    boolean isInScript() {
+    public boolean isInScript() {
         return isInScript;
     }
 

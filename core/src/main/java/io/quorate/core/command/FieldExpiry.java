@@ -40,12 +40,10 @@ final class FieldExpiry {
                 setting("hexpireat", "unix-time-seconds", "in seconds since 1970", 1000, false),
                 setting("hpexpireat", "unix-time-milliseconds", "in milliseconds since 1970", 1, false),
                 asking("httl")
-                        .tips("nondeterministic_output")
                         .summary("Returns how many seconds fields of a hash have left; -1 for a field that never"
                                 + " expires, -2 for one that does not exist.")
                         .does(run -> ask(run, deadline -> seconds(deadline - run.nowMillis()))),
                 asking("hpttl")
-                        .tips("nondeterministic_output")
                         .summary("Returns how many milliseconds fields of a hash have left; -1 or -2 as for `HTTL`.")
                         .does(run -> ask(run, deadline -> deadline - run.nowMillis())),
                 asking("hexpiretime")

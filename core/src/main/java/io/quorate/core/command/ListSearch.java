@@ -111,11 +111,10 @@ final class ListSearch {
     private record Removing(CommandLimits limits) implements Command.Body {
         @Override
         public Reply execute(Execution execution) {
-            long count = execution.integer(2);
+            long count = Numbers.negatable(execution, 2);
             Key key = execution.key(1);
             Sequence sequence = Lists.toWrite(execution, key);
-            // The lowest number has no positive counterpart, and means all.
-            long countMax = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
+            long countMax = count == 0 ? Long.MAX_VALUE : Math.abs(count);
             List<Long> found = find(sequence, execution.argument(3), count < 0, countMax, sequence.count());
             Collections.sort(found);
             long left = sequence.count() - found.size();
@@ -161,11 +160,7 @@ final class ListSearch {
         for (int place = 3; place < execution.count(); place += 2) {
             if (place + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
             if (execution.says(place, "RANK")) {
-                rank = execution.integer(place + 1);
-                if (rank == Long.MIN_VALUE) {
-                    throw new Refusal("ERR value is out of range, value must between " + -Long.MAX_VALUE + " and "
-                            + Long.MAX_VALUE);
-                }
+                rank = Numbers.negatable(execution, place + 1);
                 if (rank == 0) {
                     throw new Refusal("ERR RANK can't be zero: use 1 to start from the first match, 2 from the second"
                             + " ... or use negative to start from the end of the list");

@@ -31,20 +31,45 @@ final class Numbers {
         return valueOf(bytes, from, to);
     }
 
-    /// True if bytes are an unsigned number below 2^64: only digits, at least one.
+    /// True if bytes are an unsigned number below 2^64. Redis reads cursors and the ids of entries less strictly than
+    /// integers: white space, `+` and zeros may come first, and `-` may stand before zero.
     static boolean isUnsigned(byte[] bytes) {
-        if (bytes.length == 0 || bytes.length > DIGITS_MAX + 1) return false;
-        for (byte b : bytes) if (b < '0' || b > '9') return false;
-        if (bytes.length <= DIGITS_MAX) return true;
+        int first = firstDigit(bytes);
+        int digits = bytes.length - first;
+        if (digits == 0 || digits > DIGITS_MAX + 1) return false;
+        for (int i = first; i < bytes.length; i++) if (bytes[i] < '0' || bytes[i] > '9') return false;
+        for (int i = 0; i < first; i++) if (bytes[i] == '-') return bytes[first] == '0';
+        if (digits <= DIGITS_MAX) return true;
         // The first 19 digits are less than 10^19, and so fit into an unsigned number.
-        long head = -valueBelowZero(bytes, 0, DIGITS_MAX);
-        int lastDigit = bytes[DIGITS_MAX] - '0';
+        long head = -valueBelowZero(bytes, first, first + DIGITS_MAX);
+        int lastDigit = bytes[first + DIGITS_MAX] - '0';
         return Long.compareUnsigned(head, Long.divideUnsigned(-1L - lastDigit, 10)) <= 0;
     }
 
     /// Parses an unsigned number; the result has its 64 bits.
     static long unsigned(byte[] digits) {
-        return -valueBelowZero(digits, 0, digits.length);
+        return -valueBelowZero(digits, firstDigit(digits), digits.length);
+    }
+
+    /// The index behind white space, a sign and leading zeros. A zero at the end is not leading.
+    private static int firstDigit(byte[] bytes) {
+        int at = 0;
+        while (at < bytes.length && (bytes[at] == ' ' || '\t' <= bytes[at] && bytes[at] <= '\r')) at++;
+        if (at < bytes.length && (bytes[at] == '+' || bytes[at] == '-')) at++;
+        while (at < bytes.length - 1 && bytes[at] == '0') at++;
+        return at;
+    }
+
+    /// An argument whose sign is a direction.
+    ///
+    /// @throws Refusal if it is not a number, or is the lowest one, which has no positive counterpart
+    static long negatable(Execution execution, int place) {
+        long number = execution.integer(place);
+        if (number == Long.MIN_VALUE) {
+            throw new Refusal(
+                    "ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
+        }
+        return number;
     }
 
     /// An argument that is a count.

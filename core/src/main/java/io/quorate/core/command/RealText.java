@@ -1,12 +1,11 @@
 package io.quorate.core.command;
 
 import java.math.BigDecimal;
-import java.math.MathContext;
 
 /// Formats a double as Redis 7.2 and newer do.
 ///
-/// Whole numbers up to 2^62 have all their digits. Other numbers have the fewest digits that give the same number back:
-/// in plain notation unless that is much longer than the digits themselves, else as `1.5e+21`.
+/// Whole numbers up to 2^62 have all their digits. Other numbers have those of [GrisuDigits]: in plain notation unless
+/// that is much longer than the digits themselves, else as `1.5e+21`.
 public final class RealText {
     /// Largest whole number that Redis writes as an integer; doubles are exact there.
     private static final double INTEGER_MAX = 0x1p62;
@@ -20,18 +19,10 @@ public final class RealText {
         if (Double.isInfinite(value)) return value > 0 ? "inf" : "-inf";
         if (value == 0) return 1 / value < 0 ? "-0" : "0";
         if (Math.abs(value) <= INTEGER_MAX && value == Math.rint(value)) return Long.toString((long) value);
-        // Since JDK 19 `Double.toString` gives the shortest digits (Adams 2018, Giulietti 2020).
-        BigDecimal exact = new BigDecimal(Double.toString(Math.abs(value))).stripTrailingZeros();
-        // `Double.toString` never gives fewer than two digits, although one is enough for the smallest numbers.
-        if (exact.precision() == 2) exact = shorter(exact);
+        BigDecimal exact = GrisuDigits.of(Math.abs(value));
         String digits = exact.unscaledValue().toString();
         String sign = value < 0 ? "-" : "";
         return sign + (isPlain(digits.length(), -exact.scale()) ? exact.toPlainString() : scientific(digits, exact));
-    }
-
-    private static BigDecimal shorter(BigDecimal exact) {
-        BigDecimal rounded = exact.round(new MathContext(1)).stripTrailingZeros();
-        return rounded.doubleValue() == exact.doubleValue() ? rounded : exact;
     }
 
     /// True if `digits` digits times ten to the power of `exponent` are written in plain notation.

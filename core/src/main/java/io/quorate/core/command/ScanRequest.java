@@ -17,7 +17,7 @@ public record ScanRequest(long from, int count, HeadFilter filter) {
         Glob glob = Glob.ALL;
         int type = HeadFilter.ANY_TYPE;
         for (int place = 2; place < execution.count(); place += 2) {
-            if (place + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
+            if (place + 1 == execution.count()) throw new Refusal(Errors.unknownScanOption(execution.argument(place)));
             if (execution.says(place, "COUNT")) {
                 count = execution.integer(place + 1);
                 if (count < 1) throw new Refusal(Errors.SYNTAX);
@@ -26,7 +26,7 @@ public record ScanRequest(long from, int count, HeadFilter filter) {
             } else if (execution.says(place, "TYPE")) {
                 type = TypeName.parse(execution, place + 1).orElse(HeadFilter.NO_TYPE);
             } else {
-                throw new Refusal(Errors.SYNTAX);
+                throw new Refusal(Errors.unknownScanOption(execution.argument(place)));
             }
         }
         return new ScanRequest(from, (int) Math.min(count, KeyCursor.COUNT_MAX), new HeadFilter(glob, type));

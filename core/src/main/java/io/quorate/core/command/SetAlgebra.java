@@ -7,7 +7,6 @@ import static io.quorate.core.command.Command.Flag.WRITE;
 import static io.quorate.core.command.KeyRange.Use.ACCESS;
 import static io.quorate.core.command.KeyRange.Use.OW;
 import static io.quorate.core.command.KeyRange.Use.RO;
-import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Filling;
@@ -47,21 +46,18 @@ final class SetAlgebra {
                 storing(
                         limits,
                         "sinterstore",
-                        RW, // as Redis has it
                         COST_COMMON,
                         "Stores the members that are in all sets as a new set, and returns their number.",
                         Operation.INTERSECTION),
                 storing(
                         limits,
                         "sunionstore",
-                        OW,
                         COST_ALL,
                         "Stores the members that are in any of the sets as a new set, and returns their number.",
                         Operation.UNION),
                 storing(
                         limits,
                         "sdiffstore",
-                        OW,
                         COST_ALL,
                         "Stores the members that are in the first set and in no other as a new set, and returns their"
                                 + " number.",
@@ -83,16 +79,11 @@ final class SetAlgebra {
     }
 
     private static Command storing(
-            CommandLimits limits,
-            String name,
-            KeyRange.Use use,
-            String complexity,
-            String summary,
-            Operation operation) {
+            CommandLimits limits, String name, String complexity, String summary, Operation operation) {
         return Sets.named(name)
                 .arity(-3)
                 .flags(WRITE, DENYOOM)
-                .keys(KeyRange.one(1, use, UPDATE))
+                .keys(KeyRange.one(1, OW, UPDATE))
                 .keys(KeyRange.allFrom(2, RO, ACCESS))
                 .complexity(complexity)
                 .summary(summary)

@@ -14,6 +14,7 @@ import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// `XINFO`: a stream, its groups and their consumers.
 final class StreamInfo {
@@ -123,10 +124,15 @@ final class StreamInfo {
                     .with("pending", group.pendingCount())
                     .with("last-delivered-id", group.last())
                     .with("entries-read", orNull(group.readCount()))
-                    .with("lag", orNull(stream.lag(group)))
+                    .with("lag", lag(stream, group))
                     .reply());
         }
         return Reply.array(replies);
+    }
+
+    private static Reply lag(StreamEntries stream, ConsumerGroup group) {
+        OptionalLong lag = stream.lag(group);
+        return lag.isPresent() ? Reply.integer(lag.getAsLong()) : Reply.NULL;
     }
 
     private static Reply orNull(long count) {
@@ -189,7 +195,7 @@ final class StreamInfo {
                     .with("name", Reply.bulk(group.name()))
                     .with("last-delivered-id", group.last())
                     .with("entries-read", orNull(group.readCount()))
-                    .with("lag", orNull(stream.lag(group)))
+                    .with("lag", lag(stream, group))
                     .with("pel-count", group.pendingCount())
                     .with("pending", Reply.array(pending))
                     .with("consumers", fullConsumers(group, countMax))

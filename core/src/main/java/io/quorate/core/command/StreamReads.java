@@ -94,7 +94,7 @@ final class StreamReads {
             } else if (left > 0 && execution.says(at, "STREAMS")) {
                 if (left % 2 != 0) {
                     throw new Refusal("ERR Unbalanced '" + name + "' list of streams: for each stream key an ID"
-                            + (isOfGroup ? " or '>'" : ", '+', or '$'") + " must be specified.");
+                            + (isOfGroup ? " or '>'" : " or '$'") + " must be specified.");
                 }
                 keysFrom = at + 1;
             } else if (left > 1 && execution.says(at, "GROUP")) {

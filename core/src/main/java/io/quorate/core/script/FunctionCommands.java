@@ -67,7 +67,7 @@ public final class FunctionCommands {
               libraries with the new libraries (notice that even on this option there is a chance of failure
               in case of functions name collision with another library).
         HELP
-            Prints this help.\
+            Print this help.\
         """;
 
     private static final String ONE_PART = "request_policy:all_shards";

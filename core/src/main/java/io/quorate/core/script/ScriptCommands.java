@@ -51,7 +51,7 @@ public final class ScriptCommands {
         LOAD <script>
             Load a script into the scripts cache without executing it.
         HELP
-            Prints this help.\
+            Print this help.\
         """;
 
     private final Surroundings node;

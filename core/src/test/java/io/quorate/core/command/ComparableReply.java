@@ -2,6 +2,7 @@ package io.quorate.core.command;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -24,31 +25,46 @@ public final class ComparableReply {
             "keys");
     private static final Set<String> UNORDERED_PAIRS = Set.of("hgetall");
 
-    /// True if numbers are compared by value: scores have more digits in Redis 7.0.
+    /// No drawn time from now reaches this many seconds since 1970, and each drawn fixed time in the future does.
+    private static final long FIXED_SECONDS_MIN = 50_000_000_000L;
+
+    private final RedisVersion version;
+
+    /// True if strings may be scores.
     private final boolean hasScores;
 
     /// True if the types of RESP3 are told apart; else a reply has the form of RESP2.
     private final boolean isTyped;
 
-    private ComparableReply(boolean hasScores, boolean isTyped) {
+    private ComparableReply(RedisVersion version, boolean hasScores, boolean isTyped) {
+        this.version = version;
         this.hasScores = hasScores;
         this.isTyped = isTyped;
     }
 
+    /// For a comparison of Quorate with itself.
+    ///
     /// @param command the command that the reply belongs to
     public static String of(byte[][] command, Reply reply) {
-        return of(command, reply, false);
+        return of(RedisVersion.V7_4, command, reply);
     }
 
-    /// As above, but replies of different types in RESP3 are different, and all numbers are compared by value: scripts
-    /// return doubles with more digits in Redis 7.0.
-    public static String typed(byte[][] command, Reply reply) {
-        return reply.getClass().getSimpleName() + " " + of(command, reply, true);
+    /// For a comparison with a version of Redis.
+    public static String of(RedisVersion version, byte[][] command, Reply reply) {
+        return of(version, command, reply, false);
     }
 
-    private static String of(byte[][] command, Reply reply, boolean isTyped) {
+    /// As above, but replies of different types in RESP3 are different, and any string may be a score: scripts return
+    /// doubles as strings.
+    public static String typed(RedisVersion version, byte[][] command, Reply reply) {
+        return reply.getClass().getSimpleName() + " " + of(version, command, reply, true);
+    }
+
+    private static String of(RedisVersion version, byte[][] command, Reply reply, boolean isTyped) {
         String name = new String(command[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        return new ComparableReply(isTyped || name.startsWith("z"), isTyped).of(name, command, reply);
+        // `ZSCAN` of a large sorted set has 17 digits in every version.
+        if (name.equals("zscan")) version = RedisVersion.V7_0;
+        return new ComparableReply(version, isTyped || name.startsWith("z"), isTyped).of(name, command, reply);
     }
 
     private String of(String name, byte[][] command, Reply reply) {
@@ -66,26 +82,42 @@ public final class ComparableReply {
         if (UNORDERED_PAIRS.contains(name)) return pairs(elements);
         if (name.endsWith("scan") && elements.size() == 2) {
             List<Reply> found = elements(elements.get(1));
-            return text(elements.get(0)) + (name.equals("sscan") ? sorted(found) : pairs(found));
+            boolean isSingly = name.equals("sscan") || Arrays.stream(command).anyMatch(ComparableReply::isNoValues);
+            return text(elements.get(0)) + (isSingly ? sorted(found) : pairs(found));
         }
-        if (name.equals("xgroup") && reply instanceof Reply.Int) return "a number"; // of consumers or their entries
+        if (!elements.isEmpty() && name.matches("hp?(ttl|expiretime)")) return times(name, elements);
+        // Redis 7.0 creates a consumer only when it gets an entry.
+        if (!version.isFollowed() && name.equals("xgroup") && reply instanceof Reply.Int) return "a number";
         return text(name.startsWith("x") ? stable(reply) : reply);
     }
 
-    /// Properties of streams that depend on the time, on Redis's memory, or on its version: Redis 7.0 creates consumers
-    /// only when they get an entry, and counts what groups have read in another way.
-    private static final Set<String> VOLATILE = Set.of(
-            "idle",
-            "inactive",
-            "seen-time",
-            "active-time",
-            "radix-tree-nodes",
-            "radix-tree-keys",
-            "entries-read",
-            "lag");
+    private static boolean isNoValues(byte[] argument) {
+        return Execution.says(argument, "NOVALUES");
+    }
 
-    /// A reply about a stream without volatile properties, times of pending entries, and consumers that have none.
-    private static Reply stable(Reply reply) {
+    /// The times of fields, without those that depend on the clock.
+    private String times(String name, List<Reply> elements) {
+        long fixedMin = switch (name) {
+            case "hexpiretime" -> FIXED_SECONDS_MIN;
+            case "hpexpiretime" -> FIXED_SECONDS_MIN * 1000;
+            default -> Long.MAX_VALUE;
+        };
+        return elements.stream()
+                .map(each -> each instanceof Reply.Int(long time) && 0 < time && time < fixedMin ? "later" : text(each))
+                .toList()
+                .toString();
+    }
+
+    /// Properties of streams that depend on the time, or on Redis's memory.
+    private static final Set<String> VOLATILE = Set.of("idle", "seen-time", "radix-tree-nodes", "radix-tree-keys");
+    /// Times that are -1 until a consumer gets an entry.
+    private static final Set<String> ACTIVITY = Set.of("inactive", "active-time");
+    /// Properties of streams that Redis 7.0 lacks, or counts in another way.
+    private static final Set<String> CHANGED = Set.of("inactive", "active-time", "entries-read", "lag", "consumers");
+
+    /// A reply about a stream without volatile properties and times of pending entries. For Redis 7.0 also without
+    /// consumers that have no such entries.
+    private Reply stable(Reply reply) {
         List<Reply> elements = elements(reply);
         if (elements.isEmpty()) return reply;
         int last = elements.size() - 1;
@@ -96,13 +128,17 @@ public final class ComparableReply {
         for (int i = 0; i < elements.size(); i++) {
             Reply element = elements.get(i);
             boolean hasValue = element instanceof Reply.Bulk && i < last;
-            boolean isCount = hasValue
-                    && elements.get(i + 1) instanceof Reply.Int
-                    && string(element).equals("consumers");
-            if (isCount || hasValue && VOLATILE.contains(string(element))) i++;
-            else if (!(isPending && i == last - 1) && !isIdleConsumer(element)) kept.add(stable(element));
+            boolean isLeftOut = isPending && i == last - 1 || !version.isFollowed() && isIdleConsumer(element);
+            if (hasValue && isVolatile(string(element), elements.get(i + 1))) i++;
+            else if (!isLeftOut) kept.add(stable(element));
         }
         return reply instanceof Reply.Pairs ? new Reply.Pairs(kept) : Reply.array(kept);
+    }
+
+    private boolean isVolatile(String property, Reply value) {
+        if (VOLATILE.contains(property)) return true;
+        if (version.isFollowed()) return ACTIVITY.contains(property) && !value.equals(Reply.integer(-1));
+        return CHANGED.contains(property) && !(value instanceof Reply.Array);
     }
 
     private static boolean isIdleConsumer(Reply reply) {
@@ -203,7 +239,8 @@ public final class ComparableReply {
         Double score = hasScores && text.matches("-?(inf|[0-9][-+0-9.e]*)")
                 ? Scores.parse(text.getBytes(StandardCharsets.ISO_8859_1))
                 : null;
-        if (score != null) return number(score);
+        // Scores have more digits in Redis 7.0.
+        if (score != null && (!version.isFollowed() || text.equals("-0"))) return number(score);
         String shown = text.length() > 50
                 ? text.substring(0, 20) + "... " + text.length() + " bytes #" + text.hashCode()
                 : text;
@@ -211,6 +248,6 @@ public final class ComparableReply {
     }
 
     private static String number(double value) {
-        return "\"" + (value + 0.0) + "\""; // Redis keeps the sign of -0 in large sorted sets only
+        return "\"" + RealText.of(value + 0.0) + "\""; // Redis keeps the sign of -0 in large sorted sets only
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,24 +35,30 @@ class DeclarationsTest {
         try (RedisServer redis = RedisServer.start(folder)) {
             for (Command command : new CommandTable(DataCommands.all(CommandLimits.of(1))).listed()) {
                 Reply.Array answer = (Reply.Array) redis.run("COMMAND", "INFO", command.name());
-                if (answer.elements().getFirst() instanceof Reply.Array(List<Reply> info)) compare(command, info);
-                else assertThat(command.docs().since()).as(command.name()).isEqualTo("7.4.0");
+                if (answer.elements().getFirst() instanceof Reply.Array(List<Reply> info))
+                    compare(command, info, redis.version());
+                else
+                    assertThat(!redis.version().isFollowed()
+                                    && command.docs().since().equals("7.4.0"))
+                            .as("Redis has no %s", command.name())
+                            .isTrue();
             }
         }
     }
 
-    private static void compare(Command command, List<Reply> info) {
+    private static void compare(Command command, List<Reply> info, RedisVersion version) {
+        String changed = version.isFollowed() ? "" : command.name(); // the key of the exceptions above
         assertThat(text(info.get(0))).isEqualTo(command.name());
         assertThat((long) command.arity())
                 .as(command.name())
-                .isEqualTo(ARITIES_SINCE.getOrDefault(command.name(), number(info.get(1))));
+                .isEqualTo(ARITIES_SINCE.getOrDefault(changed, number(info.get(1))));
         assertThat(sorted(command.flags().stream()
                         .filter(flag -> flag != Command.Flag.MAY_REPLICATE) // Redis has it, too, and does not print it
                         .map(Command.Flag::printed)
                         .toList()))
                 .as(command.name())
                 .isEqualTo(sorted(texts(info.get(2)).stream()
-                        .filter(flag -> !flag.equals("noscript") || !SCRIPTED_SINCE.contains(command.name()))
+                        .filter(flag -> !flag.equals("noscript") || !SCRIPTED_SINCE.contains(changed))
                         .toList()));
         assertThat(command.aclCategories().stream()
                         .map(Command.Category::printed)
@@ -60,11 +67,14 @@ class DeclarationsTest {
                 .isEqualTo(texts(info.get(6)));
         assertThat(sorted(command.tips()))
                 .as(command.name())
-                .isEqualTo(TIPS_SINCE.getOrDefault(command.name(), sorted(texts(info.get(7)))));
+                .isEqualTo(TIPS_SINCE.getOrDefault(changed, sorted(texts(info.get(7)))));
+        // The destination of SINTERSTORE counts as read in Redis 7.0.
+        UnaryOperator<String> asSince = keys -> changed.equals("sinterstore") ? keys.replace("RW", "OW") : keys;
         assertThat(command.keys().stream().map(DeclarationsTest::print).toList())
                 .as(command.name())
                 .isEqualTo(elements(info.get(8)).stream()
                         .map(DeclarationsTest::printSpecification)
+                        .map(asSince)
                         .toList());
         assertThat(command.subcommands()).as(command.name()).hasSameSizeAs(elements(info.get(9)));
         for (Reply theirs : elements(info.get(9))) {
@@ -72,7 +82,7 @@ class DeclarationsTest {
                     .filter(sub -> sub.name().equals(text(elements(theirs).getFirst())))
                     .findAny()
                     .orElseThrow();
-            compare(ours, elements(theirs));
+            compare(ours, elements(theirs), version);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class DumpsTest {
     private static final long VALUE_BYTES_MAX = 1 << 20;
     private static final int VALUES = 150;
     private static final int STREAMS = 30;
+    private static final int TIMED_HASHES = 50;
     private static final int DAMAGED_PAYLOADS = 20_000;
     private static final String[] ZIPLIST = {
         "0161", "f2", "fe64", "c0e803", "f0a08601", "f0ffffff", "fefe", "d000943577", "e000e40b5402000000", "00"
@@ -110,22 +112,63 @@ class DumpsTest {
             for (int i = 0; i < STREAMS; i++) {
                 redis.run("DEL", "key");
                 redis.run("XADD", "key", "1", "n", "1");
-                var streams = new RandomStreams(random, () -> "key");
+                var streams = new RandomStreams(random, () -> "key", redis.version());
                 List<byte[][]> commands = new ArrayList<>();
                 for (int left = random.nextInt(300); left > 0; left--) commands.add(bytes(streams.next()));
                 redis.runAll(commands);
                 CommandRunner ours = holding(payload(redis.run("DUMP", "key")), where);
-                assertSameStream(redis, ours);
+                assertThat(stream(ours, redis.version())).isEqualTo(stream(redis));
                 take(redis, "key", payload(ours.run(bytes("DUMP"), bytes("k"))));
-                assertSameStream(redis, ours);
+                // The form that Redis 7.0 restores does not say whether a consumer has ever got an entry.
+                assertThat(stream(ours, redis.version()).replace("\"active-time\" :-1 ", ""))
+                        .isEqualTo(stream(redis));
             }
         }
     }
 
-    private static void assertSameStream(RedisServer redis, CommandRunner ours) throws IOException {
-        byte[][] theirs = bytes(List.of("XINFO", "STREAM", "key", "FULL", "COUNT", "0"));
-        byte[][] own = bytes(List.of("XINFO", "STREAM", "k", "FULL", "COUNT", "0"));
-        assertThat(ComparableReply.of(own, ours.run(own))).isEqualTo(ComparableReply.of(theirs, redis.run(theirs)));
+    private static String stream(RedisServer redis) throws IOException {
+        byte[][] request = bytes(List.of("XINFO", "STREAM", "key", "FULL", "COUNT", "0"));
+        return ComparableReply.of(redis.version(), request, redis.run(request));
+    }
+
+    private static String stream(CommandRunner ours, RedisVersion version) {
+        byte[][] request = bytes(List.of("XINFO", "STREAM", "k", "FULL", "COUNT", "0"));
+        return ComparableReply.of(version, request, ours.run(request));
+    }
+
+    /// Small and large hashes with deadlines of fields, from Redis to here and back.
+    @ParameterizedTest
+    @EnumSource
+    void deadlinesOfFieldsGoThereAndBack(CommandRunner.Where where, @TempDir Path folder) throws IOException {
+        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
+        try (RedisServer redis = RedisServer.start(folder, "--hash-max-listpack-entries", "20")) {
+            assumeTrue(redis.version().isFollowed(), "fields expire since Redis 7.4");
+            var random = new SplittableRandom(ComparisonSeed.of(where.name()));
+            for (int i = 0; i < TIMED_HASHES; i++) {
+                List<String> fields = IntStream.rangeClosed(0, random.nextInt(1 << random.nextInt(9)))
+                        .mapToObj(field -> field % 2 == 0 ? "" + field : "f" + field)
+                        .toList();
+                redis.run("DEL", "k");
+                List<byte[][]> commands = new ArrayList<>();
+                for (String field : fields) commands.add(bytes(List.of("HSET", "k", field, "" + random.nextLong())));
+                var expiry = new RandomFieldExpiry(random, () -> "k", () -> fields.get(random.nextInt(fields.size())));
+                for (int left = fields.size(); left > 0; left--) commands.add(bytes(expiry.next()));
+                commands.add(bytes(List.of("HSET", "k", "last", "never deleted")));
+                redis.runAll(commands);
+                CommandRunner ours = holding(payload(redis.run("DUMP", "k")), where);
+                assertSameHash(redis, ours, fields);
+                take(redis, "k", payload(ours.run(bytes("DUMP"), bytes("k"))));
+                assertSameHash(redis, ours, fields);
+            }
+        }
+    }
+
+    private static void assertSameHash(RedisServer redis, CommandRunner ours, List<String> fields) throws IOException {
+        byte[][] all = bytes(List.of("HGETALL", "k"));
+        assertThat(ComparableReply.of(all, ours.run(all))).isEqualTo(ComparableReply.of(all, redis.run(all)));
+        List<String> words = new ArrayList<>(List.of("HPEXPIRETIME", "k", "FIELDS", "" + fields.size()));
+        words.addAll(fields);
+        assertThat(ours.run(bytes(words))).isEqualTo(redis.run(bytes(words)));
     }
 
     private static byte[][] bytes(List<String> words) {

@@ -19,7 +19,7 @@ class GeoComparisonTest {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
-                List<byte[][]> commands = new RandomPositions(seed).next(LENGTH);
+                List<byte[][]> commands = new RandomPositions(seed, redis.version()).next(LENGTH);
                 CommandRunner.Where where = SequenceComparisonTest.where(seed);
                 if (SequenceComparisonTest.difference(redis, commands, where).isEmpty()) continue;
                 List<byte[][]> shortest = SequenceComparisonTest.shortened(redis, commands, where);

@@ -20,9 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs short random sequences of commands on Quorate and on a real Redis, which must cause the same events of keys, in
 /// the same order.
 ///
-/// Left out are `keymiss`, which Redis also has for missing keys among several, as those of `SINTER`, and consumers of
-/// a
-/// group that come and go: since 7.2 they exist even if they got nothing.
+/// Left out are `keymiss`, which Redis also has for missing keys among several, as those of `SINTER`, and with Redis
+/// 7.0 the consumers of a group that come and go: since 7.2 they exist even if they got nothing.
 class KeyEventsComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 1_000);
     private static final int LENGTH = 30;
@@ -43,7 +42,7 @@ class KeyEventsComparisonTest {
             subscriber.run("PSUBSCRIBE", PREFIX + "*");
             SortedMap<String, String> found = new TreeMap<>();
             for (long seed = first; seed < first + SEQUENCES && found.size() < SHOWN; seed++) {
-                List<byte[][]> commands = new RandomSequence(seed).next(LENGTH);
+                List<byte[][]> commands = new RandomSequence(seed, redis.version()).next(LENGTH);
                 compare(redis, subscriber, commands, seed, found);
             }
             if (!found.isEmpty()) fail(String.join("\n\n", found.values()));
@@ -73,8 +72,10 @@ class KeyEventsComparisonTest {
             List<String> there = eventsUntilMark(subscriber);
             here.clear();
             ours.run(commands.get(i));
-            there.removeIf(event -> CONSUMER.matcher(event).matches());
-            here.removeIf(event -> CONSUMER.matcher(event).matches());
+            if (!redis.version().isFollowed()) {
+                there.removeIf(event -> CONSUMER.matcher(event).matches());
+                here.removeIf(event -> CONSUMER.matcher(event).matches());
+            }
             if (!isSame || here.equals(there)) continue;
             isSame = false;
             String name = new String(commands.get(i)[0], StandardCharsets.ISO_8859_1);
@@ -101,6 +102,32 @@ class KeyEventsComparisonTest {
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /// Redis's sweep deletes the fields; here the next command does.
+    @Test
+    void fieldsThatExpireCauseTheEventsOfRedis(@TempDir Path folder) throws IOException {
+        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
+        try (RedisServer redis = RedisServer.start(folder, "--notify-keyspace-events", "EAn");
+                var subscriber = new RespConnection(redis.port())) {
+            assumeTrue(redis.version().isFollowed(), "fields expire since Redis 7.4");
+            subscriber.run("PSUBSCRIBE", PREFIX + "*");
+            var ours = new CommandRunner(CommandRunner.Where.STORE, VALUE_BYTES_MAX);
+            List<String> here = new ArrayList<>();
+            ours.keyEvents().want(EnumSet.complementOf(EnumSet.of(KeyEvents.Type.MISSED)));
+            ours.keyEvents().listen((event, key) -> here.add(event + " " + key));
+            List<String> there = new ArrayList<>();
+            for (String line : List.of("HSET h a 1 b 2 c 3", "HPEXPIRE h 1 FIELDS 2 a b", "HPEXPIRE h 1 FIELDS 1 c")) {
+                redis.run(Transcript.arguments(line));
+                ours.run(Transcript.arguments(line));
+                ours.advance(2);
+                Reply count = ours.run(Transcript.arguments("HLEN h"));
+                while (!redis.run("HLEN", "h").equals(count)) Thread.onSpinWait();
+                redis.run("PUBLISH", MARK, "");
+                there.addAll(eventsUntilMark(subscriber));
+            }
+            assertThat(here).isEqualTo(there).endsWith("hexpired h", "del h");
+        }
     }
 
     /// From Redis's own test of keyspace events.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NumbersTest {
@@ -54,8 +55,27 @@ class NumbersTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"+1, 1", "' 7', 7", "-0, 0", "000000000000000000001, 1", "+018446744073709551615, -1"})
+    void spaceSignAndZerosMayComeBeforeAnUnsignedNumber(String text, long bits) {
+        byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+        assertThat(Numbers.isUnsigned(bytes)).isTrue();
+        assertThat(Numbers.unsigned(bytes)).isEqualTo(bits);
+    }
+
+    @ParameterizedTest
     @ValueSource(
-            strings = {"", "-1", "+1", "1x", "18446744073709551616", "99999999999999999999", "000000000000000000001"})
+            strings = {
+                "",
+                "99999999999999999999",
+                "-1",
+                "+",
+                " ",
+                "1 ",
+                "0+1",
+                "1x",
+                "18446744073709551616",
+                "+99999999999999999999"
+            })
     void invalidUnsignedNumbersAreRefused(String text) {
         assertThat(Numbers.isUnsigned(text.getBytes(StandardCharsets.US_ASCII))).isFalse();
     }

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 
 /// Draws commands over a few keys, with numbers at their bounds, unusual options and invalid words.
 ///
-/// Excludes commands to which Redis 7.0 replies differently than 7.4, or than Quorate on purpose: see
+/// Excludes commands to which the given version of Redis replies differently than Quorate on purpose: see
 /// [RedisComparisonTest].
 public final class RandomCommands {
     private static final List<String> KEYS = List.of("a", "b", "c", "{a}d", "", "k\0\r\n\u00ff");
@@ -132,14 +132,24 @@ public final class RandomCommands {
             "9223372036854775808",
             "x");
 
+    /// Unusual ways to write the first cursor, and numbers that are no cursors.
+    private static final List<String> CURSORS = List.of("", " 0", "0 ", "+0", "-0", "00", "-1", "18446744073709551616");
+
     /// Conditions for times from now. `GT` and `LT` are left out: their result would depend on the millisecond.
     private static final List<String> FROM_NOW = List.of("NX", "xx", "nx", "jun\r\nk\0");
 
     private static final List<String> AT = List.of("NX", "xx", "Gt", "LT", "gt", "lT", "junk");
 
     private final SplittableRandom random;
+    private final RedisVersion version;
 
+    /// Draws only the commands that all versions have in common.
     public RandomCommands(long seed) {
+        this(seed, RedisVersion.V7_0);
+    }
+
+    public RandomCommands(long seed, RedisVersion version) {
+        this.version = version;
         random = new SplittableRandom(seed);
     }
 
@@ -241,11 +251,12 @@ public final class RandomCommands {
 
     private List<String> scan() {
         List<String> words = new ArrayList<>(List.of("scan", random.nextInt(5) == 0 ? "x" : "0", "count", "1000"));
+        if (version.isFollowed() && random.nextInt(4) == 0) words.set(1, oneOf(CURSORS));
         switch (random.nextInt(6)) {
             case 0 -> words.addAll(List.of("match", oneOf(List.of("*", "[^a]*", "\\a"))));
             case 1 -> words.addAll(List.of("TYPE", oneOf(List.of("string", "STRING", "hash", "junk"))));
             case 2 -> words.addAll(List.of("count", oneOf(List.of("0", "-1", "x"))));
-            case 3 -> words.add("match");
+            case 3 -> words.add(version.isFollowed() && random.nextBoolean() ? "novalues" : "match");
             default -> {}
         }
         return words;

@@ -14,8 +14,10 @@ public final class RandomPositions {
 
     private final List<String> words = new ArrayList<>();
     private final SplittableRandom random;
+    private final RedisVersion version;
 
-    public RandomPositions(long seed) {
+    public RandomPositions(long seed, RedisVersion version) {
+        this.version = version;
         random = new SplittableRandom(seed);
     }
 
@@ -89,7 +91,7 @@ public final class RandomPositions {
 
     /// Results without an order differ from 7.0, which looks at the neighbouring cells in another case.
     private void results() {
-        say(oneOf(List.of("ASC", "desc")));
+        if (!version.isFollowed() || random.nextInt(3) > 0) say(oneOf(List.of("ASC", "desc")));
         if (random.nextInt(3) == 0) say("WITHDIST");
         if (random.nextInt(3) == 0) say("withcoord");
         if (random.nextInt(3) == 0) say("WITHHASH");

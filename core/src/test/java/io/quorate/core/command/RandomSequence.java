@@ -4,11 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /// Draws short sequences of commands over a few keys of all types. Most commands are valid; some have a wrong type,
 /// number of arguments, option or number.
 ///
-/// Excludes commands to which Redis 7.0 replies differently than 7.4, or than Quorate on purpose: see
+/// Excludes commands to which the given version of Redis replies differently than Quorate on purpose: see
 /// [SequenceComparisonTest].
 public final class RandomSequence {
     private static final List<String> KEYS = List.of("a", "b", "c", "d");
@@ -27,10 +28,10 @@ public final class RandomSequence {
             "-9223372036854775808",
             "x",
             "1.5");
-    /// Without the lowest number: the range check of Redis 7.0 overflows with it.
+    /// Without the lowest number: the range check of Redis overflows with it.
     private static final List<String> OPERANDS =
             List.of("0", "1", "-1", "5", "100", "-100", "9223372036854775807", "x");
-    /// After this number `SORT` of Redis 7.0 refuses valid numbers, until another command has parsed one.
+    /// After this number `SORT` of Redis refuses valid numbers, until another command has parsed one.
     private static final String OVERFLOWING = "1e400";
 
     private static final List<String> SCORES = List.of(
@@ -55,16 +56,26 @@ public final class RandomSequence {
     private static final List<String> BOUNDS =
             List.of("0", "1", "(1", "2", "(2", "3", "-inf", "+inf", "(inf", "(0.1", "x", "(", "1.5");
     private static final List<String> NAMES = List.of("-", "+", "[a", "(a", "[c", "(c", "[", "(", "[zz", "a", "");
+    private static final List<String> MEMBERS = List.of("a", "b", "c", "aa", "1", "2", "10", "", "\u00ff\r\n");
     /// Longer than a head row.
     private static final String LONG = "long".repeat(600);
 
     private final SplittableRandom random;
     private final RandomStreams streams;
+    private final RandomFieldExpiry fieldExpiry;
+    private final RedisVersion version;
     private boolean hasOverflown;
 
+    /// Draws only the commands that all versions have in common.
     public RandomSequence(long seed) {
+        this(seed, RedisVersion.V7_0);
+    }
+
+    public RandomSequence(long seed, RedisVersion version) {
+        this.version = version;
         random = new SplittableRandom(seed);
-        streams = new RandomStreams(random, this::key);
+        streams = new RandomStreams(random, this::key, version);
+        fieldExpiry = new RandomFieldExpiry(random, this::key, this::member);
     }
 
     /// @param length number of commands, besides one that writes bits
@@ -75,10 +86,7 @@ public final class RandomSequence {
         commands.add(bytes(List.of("set", "bits", "\u0081a")));
         for (int i = 0; i < length; i++) {
             List<String> words = new ArrayList<>(command(random.nextInt(3) == 0 ? random.nextInt(6) : family % 6));
-            boolean isOtherwiseSince = words.getFirst().startsWith("bit")
-                    || words.getFirst().endsWith("rank")
-                    || words.getFirst().startsWith("xread")
-                    || words.getFirst().equals("xclaim");
+            boolean isOtherwiseSince = !version.isFollowed() && words.getFirst().matches("bit.*|.*rank|xread.*|xclaim");
             boolean isByChance =
                     words.getFirst().contains("rand") || words.getFirst().equals("spop");
             if (random.nextInt(60) == 0 && !isOtherwiseSince && !isByChance) {
@@ -99,13 +107,18 @@ public final class RandomSequence {
     private List<String> command(int family) {
         if (random.nextInt(12) == 0) return keyCommand();
         return switch (family) {
-            case 0 -> hash();
+            case 0 -> isNewer(3) ? fieldExpiry.next() : hash();
             case 1 -> set();
             case 2 -> list();
             case 3 -> random.nextBoolean() ? sortedSet() : sortedSetRange();
             case 4 -> streams.next();
             default -> bits();
         };
+    }
+
+    /// True once in so many calls, if the version has all that Quorate has.
+    private boolean isNewer(int calls) {
+        return version.isFollowed() && random.nextInt(calls) == 0;
     }
 
     /// Elements that are equal as text, and unsorted members of a set, are returned in any order: in these cases the
@@ -227,10 +240,14 @@ public final class RandomSequence {
             case 8, 9 -> List.of("lrange", key(), oneOf(INTEGERS), oneOf(INTEGERS));
             case 10 -> List.of("llen", key());
             case 11 -> List.of("lindex", key(), oneOf(INTEGERS));
-            case 12 -> List.of("lset", key(), oneOf(INTEGERS), value());
+            // Redis 7.4 cuts this index to 32 bits.
+            case 12 ->
+                List.of("lset", key(), version.isFollowed() ? integerBut("-?\\d{19}") : oneOf(INTEGERS), value());
             case 13, 14 ->
                 List.of("linsert", key(), oneOf(List.of("before", "AFTER", "before", "x")), member(), value());
-            case 15, 16 -> List.of("lrem", key(), oneOf(INTEGERS), member());
+            // Redis 7.0 accepts the lowest number.
+            case 15, 16 ->
+                List.of("lrem", key(), version.isFollowed() ? oneOf(INTEGERS) : integerBut("-\\d{19}"), member());
             case 17 -> List.of("ltrim", key(), oneOf(INTEGERS), oneOf(INTEGERS));
             case 18 -> positions();
             case 19 -> List.of("lmove", key(), key(), oneOf(SIDES), oneOf(SIDES));
@@ -240,6 +257,10 @@ public final class RandomSequence {
                         : counted(List.of("lmpop", oneOf(List.of("2", "2", "3", "0")), key(), key(), oneOf(SIDES)));
             default -> List.of("lrange", key(), "0", "-1");
         };
+    }
+
+    private String integerBut(String pattern) {
+        return oneOf(INTEGERS.stream().filter(each -> !each.matches(pattern)).toList());
     }
 
     private List<String> counted(List<String> command) {
@@ -252,7 +273,9 @@ public final class RandomSequence {
 
     private List<String> positions() {
         List<String> words = new ArrayList<>(List.of("lpos", key(), member()));
-        if (random.nextBoolean()) words.addAll(List.of("rank", oneOf(List.of("0", "1", "2", "-1", "-2", "x"))));
+        if (random.nextBoolean()) {
+            words.addAll(List.of("rank", oneOf(isNewer(3) ? INTEGERS : List.of("0", "1", "2", "-1", "-2", "x"))));
+        }
         if (random.nextBoolean()) words.addAll(List.of("count", oneOf(INTEGERS)));
         if (random.nextInt(3) == 0) words.addAll(List.of("maxlen", oneOf(INTEGERS)));
         return words;
@@ -270,8 +293,8 @@ public final class RandomSequence {
             case 12 -> several(List.of("zmscore", key()), 3, this::member);
             case 13 ->
                 switch (random.nextInt(3)) {
-                    case 0 -> List.of("zrank", key(), member());
-                    case 1 -> List.of("zrevrank", key(), member());
+                    case 0 -> rank("zrank");
+                    case 1 -> rank("zrevrank");
                     default -> algebra();
                 };
             default ->
@@ -281,6 +304,10 @@ public final class RandomSequence {
                     default -> scan("zscan");
                 };
         };
+    }
+
+    private List<String> rank(String name) {
+        return isNewer(2) ? List.of(name, key(), member(), "withscore") : List.of(name, key(), member());
     }
 
     private List<String> algebra() {
@@ -364,13 +391,13 @@ public final class RandomSequence {
         return switch (random.nextInt(13)) {
             case 0, 1, 2 -> List.of("setbit", key(), bit(), oneOf(List.of("0", "1", "1", "1", "2")));
             case 3 -> List.of("getbit", key(), oneOf(INTEGERS));
-            case 4 -> List.of("bitcount", "bits");
-            case 5 -> List.of("bitcount", "bits", oneOf(INTEGERS), oneOf(INTEGERS), oneOf(List.of("bit", "BYTE")));
+            case 4 -> List.of("bitcount", bitsKey());
+            case 5 -> List.of("bitcount", bitsKey(), oneOf(INTEGERS), oneOf(INTEGERS), oneOf(List.of("bit", "BYTE")));
             case 6 -> List.of("bitpos", key(), oneOf(List.of("0", "1", "1", "2")));
             case 7 ->
                 List.of(
                         "bitpos",
-                        "bits",
+                        bitsKey(),
                         oneOf(List.of("0", "1")),
                         oneOf(INTEGERS),
                         oneOf(INTEGERS),
@@ -381,6 +408,11 @@ public final class RandomSequence {
             case 11 -> List.of("set", "bits", oneOf(List.of("\u00ff\u0000\u0081", "ab", "\u0000\u0000", "\u00ff")));
             default -> common();
         };
+    }
+
+    /// Redis 7.0 checks a range only if the key exists.
+    private String bitsKey() {
+        return isNewer(2) ? key() : "bits";
     }
 
     /// The index of a bit, sometimes a high one, at which a value no longer fits into one row.
@@ -414,6 +446,7 @@ public final class RandomSequence {
     private List<String> scan(String name) {
         List<String> words = new ArrayList<>(List.of(name, key(), "0", "count", "1000"));
         if (random.nextBoolean()) words.addAll(List.of("match", oneOf(List.of("*", "[ab]*", "?"))));
+        if (isNewer(4)) words.add("novalues");
         return words;
     }
 
@@ -433,7 +466,12 @@ public final class RandomSequence {
     }
 
     private String member() {
-        return random.nextInt(40) == 0 ? LONG : oneOf(List.of("a", "b", "c", "aa", "1", "2", "10", "", "\u00ff\r\n"));
+        return random.nextInt(40) == 0 ? LONG : oneOf(MEMBERS);
+    }
+
+    /// All members and fields that are drawn.
+    public static List<String> members() {
+        return Stream.concat(MEMBERS.stream(), Stream.of(LONG)).toList();
     }
 
     private String value() {

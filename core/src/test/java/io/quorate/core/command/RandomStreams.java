@@ -7,8 +7,6 @@ import java.util.function.Supplier;
 
 /// Draws commands for streams. Their ids are small numbers, mostly ascending, so that replies do not depend on the
 /// time.
-///
-/// Redis 7.0 accepts `XSETID` below the highest deleted id, which is not drawn.
 final class RandomStreams {
     private static final List<String> GROUPS = List.of("g", "g", "g", "h", "none");
     private static final List<String> CONSUMERS = List.of("alice", "bob", "carol");
@@ -19,10 +17,12 @@ final class RandomStreams {
 
     private final SplittableRandom random;
     private final Supplier<String> key;
+    private final RedisVersion version;
     private long newest;
 
     /// @param key draws a key
-    RandomStreams(SplittableRandom random, Supplier<String> key) {
+    RandomStreams(SplittableRandom random, Supplier<String> key, RedisVersion version) {
+        this.version = version;
         this.random = random;
         this.key = key;
     }
@@ -74,7 +74,9 @@ final class RandomStreams {
 
     private List<String> setId() {
         newest += random.nextInt(3);
-        List<String> words = new ArrayList<>(List.of("xsetid", key.get(), newest + "-" + SEQUENCE_MAX));
+        // Redis 7.0 accepts an id below the highest deleted one.
+        String last = version.isFollowed() && random.nextBoolean() ? validId() : newest + "-" + SEQUENCE_MAX;
+        List<String> words = new ArrayList<>(List.of("xsetid", key.get(), last));
         if (random.nextInt(3) == 0) words.addAll(List.of("entriesadded", oneOf(List.of("0", "50", "1000", "-1"))));
         if (random.nextInt(3) == 0) words.addAll(List.of("maxdeletedid", id()));
         return words;
@@ -98,6 +100,7 @@ final class RandomStreams {
         if (random.nextBoolean()) words.addAll(List.of("count", oneOf(COUNTS)));
         words.add("streams");
         if (random.nextBoolean()) words.addAll(List.of(key.get(), key.get(), id(), id()));
+        else if (version.isFollowed() && random.nextInt(3) == 0) words.addAll(List.of(key.get(), special()));
         else words.addAll(List.of(key.get(), random.nextInt(8) == 0 ? "$" : id()));
         return words;
     }
@@ -125,7 +128,13 @@ final class RandomStreams {
         if (random.nextBoolean()) words.addAll(List.of("count", oneOf(COUNTS)));
         if (random.nextInt(6) == 0) words.add("noack");
         words.addAll(List.of("streams", key.get(), random.nextInt(4) == 0 ? id() : ">"));
+        if (version.isFollowed() && random.nextInt(20) == 0) words.set(words.size() - 1, special());
         return words;
+    }
+
+    /// A sign in place of an id. Redis 7.0 does not know `+`.
+    private String special() {
+        return oneOf(List.of("+", "+", "$", ">"));
     }
 
     private List<String> pending() {
@@ -178,7 +187,7 @@ final class RandomStreams {
     /// An id that an entry may have.
     private String id() {
         if (random.nextInt(40) == 0)
-            return oneOf(List.of("x", "0-0", "-", "18446744073709551615-18446744073709551615"));
+            return oneOf(List.of("x", "0-0", "-", "+1-01", " 2", "18446744073709551615-18446744073709551615"));
         return validId();
     }
 

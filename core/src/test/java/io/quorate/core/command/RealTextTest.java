@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Doubles as Redis 7.4 formats them. Redis 7.0 writes 17 digits, so only some numbers look the same there.
 class RealTextTest {
-    private static final int NUMBERS = 2_000;
+    private static final int NUMBERS = Integer.getInteger("sequences", 5_000);
     private static final long WHOLE_MAX = 100_000_000_000_000_000L;
 
     @ParameterizedTest
@@ -42,6 +42,7 @@ class RealTextTest {
         "1e19, 1e+19",
         "1e20, 1e+20",
         "1e21, 1e+21",
+        "1.1951e21, 1195100000000000100000", // Redis misses the fewest digits
         "123456789012, 123456789012",
         "100000000.5, 100000000.5",
         "0.001, 0.001",
@@ -64,9 +65,9 @@ class RealTextTest {
         assertThat(RealText.of(value)).isEqualTo(text);
     }
 
-    /// Compares whole numbers below 10^17 and fractions with few digits.
+    /// Compares whole numbers below 10^17 and fractions with few digits; with Redis 7.4 any number.
     @Test
-    void numbersAreWrittenAsByAllVersionsOfRedis(@TempDir Path folder) throws IOException {
+    void numbersAreWrittenAsByRedis(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         var random = new SplittableRandom(ComparisonSeed.FIRST);
         try (RedisServer redis = RedisServer.start(folder)) {
@@ -74,17 +75,28 @@ class RealTextTest {
                 double value = random.nextLong(-WHOLE_MAX, WHOLE_MAX) >> random.nextInt(57);
                 double fraction = value / (1 << random.nextInt(7));
                 if (Math.abs(fraction) > 0.001 && new BigDecimal(fraction).precision() <= 15) value = fraction;
-                redis.run("ZADD", "key", new BigDecimal(value).toPlainString(), "member");
+                if (redis.version().isFollowed() && random.nextBoolean()) value = any(random);
+                redis.run("ZADD", "key", Double.toString(value), "member");
                 var score = (Reply.Bulk) redis.run("ZSCORE", "key", "member");
                 assertThat(RealText.of(value)).isEqualTo(new String(score.bytes(), StandardCharsets.US_ASCII));
             }
         }
     }
 
+    /// A short decimal, a power of two, or any bits.
+    private static double any(SplittableRandom random) {
+        return switch (random.nextInt(5)) {
+            case 0, 1 ->
+                Double.parseDouble(random.nextInt(1, 1 << random.nextInt(1, 31)) + "e" + random.nextInt(-30, 30));
+            case 2 -> Math.scalb(1.0, random.nextInt(-1074, 1024));
+            default -> Double.longBitsToDouble(random.nextLong(1, Double.doubleToLongBits(Double.MAX_VALUE)));
+        };
+    }
+
     @Test
     void aWrittenNumberIsReadAsTheSameNumber() {
         var random = new SplittableRandom(2);
-        for (int i = 0; i < 100 * NUMBERS; i++) {
+        for (int i = 0; i < 200_000; i++) {
             double value = Double.longBitsToDouble(random.nextLong());
             if (!Double.isFinite(value)) continue;
             assertThat(Double.parseDouble(RealText.of(value))).isEqualTo(value);

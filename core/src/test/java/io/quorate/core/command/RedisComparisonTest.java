@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Runs random commands on Quorate and on a real Redis, which must give the same replies.
 ///
-/// Debian has Redis 7.0; Quorate follows 7.4. Known differences, none of which is drawn:
-/// - `SET ... IFEQ` is Valkey's; Redis 7.0 returns a syntax error.
-/// - `SCAN` accepts any number as a cursor in 7.0, with spaces and signs, and only digits since 7.2.
+/// Known differences, none of which is drawn:
+/// - `SET ... IFEQ` is Valkey's; Redis returns a syntax error.
+/// - For Redis 7.0 only: `SCAN` accepts other cursors there, such as negative numbers.
 /// - `OBJECT HELP` describes Quorate. `OBJECT ENCODING` depends on a value's history in Redis, and only on the value in
 ///   Quorate. `OBJECT REFCOUNT` shows that Redis shares small numbers. `OBJECT IDLETIME` is refused by Quorate, which
 ///   does not track it.
@@ -66,7 +66,7 @@ class RedisComparisonTest {
         long seed = ComparisonSeed.of(where.name());
         var ours = new CommandRunner(where, VALUE_BYTES_MAX);
         ours.advance(System.currentTimeMillis() - ours.nowMillis());
-        var commands = new RandomCommands(seed);
+        var commands = new RandomCommands(seed, redis.version());
         var shown = new ArrayDeque<String>();
         for (int i = 0; i < COMMANDS; i++) {
             byte[][] command = commands.next();

@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Locale;
 
 /// A real `redis-server` on a free port of this machine, with one connection.
+///
+/// Comparisons run the program that the environment variable `QUORATE_COMPARED_REDIS` names, else the one on the path.
 public final class RedisServer implements AutoCloseable {
     private static final String PROGRAM = "redis-server";
+    private static final String COMPARED = System.getenv().getOrDefault("QUORATE_COMPARED_REDIS", PROGRAM);
 
-    /// In Redis 7.0, `SORT` refuses valid numbers after any command has parsed one that was out of range. This command
+    /// In Redis, `SORT` refuses valid numbers after any command has parsed one that was out of range. This command
     /// parses a valid number, which resets that state, and writes nothing.
     private static final byte[][] FORGETTING = {
         {'z', 'a', 'd', 'd'}, {'n', 'o', 'n', 'e'}, {'x', 'x'}, {'1'}, {'m'},
@@ -25,26 +28,45 @@ public final class RedisServer implements AutoCloseable {
 
     private final Process process;
     private final RespConnection connection;
+    private final RedisVersion version;
 
-    private RedisServer(Process process, RespConnection connection) {
+    private RedisServer(Process process, RespConnection connection) throws IOException {
         this.process = process;
         this.connection = connection;
+        String about = new String(((Reply.Bulk) connection.run("INFO", "server")).bytes(), StandardCharsets.UTF_8);
+        version = about.contains("redis_version:7.4.") ? RedisVersion.V7_4 : RedisVersion.V7_0;
     }
 
+    /// True if there is a Redis to compare with. A named program that is missing fails in [#start].
     public static boolean isInstalled() {
+        return !COMPARED.equals(PROGRAM) || isOnPath();
+    }
+
+    public static boolean isOnPath() {
         for (String folder : System.getenv("PATH").split(":", -1)) {
             if (Files.isExecutable(Path.of(folder, PROGRAM))) return true;
         }
         return false;
     }
 
+    /// Starts the Redis that Quorate is compared with.
+    ///
     /// @param folder working directory of the server
     /// @param options names and values of settings in turn, in addition to those that keep the server from writing
     ///     files
     public static RedisServer start(Path folder, String... options) throws IOException {
+        return launch(COMPARED, folder, options);
+    }
+
+    /// As [#start], but always the Redis on the path, which has the version of `redis-cli`.
+    public static RedisServer startFromPath(Path folder, String... options) throws IOException {
+        return launch(PROGRAM, folder, options);
+    }
+
+    private static RedisServer launch(String program, Path folder, String... options) throws IOException {
         int port = freePort();
         List<String> command = new ArrayList<>(
-                List.of(PROGRAM, "--port", "" + port, "--bind", "127.0.0.1", "--save", "", "--daemonize", "no"));
+                List.of(program, "--port", "" + port, "--bind", "127.0.0.1", "--save", "", "--daemonize", "no"));
         command.addAll(List.of("--dir", folder.toString()));
         command.addAll(List.of(options));
         ProcessBuilder server = new ProcessBuilder(command).redirectErrorStream(true);
@@ -105,6 +127,10 @@ public final class RedisServer implements AutoCloseable {
 
     public Reply run(String... arguments) throws IOException {
         return connection.run(arguments);
+    }
+
+    public RedisVersion version() {
+        return version;
     }
 
     /// The port of the server.

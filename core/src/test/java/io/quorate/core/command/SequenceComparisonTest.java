@@ -18,12 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs short random sequences of commands on Quorate and on a real Redis, which must give the same replies. A sequence
 /// with a difference is shortened and printed as lines for `redis-cli`.
 ///
-/// Debian has Redis 7.0; Quorate follows 7.4. Known differences, none of which is drawn or compared:
-/// - Scores are written with 17 digits in 7.0, and with the fewest that identify them since 7.2: `0.1`.
-/// - `BITCOUNT` and `BITPOS` of a missing key do not check their other arguments in 7.0.
-/// - `ZRANK ... WITHSCORE` is newer than 7.0, and so is the lower bound of `RANK` in `LPOS`.
+/// Not drawn or compared:
+/// - With Redis 7.0, all that has changed up to 7.4: see `docs/differences.md`.
 /// - Ranges of names have no meaning if scores differ, so they are only used on a set with one score.
-/// - `SORT` in 7.0 is misled by an earlier number that was out of range.
+/// - `SORT` in Redis is misled by an earlier number that was out of range.
 /// - Unordered replies are compared as sets, and random ones by their size.
 class SequenceComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 5_000);
@@ -39,7 +37,7 @@ class SequenceComparisonTest {
         try (RedisServer redis = RedisServer.start(folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX)) {
             SortedMap<String, String> found = new TreeMap<>();
             for (long seed = first; seed < first + SEQUENCES && found.size() < SHOWN; seed++) {
-                List<byte[][]> commands = new RandomSequence(seed).next(LENGTH);
+                List<byte[][]> commands = new RandomSequence(seed, redis.version()).next(LENGTH);
                 if (seed % 3 == 0) commands = overDatabases(commands, new SplittableRandom(seed));
                 CommandRunner.Where where = where(seed);
                 String whole = difference(redis, commands, where);
@@ -104,10 +102,10 @@ class SequenceComparisonTest {
         var ours = new CommandRunner(
                 where, isInPieces ? new CommandLimits(VALUE_BYTES_MAX, 3, 1 << 27) : CommandLimits.of(VALUE_BYTES_MAX));
         for (int i = 0; i < commands.size(); i++) {
-            String there = ComparableReply.of(commands.get(i), expected.get(i));
+            String there = ComparableReply.of(redis.version(), commands.get(i), expected.get(i));
             String here;
             try {
-                here = ComparableReply.of(commands.get(i), ours.run(commands.get(i)));
+                here = ComparableReply.of(redis.version(), commands.get(i), ours.run(commands.get(i)));
             } catch (RuntimeException | AssertionError bug) {
                 here = "threw " + bug;
             }

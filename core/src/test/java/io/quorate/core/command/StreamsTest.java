@@ -28,7 +28,7 @@ class StreamsTest {
         try (RedisServer redis = RedisServer.start(folder)) {
             var ours = new CommandRunner(where, VALUE_BYTES_MAX);
             var random = new SplittableRandom(ComparisonSeed.of(where.name()));
-            var streams = new RandomStreams(random, () -> random.nextInt(4) == 0 ? "a" : "b");
+            var streams = new RandomStreams(random, () -> random.nextInt(4) == 0 ? "a" : "b", redis.version());
             List<byte[][]> done = new ArrayList<>();
             for (int i = 0; i < COMMANDS; i++) {
                 boolean isFilling = random.nextInt(3) > 0;
@@ -79,10 +79,22 @@ class StreamsTest {
     private static void compare(byte[][] command, CommandRunner ours, RedisServer redis, List<byte[][]> done)
             throws IOException {
         done.add(command);
-        assertThat(ComparableReply.of(command, ours.run(command)))
+        assertThat(ComparableReply.of(redis.version(), command, ours.run(command)))
                 .as(() -> ComparableReply.lines(done.subList(Math.max(0, done.size() - 30), done.size())))
                 .isEqualTo(ComparableReply.of(
-                        command, redis.runAll(List.<byte[][]>of(command)).getFirst()));
+                        redis.version(),
+                        command,
+                        redis.runAll(List.<byte[][]>of(command)).getFirst()));
+    }
+
+    /// `ENTRIESREAD` may name more entries than there are; Redis then reports a negative lag.
+    @Test
+    void aLagOfMinusOneIsNotUnknown() {
+        var runner = new CommandRunner(CommandRunner.Where.STORE, VALUE_BYTES_MAX);
+        run(runner, "XADD s 1 name value");
+        run(runner, "XGROUP CREATE s g $ ENTRIESREAD 2");
+        byte[][] groups = Transcript.arguments("XINFO GROUPS s");
+        assertThat(ComparableReply.of(groups, runner.run(groups))).endsWith("\"lag\" :-1]]");
     }
 
     /// The cost of a command is the number of rows that it writes: it must not grow with the stream.
@@ -127,7 +139,7 @@ class StreamsTest {
             > XADD s 1-1 a 1
             "1-1"
             > XREAD STREAMS s t 0
-            (error) ERR Unbalanced 'xread' list of streams: for each stream key an ID, '+', or '$' must be specified.
+            (error) ERR Unbalanced 'xread' list of streams: for each stream key an ID or '$' must be specified.
             > XREADGROUP GROUP g c STREAMS s t 0
             (error) ERR Unbalanced 'xreadgroup' list of streams: for each stream key an ID or '>' must be specified.
             > XREAD STREAMS s +

@@ -17,7 +17,7 @@ final class HelpText {
         all.add(new Reply.Simple(container + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:"));
         lines.lines().forEach(line -> all.add(new Reply.Simple(line)));
         all.add(new Reply.Simple("HELP"));
-        all.add(new Reply.Simple("    Prints this help."));
+        all.add(new Reply.Simple("    Print this help."));
         Reply reply = Reply.array(List.copyOf(all));
         return Command.named(container.toLowerCase(Locale.ROOT) + "|help")
                 .arity(2)

@@ -63,7 +63,7 @@ final class LatencyCommands {
                         .syntax("event")
                         .does(this::history))
                 .subcommand(named("reset", -2, "2.8.13", "Forgets the samples of events.")
-                        .tips("request_policy:all_nodes", "response_policy:all_succeeded")
+                        .tips("request_policy:all_nodes", "response_policy:agg_sum")
                         .syntax("[event [event ...]]")
                         .does(this::reset))
                 .subcommand(asking("histogram", -2, "7.0.0", "Returns the distribution of commands' latencies.")

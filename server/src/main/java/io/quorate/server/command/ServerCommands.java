@@ -80,7 +80,7 @@ final class ServerCommands {
                         .does(this::backUp),
                 named("wait")
                         .arity(3)
-                        .flags(NOSCRIPT, BLOCKING)
+                        .flags(BLOCKING)
                         .group("generic")
                         .categories(Command.Category.CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:agg_min")
@@ -154,6 +154,8 @@ final class ServerCommands {
         long wanted = Arguments.integer(execution, 1, Errors.NOT_AN_INTEGER);
         long millis = Arguments.integer(execution, 2, "ERR timeout is not an integer or out of range");
         if (millis < 0) throw new Refusal("ERR timeout is negative");
+        // A script does not wait, as in Redis. It may run for a client of another node.
+        if (execution.isInScript()) return Reply.integer(((Connection) execution.caller()).copyCount());
         Connection connection = ClientConnection.of(execution.caller()).connection();
         // A transaction does not wait, as in Redis.
         if (connection.isInTransaction()) return Reply.integer(connection.copyCount());

@@ -194,7 +194,7 @@ final class RedisFunctions {
         if (count < 2) throw error("redis.log() requires two arguments or more.");
         if (!Lua.isNumber(thread, 1)) throw error("First argument must be a number (log level).");
         int level = (int) Lua.toNumber(thread, 1);
-        if (level < 0 || level > LOG_WARNING) throw error("Invalid debug level.");
+        if (level < 0 || level > LOG_WARNING) throw error("Invalid log level.");
         if (level < LOG_NOTICE || !mayLog()) return 0;
         StringBuilder text = new StringBuilder();
         for (int place = 2; place <= count && text.length() < LOG_LINE_BYTES_MAX; place++) {

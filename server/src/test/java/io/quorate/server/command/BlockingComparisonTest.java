@@ -48,6 +48,7 @@ class BlockingComparisonTest {
             "BZPOPMAX z2 0",
             "BZMPOP 0 2 z1 z2 MAX COUNT 2",
             "XREAD BLOCK 0 STREAMS x1 x2 $ $",
+            "XREAD BLOCK 0 STREAMS x2 +",
             "XREAD BLOCK 0 COUNT 1 STREAMS x2 3-0",
             "XREADGROUP GROUP g c BLOCK 0 STREAMS x1 >",
             "XREADGROUP GROUP g d BLOCK 0 COUNT 1 STREAMS x1 >",
@@ -141,6 +142,7 @@ class BlockingComparisonTest {
                 boolean isBlocking = random.nextInt(3) > 0 && client != clients.getLast();
                 List<String> some = isBlocking ? BLOCKING : OTHERS;
                 String request = some.get(random.nextInt(some.size()));
+                if (!redis.version().isFollowed() && request.endsWith("+")) continue; // since 7.4
                 if (client.isBlocked(control)) continue;
                 for (String each : request.split(" \\| ", -1)) client.ask(each, control);
             }

@@ -7,6 +7,7 @@ import io.quorate.server.RunningNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,12 +21,24 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /// Compares the reply to `COMMAND` with the existing commands, and with Redis's reply.
 class CommandTest {
+    private static final String TO_ALL_NODES = "[request_policy:all_nodes, response_policy:all_succeeded], []]";
+
     @TempDir
     private Path folder;
 
-    /// Differences of Redis 7.4 from Debian's 7.0, and of Quorate from both.
+    /// Differences of Quorate from Redis 7.4: what the description here has, and what that of Redis has in its place.
+    private static final Map<String, List<String>> DIFFERENT = Map.of(
+            "cluster|shards", List.of("[stale]", "[loading, stale]"),
+            "cluster|slots", List.of("[stale]", "[loading, stale]"),
+            "client|setinfo", List.of("[], []]", TO_ALL_NODES),
+            "client|setname", List.of("[], []]", TO_ALL_NODES),
+            "config|resetstat", List.of("[], []]", TO_ALL_NODES),
+            "config|rewrite", List.of("[], []]", TO_ALL_NODES));
+
+    /// Differences of Redis 7.4 from Debian's 7.0.
     private static final Map<String, String> NEWER = Map.of(
-            "client|reply", "refused inside MULTI here",
+            "sinterstore", "only writes its destination since then",
+            "latency|reset", "its replies are added since then",
             "wait", "marked as blocking since 7.2",
             "command|getkeys", "without arguments since 7.2",
             "command|getkeysandflags", "without arguments since 7.2",
@@ -47,10 +60,14 @@ class CommandTest {
                 var ours = new Jedis("127.0.0.1", node.port());
                 var theirs = new Jedis("127.0.0.1", redis.port())) {
             Map<String, String> differences = new TreeMap<>();
+            boolean isOlder = !redis.version().isFollowed();
             for (String name : names(ours)) {
-                Object[] pair = {described(ours, name), described(theirs, name)};
-                if (pair[1] == null || NEWER.containsKey(name)) continue; // Quorate's own, or newer than 7.0
-                if (!pair[0].equals(pair[1])) differences.put(name, pair[0] + " but Redis: " + pair[1]);
+                String here = Objects.requireNonNull(described(ours, name, isOlder));
+                String there = described(theirs, name, isOlder);
+                if (there == null || isOlder && NEWER.containsKey(name)) continue; // Quorate's own, or newer than 7.0
+                List<String> different = isOlder ? null : DIFFERENT.get(name);
+                if (different != null) here = here.replace(different.getFirst(), different.getLast());
+                if (!here.equals(there)) differences.put(name, here + " but Redis: " + there);
             }
             assertThat(differences).isEmpty();
         }
@@ -61,12 +78,12 @@ class CommandTest {
     }
 
     /// Arity, flags, positions of keys, categories, tips and key specifications; null if there is no such command.
-    private static @Nullable String described(Jedis jedis, String name) {
+    private static @Nullable String described(Jedis jedis, String name, boolean isOlder) {
         Object reply = ((List<?>) jedis.sendCommand(Protocol.Command.COMMAND, "INFO", name)).getFirst();
         if (!(reply instanceof List<?> entry)) return null;
         return List.of(
                         text(entry.get(1)),
-                        flags(name, entry.get(2)),
+                        flags(name, entry.get(2), isOlder),
                         text(entry.get(3)),
                         text(entry.get(4)),
                         text(entry.get(5)),
@@ -76,9 +93,9 @@ class CommandTest {
                 .toString();
     }
 
-    private static Set<String> flags(String name, Object words) {
+    private static Set<String> flags(String name, Object words, boolean isOlder) {
         Set<String> flags = sorted(words);
-        if (SCRIPTED_SINCE.contains(name)) flags.remove("noscript");
+        if (isOlder && SCRIPTED_SINCE.contains(name)) flags.remove("noscript");
         return flags;
     }
 

@@ -72,8 +72,8 @@ class GeneratedComparisonTest {
     private static List<byte[][]> commands(long seed) {
         return switch ((int) (seed % 10)) {
             case 0 -> new RandomCounts(seed).next(LENGTH);
-            case 1, 2 -> new RandomPositions(seed).next(LENGTH);
-            default -> new RandomSequence(seed).next(LENGTH);
+            case 1, 2 -> new RandomPositions(seed, redis.version()).next(LENGTH);
+            default -> new RandomSequence(seed, redis.version()).next(LENGTH);
         };
     }
 
@@ -112,7 +112,7 @@ class GeneratedComparisonTest {
         ours.run("HELLO", protocol);
     }
 
-    /// Redis 7.0 refuses valid numbers in `SORT` after others: [RedisServer] prevents it where it sees the command.
+    /// Redis refuses valid numbers in `SORT` after others: [RedisServer] prevents it where it sees the command.
     private static boolean isSort(byte[][] command) {
         return new String(command[0], ISO_8859_1).startsWith("sort");
     }
@@ -140,9 +140,9 @@ class GeneratedComparisonTest {
         List<Reply> expected = redis.runAll(requests);
         List<Reply> actual = ours.runAll(requests);
         for (int i = 0; i < requests.size(); i++) {
-            assertThat(ComparableReply.typed(commands.get(i), actual.get(i)))
+            assertThat(ComparableReply.typed(redis.version(), commands.get(i), actual.get(i)))
                     .as("seed %d:%n%s", seed, ComparableReply.lines(requests.subList(0, i + 1)))
-                    .isEqualTo(ComparableReply.typed(commands.get(i), expected.get(i)));
+                    .isEqualTo(ComparableReply.typed(redis.version(), commands.get(i), expected.get(i)));
         }
     }
 

@@ -46,7 +46,7 @@ class PublishCommandsTest extends BesideRedis {
                 "HELLO 3 | SUBSCRIBE a | PUBSUB CHANNELS | PUBSUB NUMSUB a | GET x | PING | UNSUBSCRIBE",
             })
     void theSameIsAnsweredAsByRedis(String requests) throws IOException {
-        String expected = RunningNode.talk(redis.port(), lines(requests));
+        String expected = reworded(RunningNode.talk(redis.port(), lines(requests)));
         String got = node.talk(lines(requests));
         assertThat(withoutGreeting(got)).as(requests).isEqualTo(withoutGreeting(expected));
     }
@@ -59,8 +59,10 @@ class PublishCommandsTest extends BesideRedis {
     /// As Redis since 7.2; Debian's 7.0 puts the message before the reply, and so into the middle of that of `EXEC`.
     @Test
     void ownMessagesFollowTheReply() throws IOException {
-        String got = node.talk(lines("HELLO 3 | SUBSCRIBE a | SET k v | PUBLISH a 1 | GET k | MULTI | PUBLISH a 2"
-                + " | SET k w | EXEC | PING"));
+        String requests =
+                "HELLO 3 | SUBSCRIBE a | SET k v | PUBLISH a 1 | GET k | MULTI | PUBLISH a 2 | SET k w | EXEC | PING";
+        if (redis.version().isFollowed()) theSameIsAnsweredAsByRedis(requests);
+        String got = node.talk(lines(requests));
         assertThat(got.substring(got.indexOf(">")).replace("\r\n", " "))
                 .isEqualTo(">3 $9 subscribe $1 a :1 +OK :1 >3 $7 message $1 a $1 1 $1 v"
                         + " +OK +QUEUED +QUEUED *2 :1 +OK >3 $7 message $1 a $1 2 +PONG +OK ");

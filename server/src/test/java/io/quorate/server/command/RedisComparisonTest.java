@@ -1,10 +1,13 @@
 package io.quorate.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.core.command.RespConnection;
 import io.quorate.server.BesideRedis;
 import io.quorate.server.RunningNode;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +46,6 @@ class RedisComparisonTest extends BesideRedis {
                 "MULTI | SELECT 6 | GET k | SELECT 16 | DBSIZE | EXEC | GET k | RESET | GET k | FLUSHALL",
                 "CONFIG GET databases",
                 "AUTH x",
-                "AUTH a b",
                 "AUTH a b c",
                 "AUTH default anything",
                 "HELLO x",
@@ -51,7 +53,6 @@ class RedisComparisonTest extends BesideRedis {
                 "HELLO 4",
                 "HELLO 3 foo",
                 "HELLO 3 AUTH a",
-                "HELLO 3 AUTH a b",
                 "HELLO 3 SETNAME",
                 "HELLO 2 SETNAME 'a b'",
                 "RESET",
@@ -202,6 +203,46 @@ class RedisComparisonTest extends BesideRedis {
         String bytes = inThree.replace(" | ", "\r\n") + "\r\nQUIT\r\n";
         String expected = RunningNode.talk(redis.port(), bytes);
         assertThat(steady(withoutGreeting(node.talk(bytes)))).as(inThree).isEqualTo(steady(withoutGreeting(expected)));
+    }
+
+    /// Redis 7.4 gives no reply to a wrong password if an earlier reply has not left yet, so nothing is sent ahead.
+    @ParameterizedTest
+    @ValueSource(strings = {"AUTH a b", "HELLO 3 AUTH a b"})
+    void wrongPasswordsAreRefusedAlike(String request) throws IOException {
+        try (var theirs = new RespConnection(redis.port());
+                var ours = new RespConnection(node.port())) {
+            for (String protocol : List.of("2", "3")) {
+                theirs.run("HELLO", protocol);
+                ours.run("HELLO", protocol);
+                assertThat(ours.run(request.split(" "))).isEqualTo(theirs.run(request.split(" ")));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CLIENT SETINFO lib-name x | CLIENT SETINFO lib-ver 1 | CLIENT SETINFO foo x",
+                "CLIENT SETINFO lib-name 'a b' | CLIENT SETINFO lib-name",
+                "CLIENT NO-TOUCH on | CLIENT NO-TOUCH maybe",
+                "CLIENT KILL MAXAGE 99999 | CLIENT KILL MAXAGE x | CLIENT KILL MAXAGE 0",
+                "COMMAND GETKEYS get | COMMAND GETKEYS ping | COMMAND GETKEYSANDFLAGS sinterstore a b",
+                "COMMAND GETKEYSANDFLAGS hexpire h 1 FIELDS 1 a",
+                "HSET h a 1 b 2 | HEXPIRE h 1000 FIELDS 1 a | HTTL h FIELDS 2 b c | HPERSIST h FIELDS 2 a b | DEL h",
+                "ZADD z 0.1 a | ZRANK z a WITHSCORE | ZREVRANK z b WITHSCORE | ZSCAN z 0 | DEL z",
+                "MULTI | XREAD BLOCK 0 STREAMS s + | EXEC",
+                "EVAL 'return redis.call(\"wait\", 1, 0)' 0",
+                "EVAL 'return redis.call(\"blpop\", KEYS[1], 0)' 1 l",
+                "EVAL 'return redis.call(\"xread\", \"block\", 0, \"streams\", KEYS[1], \"$\")' 1 s",
+                "EVAL 'return type(os.clock())' 0",
+                "EVAL 'return redis.call(\"echo\", 0.1)' 0 | EVAL 'return redis.call(\"echo\", 1e15)' 0",
+                "EVAL 'redis.setresp(3) return {double = 0.1}' 0",
+                "EVAL 'return redis.log(9, \"y\")' 0",
+                "XGROUP HELP | XINFO HELP",
+            })
+    void whatIsNewerThanRedis70IsAnsweredAlike(String requests) throws IOException {
+        assumeTrue(redis.version().isFollowed(), "the Redis to compare with is not 7.4");
+        theSameIsAnsweredInBothVersionsOfTheProtocol(requests);
     }
 
     /// Versions and connection IDs differ; the rest of the reply begins after the (empty) list of modules.

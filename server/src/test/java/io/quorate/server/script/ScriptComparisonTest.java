@@ -3,6 +3,7 @@ package io.quorate.server.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.RespConnection;
 import io.quorate.server.BesideRedis;
 import io.quorate.server.RunningNode;
 import java.io.IOException;
@@ -41,7 +42,8 @@ class ScriptComparisonTest extends BesideRedis {
     private static List<String> answers(String... requests) throws IOException {
         String all = String.join("", requests) + "QUIT\r\n";
         List<String> answers = new ArrayList<>();
-        answers.add(RunningNode.talk(redis.port(), all));
+        // Redis 7.4 leaves a script's line break in an error, which RESP forbids.
+        answers.add(reworded(RunningNode.talk(redis.port(), all)).replace("user_script:1: a\nb", "user_script:1: a b"));
         answers.add(node.talk(all));
         return answers;
     }
@@ -162,7 +164,33 @@ class ScriptComparisonTest extends BesideRedis {
         String[] theirs = answers.get(0).split("-- border --", -1);
         String[] ours = answers.get(1).split("-- border --", -1);
         for (int i = 1; i < requests.size(); i++) {
-            assertThat(ours[i]).as(requests.get(i)).isEqualTo(theirs[i]);
+            boolean isNewerDump =
+                    redis.version().isFollowed() && requests.get(i).equals(request("FUNCTION", "DUMP"));
+            if (isNewerDump) assertThat(withoutFooter(ours[i])).isEqualTo(withoutFooter(theirs[i]));
+            else assertThat(ours[i]).as(requests.get(i)).isEqualTo(theirs[i]);
         }
+    }
+
+    /// A dump ends with a version and a checksum. The version here is that of Redis 7.0.
+    private static String withoutFooter(String reply) {
+        return reply.replaceFirst("(?s).{10}(\r\n\\$12\r\n)$", "$1");
+    }
+
+    @Test
+    void dumpsOfFunctionsGoThereAndBack() throws IOException {
+        try (var theirs = new RespConnection(redis.port());
+                var ours = new RespConnection(node.port())) {
+            theirs.run("FUNCTION", "FLUSH");
+            theirs.run(
+                    "FUNCTION", "LOAD", "#!lua name=passed\nredis.register_function('one', function() return 1 end)");
+            pass(theirs, ours);
+            pass(ours, theirs);
+        }
+    }
+
+    private static void pass(RespConnection from, RespConnection to) throws IOException {
+        var dump = new String(((Reply.Bulk) from.run("FUNCTION", "DUMP")).bytes(), StandardCharsets.ISO_8859_1);
+        assertThat(to.run("FUNCTION", "RESTORE", dump, "FLUSH")).isEqualTo(Reply.OK);
+        assertThat(to.run("FCALL", "one", "0")).isEqualTo(Reply.ONE);
     }
 }
