@@ -210,6 +210,11 @@ public enum Rule {
     WATCH_ENDS_WITH_LEADER(Part.ROUTE, "a watched EXEC goes to whoever leads by then"),
     /// A restarted node sends no requests to its own former process, which it may still take for the leader.
     FORMER_SELF_IS_NOT_ASKED(Part.ROUTE, "a restarted node asks its former process"),
+    /// The reply to a waiting client of another node is stored with the write that takes its data. A lost reply is
+    /// then given again, and no second element is taken.
+    WAITER_REPLY_IS_STORED(Part.ROUTE, "a lost reply to a waiting client is forgotten"),
+    /// The leader decides how the wait of another node's client ends, because it may have taken data for that client.
+    WAIT_ENDS_AT_LEADER(Part.ROUTE, "a waiting client gets nil, whatever the leader has taken for it"),
     /// If a message about changed keys is lost, clients drop all that they have read.
     LOST_CHANGE_DROPS_ALL(Part.TRACKING, "a lost message about changed keys goes unnoticed"),
     /// While a leader cannot be heard, clients drop again and again what they have read.

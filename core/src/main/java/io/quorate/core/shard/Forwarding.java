@@ -6,6 +6,8 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.User;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,12 +25,19 @@ final class Forwarding {
     private final Partitions partitions;
     private final TransactionCommands transactionCommands;
     private final ReplyGate gate;
+    private final Rules rules;
 
-    Forwarding(Elsewhere elsewhere, Partitions partitions, TransactionCommands transactionCommands, ReplyGate gate) {
+    Forwarding(
+            Elsewhere elsewhere,
+            Partitions partitions,
+            TransactionCommands transactionCommands,
+            ReplyGate gate,
+            Rules rules) {
         this.elsewhere = elsewhere;
         this.partitions = partitions;
         this.transactionCommands = transactionCommands;
         this.gate = gate;
+        this.rules = rules;
     }
 
     /// True if a request must go to another node, whichever node leads: behind earlier requests that are on
@@ -142,7 +151,8 @@ final class Forwarding {
     ///
     /// @param then receives `OK`, or the reply to the request if it was carried out before
     void endWait(Connection connection, Request request, Ticket ticket, Consumer<Held> then) {
-        ask(connection, request, ticket.on(Waiting.END_REQUEST), false, then);
+        Consumer<Held> told = rules.hold(Rule.WAIT_ENDS_AT_LEADER) ? then : _ -> then.accept(known(Reply.OK));
+        ask(connection, request, ticket.on(Waiting.END_REQUEST), false, told);
     }
 
     private void ask(

@@ -1,6 +1,8 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
@@ -22,9 +24,11 @@ final class Outcomes {
     static final RowKey TO = new RowKey(new byte[] {RowKey.STATE_SPACE, 2});
 
     private final Elsewhere elsewhere;
+    private final Rules rules;
 
-    Outcomes(Elsewhere elsewhere) {
+    Outcomes(Elsewhere elsewhere, Rules rules) {
         this.elsewhere = elsewhere;
+        this.rules = rules;
     }
 
     private static RowKey row(Ticket ticket) {
@@ -36,6 +40,7 @@ final class Outcomes {
 
     /// Adds the reply to the writes of its request.
     void keep(Transaction transaction, Ticket ticket, Reply reply) {
+        if (!rules.hold(Rule.WAITER_REPLY_IS_STORED)) return;
         var sink = new ByteSink(64);
         sink.putVarint(transaction.nowMillis());
         sink.putVarint(ticket.number());

@@ -177,7 +177,7 @@ public final class Shard {
         home.attach(backpressure);
         replicaCounts = new ReplicaCounts(home.partitions(), elsewhere);
         var internalErrors = new InternalErrors(env);
-        var forwarding = new Forwarding(elsewhere, home.partitions(), transactionCommands, gate);
+        var forwarding = new Forwarding(elsewhere, home.partitions(), transactionCommands, gate, rules);
         var scatterGather =
                 new ScatterGather(home.partitions(), elsewhere, env, gate, internalErrors, memory.readBytesMax());
         waiting = new Waiting(
@@ -193,7 +193,7 @@ public final class Shard {
                 gate,
                 internalErrors,
                 keyspaceCounts,
-                new Outcomes(elsewhere),
+                new Outcomes(elsewhere, rules),
                 observer);
         var leaderlessCommands =
                 new LeaderlessCommands(this.commands, config.readBytesMax(), config.writeBytesMax(), witnesses);

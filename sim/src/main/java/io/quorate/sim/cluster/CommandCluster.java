@@ -44,6 +44,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     private final SimAuthority<CommandProcess> authority;
     private final CommandClients clients;
     private final NearCaches caches;
+    private final Deliveries deliveries;
     private final List<NodeId> members;
 
     CommandCluster(ClusterRun<CommandProcess> run, Rules rules) {
@@ -60,6 +61,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         authority = new SimAuthority<>(run, partitioning.count(), replicaCount);
         clients = new CommandClients(run, partitioning, kind);
         caches = new NearCaches(run, partitioning);
+        deliveries = new Deliveries(run, partitioning);
     }
 
     private SimNode<CommandProcess> node(NodeId id, SlotMap map, Rules rules) {
@@ -115,6 +117,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         authority.begin();
         clients.act(1_000_000_000);
         caches.begin();
+        deliveries.act();
         trouble();
     }
 

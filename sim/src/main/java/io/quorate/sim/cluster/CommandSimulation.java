@@ -39,6 +39,7 @@ public final class CommandSimulation {
             "a value is read from a client's own cache",
             "a wall clock jumps",
             "a watched key changed",
+            "an element is delivered to a waiting client",
             "batch refused by a full disk",
             "cold read",
             "down in the middle of a sweep",
@@ -82,6 +83,8 @@ public final class CommandSimulation {
             Rule.FORWARDED_ONCE,
             Rule.UNCERTAIN_IS_NOT_REPEATED,
             Rule.FORWARDED_FOR_ONE_REIGN,
+            Rule.WAITER_REPLY_IS_STORED,
+            Rule.WAIT_ENDS_AT_LEADER,
             Rule.LOST_CHANGE_DROPS_ALL,
             Rule.EARLY_DROP_IS_REPEATED);
 

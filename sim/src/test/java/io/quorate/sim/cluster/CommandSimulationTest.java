@@ -38,6 +38,8 @@ class CommandSimulationTest {
                 "APPLY_AFTER_COMMIT",
                 "REPLY_SAW_HELD",
                 "FETCH_YIELDS_TO_WRITE",
+                "WAITER_REPLY_IS_STORED",
+                "WAIT_ENDS_AT_LEADER",
                 "LOST_CHANGE_DROPS_ALL",
                 "EARLY_DROP_IS_REPEATED"
             })

@@ -1,0 +1,107 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.shard.Client;
+import io.quorate.core.shard.Connection;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.Replies;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/// Single elements on their way to clients that wait for them, at any node.
+///
+/// One client waits for a new list, and another pushes one element to it. Once both have their replies, a third takes
+/// what is left. Exactly one of the two takers must get the element. Each element has a list of its own, so a request
+/// of unknown outcome excuses the loss of that element only.
+final class Deliveries {
+    /// Only these clients use it: others list the keys of theirs.
+    private static final int DATABASE = 10;
+
+    private static final long PAUSE_NANOS_MAX = 1_000_000_000;
+    private static final int WAIT_MILLIS_MAX = 1_500;
+    /// Longer than most changes of leaders: the reply often comes from the next leader.
+    private static final long TIMEOUT_NANOS = 8_000_000_000L;
+
+    private final ClusterRun<CommandProcess> run;
+    private final Partitioning partitioning;
+    private final Chance chance;
+    private long listCount;
+
+    Deliveries(ClusterRun<CommandProcess> run, Partitioning partitioning) {
+        this.run = run;
+        this.partitioning = partitioning;
+        chance = run.chance().split();
+    }
+
+    /// Begins the next delivery, and goes on as long as the storm lasts.
+    void act() {
+        if (!run.isOpen()) return;
+        run.after(chance.between(0, PAUSE_NANOS_MAX), this::act);
+        String tag = CommandClients.tagOf(partitioning, chance.below(partitioning.count()));
+        var delivery = new Delivery(tag + "delivery:" + ++listCount);
+        long millis = chance.between(100, WAIT_MILLIS_MAX);
+        ask(delivery::waited, "BLPOP", delivery.key, Double.toString(millis / 1000.0));
+        run.after(chance.between(0, millis * 1_000_000), () -> ask(_ -> delivery.goOn(), "RPUSH", delivery.key, "e"));
+    }
+
+    private final class Delivery {
+        private final String key;
+        /// Replies to the waiting and to the pushing client that have not come yet.
+        private int missingCount = 2;
+        private boolean isDelivered;
+
+        Delivery(String key) {
+            this.key = key;
+        }
+
+        void waited(Reply reply) {
+            isDelivered = reply instanceof Reply.Array;
+            goOn();
+        }
+
+        void goOn() {
+            if (--missingCount == 0) ask(this::check, "LPOP", key);
+        }
+
+        private void check(Reply reply) {
+            boolean isLeft = Replies.value(reply).isPresent();
+            if (isLeft && isDelivered) run.violate("the element of " + key + " was taken twice");
+            if (!isLeft && !isDelivered)
+                run.violate("the element of " + key + " is gone, and its waiting client got nil");
+            if (isDelivered) run.count("an element is delivered to a waiting client");
+        }
+    }
+
+    /// Sends a request on a connection of its own, through any node.
+    ///
+    /// @param then takes the reply; not called after an error, or if no reply comes
+    private void ask(Consumer<Reply> then, String... words) {
+        if (!run.isOpen()) return;
+        byte[][] request = Arrays.stream(words)
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toArray(byte[][]::new);
+        run.fleet()
+                .process(run.fleet().any(chance))
+                .ifPresent(process -> process.life().after(0, () -> {
+                    Connection connection = process.shard().connect(new Asker(then), Connection.Kind.PLAIN);
+                    connection.select(DATABASE);
+                    process.life().after(TIMEOUT_NANOS, () -> process.shard().disconnect(connection));
+                    process.shard().receive(connection, request);
+                }));
+    }
+
+    private record Asker(Consumer<Reply> then) implements Client {
+        @Override
+        public void reply(Reply reply) {
+            if (!(reply instanceof Reply.Error)) then.accept(reply);
+        }
+
+        @Override
+        public User user() {
+            return User.DEFAULT;
+        }
+    }
+}
