@@ -449,7 +449,10 @@ final class ShardHost implements Figures {
 
     @Override
     public void backUp(Path folder, Consumer<OrderedStore.Outcome> then) {
-        scriptSpread.catchUp(() -> engine.backUp(backups, folder, then));
+        scriptSpread.catchUp(() -> {
+            if (libraries.save()) engine.backUp(backups, folder, then);
+            else then.accept(new OrderedStore.Outcome.Failed("the newest functions cannot be written to the disk"));
+        });
     }
 
     @Override

@@ -56,6 +56,24 @@ class FunctionBackupTest {
         }
     }
 
+    /// A folder in the way of the new file stands for a full disk.
+    @Test
+    void aNodeThatCannotWriteTheFunctionsGoesOnAndWritesThemLater() throws Exception {
+        try (var cluster = QuorateCluster.start(3, folder)) {
+            Path obstacle = Files.createDirectory(folder.resolve("n2/FUNCTIONS.next"));
+            assertThat(ask(cluster.port(0), "FUNCTION", "LOAD", LIBRARY)).isEqualTo("answers");
+            try (var client = new LineClient(cluster.port(1))) {
+                client.askUntil("FCALL answer 0", 1, ":42");
+                assertThat(client.ask("BACKUP " + folder.resolve("none"), 1)).contains("functions cannot be written");
+            }
+            assertThat(ask(cluster.port(1), "FUNCTION", "LOAD", "REPLACE", LIBRARY))
+                    .asString()
+                    .contains("UNCERTAIN the functions are changed");
+            Files.delete(obstacle);
+            assertThat(backUp(cluster.port(1)).resolve("FUNCTIONS")).exists();
+        }
+    }
+
     /// The node that makes the backup was down while the library was loaded.
     @Test
     void everyNodeOfARestoredClusterHasTheFunctions() throws Exception {

@@ -27,6 +27,9 @@ import java.util.Set;
 
 /// `FUNCTION`, `FCALL` and `FCALL_RO`.
 public final class FunctionCommands {
+    private static final Reply UNSAVED = Reply.error("UNCERTAIN the functions are changed, but a restart may take that"
+            + " back: they cannot be written to the disk, see the node's log");
+
     private static final String HELP = """
         FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
         LOAD [REPLACE] <FUNCTION CODE>
@@ -182,8 +185,8 @@ public final class FunctionCommands {
     }
 
     private Reply changed(Execution execution, Reply reply) {
-        libraries.commit(execution.nowMillis());
-        return spread.share(libraries, reply, execution.isAlone());
+        boolean isSaved = libraries.commit(execution.nowMillis());
+        return spread.share(libraries, isSaved ? reply : UNSAVED, execution.isAlone());
     }
 
     // ---- Changes ----

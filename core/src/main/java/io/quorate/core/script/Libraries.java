@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The libraries of functions: the same on all nodes, each of which keeps them on its disk.
@@ -16,17 +16,20 @@ import org.jspecify.annotations.Nullable;
 /// time through different nodes, one may be lost.
 public final class Libraries {
     private final Interpreter interpreter;
-    private final BiConsumer<Long, byte[]> changed;
+    private final BiPredicate<Long, byte[]> disk;
     private final Map<String, Library> byName = new TreeMap<>();
     private final Map<String, Library> byFunction = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private long version;
     /// Libraries that another node or the disk has given, and that were not needed yet; null if there are none.
     private byte @Nullable [] unread;
 
-    /// @param changed keeps the libraries on disk, given their version and their dump
-    public Libraries(Interpreter interpreter, BiConsumer<Long, byte[]> changed) {
+    /// True if the disk has refused the last change.
+    private boolean isUnsaved;
+
+    /// @param disk keeps the libraries, given their version and their dump; false if it cannot
+    public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk) {
         this.interpreter = interpreter;
-        this.changed = changed;
+        this.disk = disk;
     }
 
     // ---- All of them ----
@@ -53,7 +56,16 @@ public final class Libraries {
         if (itsVersion <= version) return;
         version = itsVersion;
         unread = dump;
-        changed.accept(version, dump);
+        isUnsaved = true;
+        save();
+    }
+
+    /// Writes the libraries to the disk, unless they are there.
+    ///
+    /// @return false if the disk has refused them
+    public boolean save() {
+        if (isUnsaved) isUnsaved = !disk.test(version, dump());
+        return !isUnsaved;
     }
 
     private void read() {
@@ -67,9 +79,11 @@ public final class Libraries {
     /// Gives the libraries a new version after a change.
     ///
     /// @param nowMillis the time, so that later changes win also over those of a node that was away
-    void commit(long nowMillis) {
+    /// @return false if the disk has refused them
+    boolean commit(long nowMillis) {
         version = Math.max(version + 1, nowMillis);
-        changed.accept(version, dump());
+        isUnsaved = true;
+        return save();
     }
 
     // ---- Reading ----

@@ -222,6 +222,7 @@ public final class ScriptSpread implements Passenger {
 
     private void announce() {
         if (env != null) env.scheduleTick(ANNOUNCE_NANOS, this::announce);
+        libraries.get().save(); // the disk may have been full
         others.get().forEach(this::sendVersion);
     }
 

@@ -22,8 +22,8 @@ class ScriptSpreadTest {
             });
 
     private final HandNetwork network = new HandNetwork();
-    private final Libraries ofA = new Libraries(UNUSED, (_, _) -> {});
-    private final Libraries ofB = new Libraries(UNUSED, (_, _) -> {});
+    private final Libraries ofA = new Libraries(UNUSED, (_, _) -> true);
+    private final Libraries ofB = new Libraries(UNUSED, (_, _) -> true);
 
     private ScriptSpread join(NodeId self, Libraries libraries) {
         var spread = new ScriptSpread(new ScriptCache(), () -> {}, () -> libraries, () -> {

@@ -18,6 +18,7 @@ import java.util.Arrays;
 /// The file `FUNCTIONS` in the data folder: the version of the libraries, then their dump, which has a checksum.
 public final class LibraryFile {
     private final Path file;
+    private boolean hasFailed;
 
     /// @param folder the data folder
     public LibraryFile(Path folder) {
@@ -53,7 +54,9 @@ public final class LibraryFile {
     }
 
     /// Replaces the libraries on disk. They survive a loss of power when this returns.
-    public void write(long version, byte[] dump) {
+    ///
+    /// @return false if they cannot be written; the first of successive failures is logged
+    public boolean write(long version, byte[] dump) {
         Path next = file.resolveSibling("FUNCTIONS.next");
         ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES + dump.length)
                 .putLong(version)
@@ -69,8 +72,11 @@ public final class LibraryFile {
             try (var folder = FileChannel.open(file.toAbsolutePath().getParent())) {
                 folder.force(true);
             }
+            hasFailed = false;
         } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+            if (!hasFailed) NodeLog.warn("functions.unsaved", "why", failure, "effect", "a restart loses their change");
+            hasFailed = true;
         }
+        return !hasFailed;
     }
 }

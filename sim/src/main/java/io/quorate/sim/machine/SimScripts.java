@@ -37,7 +37,7 @@ public final class SimScripts implements Interpreter, Surroundings {
 
     private final SimAside aside;
     private final ScriptCache cache = new ScriptCache();
-    private final Libraries libraries = new Libraries(this, (_, _) -> {});
+    private final Libraries libraries = new Libraries(this, (_, _) -> true);
     private final ScriptSpread spread = new ScriptSpread(cache, this::forgetAll, () -> libraries, this::longScript);
     private final ScriptCommands scripts = new ScriptCommands(this, this, cache, spread);
     private @Nullable Shard shard;
