@@ -47,6 +47,14 @@ class ScriptClusterTest {
     }
 
     @Test
+    void aScriptMayAskForInfoThroughAnyNode() throws IOException {
+        String info = "return string.match(redis.call('info'), 'redis_mode:(%a+)')";
+        for (int node = 0; node < NODES; node++) {
+            assertThat(ask(node, "EVAL", info, "1", "k")).isEqualTo("$10\r\nstandalone");
+        }
+    }
+
+    @Test
     void aScriptLoadedThroughOneNodeRunsThroughAll() throws IOException {
         String hash =
                 ask(0, "SCRIPT", "LOAD", "return redis.call('get', KEYS[1])").substring("$40\r\n".length());

@@ -2,7 +2,6 @@ package io.quorate.server.command;
 
 import io.quorate.core.command.Caller;
 import io.quorate.core.shard.Connection;
-import io.quorate.server.net.ClientConnection;
 import java.util.Locale;
 
 /// The mode that a port reports. Tools choose by it how they send requests.
@@ -15,7 +14,8 @@ enum Mode {
 
     /// The mode of the port that a client uses.
     static Mode of(Host host, Caller caller) {
-        boolean isDirect = ClientConnection.of(caller).connection().kind() == Connection.Kind.DIRECT;
+        // The caller of a script may be a client of another node.
+        boolean isDirect = ((Connection) caller).kind() == Connection.Kind.DIRECT;
         return isDirect && host.topology().isPresent() ? CLUSTER : STANDALONE;
     }
 
