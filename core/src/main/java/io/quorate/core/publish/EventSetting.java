@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The value in a node's configuration holds in addition, from the start of that node until the next `CONFIG SET`.
 ///
 /// ```
-/// message:  | wants an answer u8 | version | letters |
+/// message:  | wants an answer u8 | version | letters | age of the value, nanoseconds |
 /// ```
 final class EventSetting implements Passenger {
     /// Interval at which the value is sent to nodes that may lack it.
@@ -45,9 +45,9 @@ final class EventSetting implements Passenger {
     /// A client that waits until the other nodes have its value.
     private record Wait(Value value, long sinceNanos, Runnable then) {}
 
-    /// @param startedMillis the time at which this process joined
+    /// @param startedNanos the time at which this process joined
     private record Joined(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Carriage carriage, long startedMillis) {}
+            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Carriage carriage, long startedNanos) {}
 
     private final Runnable changed;
     /// The value that each other node has last shown to this process.
@@ -55,6 +55,9 @@ final class EventSetting implements Passenger {
 
     private final ArrayDeque<Wait> waits = new ArrayDeque<>();
     private Value value = new Value(0, "");
+    /// When the value was set, by this process's monotonic clock. Nodes pass it on as an age: their clocks may differ.
+    private long setNanos;
+
     private String configured = "";
     private @Nullable Joined joined;
 
@@ -65,7 +68,7 @@ final class EventSetting implements Passenger {
 
     /// Parameters as of [Exchange#shareEvents].
     void join(ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<Passenger, Carriage> carry) {
-        var cluster = new Joined(env, others, carry.apply(this), env.wallMillis());
+        var cluster = new Joined(env, others, carry.apply(this), env.monotonicNanos());
         joined = cluster;
         env.scheduleTick(REPEAT_NANOS, () -> tick(cluster));
     }
@@ -101,7 +104,8 @@ final class EventSetting implements Passenger {
             then.run();
             return;
         }
-        waits.add(new Wait(value, cluster.env().monotonicNanos(), then));
+        setNanos = cluster.env().monotonicNanos();
+        waits.add(new Wait(value, setNanos, then));
         spread(cluster);
         cluster.env().schedule(0, () -> endWaits(cluster));
     }
@@ -112,10 +116,12 @@ final class EventSetting implements Passenger {
         if (cluster == null) return;
         boolean wantsAnswer = message.getByte() == 1;
         var its = new Value(message.getVarint(), message.getText());
+        long ageNanos = message.getVarint();
         shown.put(from, its); // also an earlier one: the node may have restarted
         if (value.isBefore(its)) {
             value = its;
-            if (cluster.startedMillis() <= its.version()) configured = "";
+            setNanos = cluster.env().monotonicNanos() - ageNanos;
+            if (setNanos - cluster.startedNanos() >= 0) configured = "";
             changed.run();
         }
         if (wantsAnswer) send(cluster, from, false);
@@ -147,6 +153,7 @@ final class EventSetting implements Passenger {
             sink.putByte(wantsAnswer ? 1 : 0);
             sink.putVarint(value.version());
             sink.putText(value.letters());
+            sink.putVarint(isSet() ? cluster.env().monotonicNanos() - setNanos : 0);
         });
     }
 

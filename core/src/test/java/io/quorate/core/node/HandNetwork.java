@@ -24,6 +24,7 @@ public final class HandNetwork implements ShardEnv {
     private final Map<NodeId, Passenger> passengers = new TreeMap<>();
     private final Set<NodeId> isolated = new TreeSet<>();
     private long nowNanos;
+    private long aheadMillis;
     private long taskCount;
     private long delayNanos = 1_000;
     private int copies = 1;
@@ -89,7 +90,12 @@ public final class HandNetwork implements ShardEnv {
 
     @Override
     public long wallMillis() {
-        return 1_700_000_000_000L + nowNanos / 1_000_000;
+        return 1_700_000_000_000L + nowNanos / 1_000_000 + aheadMillis;
+    }
+
+    /// Sets how far the wall clock is ahead from now on.
+    public void setAhead(Duration time) {
+        aheadMillis = time.toMillis();
     }
 
     @Override

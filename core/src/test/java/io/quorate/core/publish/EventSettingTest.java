@@ -86,6 +86,25 @@ class EventSettingTest {
     }
 
     @Test
+    void wrongClocksDoNotDecideWhetherAConfigurationHolds() {
+        EventSetting a = start(A, "");
+        network.setAhead(Duration.ofMinutes(10));
+        EventSetting b = start(B, "Kx");
+        network.run(WHILE);
+        network.setAhead(Duration.ZERO);
+        set(a, "");
+        network.run(WHILE);
+        assertThat(b.letters()).isEmpty();
+        network.setAhead(Duration.ofMinutes(10));
+        set(a, "Eg");
+        network.run(WHILE);
+        network.setAhead(Duration.ZERO);
+        EventSetting restarted = start(B, "Kx");
+        network.run(WHILE);
+        assertThat(restarted.letters()).isEqualTo("KxEg");
+    }
+
+    @Test
     void aConfigurationHoldsFromTheStartOfItsNodeUntilTheNextChange() {
         EventSetting a = start(A, "");
         EventSetting b = start(B, "Kx");
