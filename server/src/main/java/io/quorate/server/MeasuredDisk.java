@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.quorate.core.command.Command;
 import io.quorate.core.commitlog.Disk;
 import io.quorate.core.time.LatencyBuckets;
+import io.quorate.storage.DiskPatience;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,20 +27,19 @@ final class MeasuredDisk implements Disk {
     private static final int INLINE_WRITES_MAX = 64;
     /// A copy of this size takes about as long as two thread switches.
     private static final int INLINE_COPY_BYTES_MAX = 256 << 10;
-    /// Number of copies that another thread makes after the shard's own have become slow: about a second's worth.
-    private static final int COPIES_AFTER_SLOW = 1_024;
+    /// Time that a copy may take on average. The thread may lose its processor during one, so this is generous.
+    private static final long COPY_NANOS_ALLOWED = 250_000;
+    /// Time beyond that at which copies count as slow. The kernel delays a writer for up to 200 ms at a time.
+    private static final long COPY_EXCESS_NANOS_MAX = 30_000_000;
     /// Each new sample counts for an eighth of the average.
     private static final int AVERAGE_SHIFT = 3;
 
     private final Disk disk;
     private final LongSupplier nanoTime;
+    private final DiskPatience copies;
     private final LatencyBuckets syncs = new LatencyBuckets();
     private LongConsumer observer = _ -> {};
     private long averageNanos;
-    /// Average time of the copies on the shard's thread.
-    private long averageCopyNanos;
-    /// Copies that are left to another thread before the shard's thread tries again.
-    private int copiesToHandOver;
     /// Whether the shard's thread runs the write that is being started.
     private boolean isInline;
     /// Commands since the last write to the disk.
@@ -50,6 +50,7 @@ final class MeasuredDisk implements Disk {
     /// @param nanoTime a monotonic clock
     MeasuredDisk(Function<BooleanSupplier, Disk> open, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        copies = new DiskPatience(COPY_NANOS_ALLOWED, COPY_EXCESS_NANOS_MAX, nanoTime);
         disk = open.apply(() -> isInline);
     }
 
@@ -95,19 +96,9 @@ final class MeasuredDisk implements Disk {
             disk.write(file, position, bytes, offset, length, true, timed(then));
             return;
         }
-        if (copiesToHandOver > 0) copiesToHandOver--;
-        isInline = copiesToHandOver == 0 && length <= INLINE_COPY_BYTES_MAX;
-        long began = nanoTime.getAsLong();
+        isInline = length <= INLINE_COPY_BYTES_MAX && copies.begin();
         disk.write(file, position, bytes, offset, length, false, then);
-        if (isInline) copied(nanoTime.getAsLong() - began);
-    }
-
-    private void copied(long nanos) {
-        // One long copy proves nothing: the thread may have lost its processor meanwhile.
-        averageCopyNanos += Math.min(nanos, 2 * INLINE_NANOS_MAX) - averageCopyNanos >> AVERAGE_SHIFT;
-        if (averageCopyNanos <= INLINE_NANOS_MAX) return;
-        averageCopyNanos = 0;
-        copiesToHandOver = COPIES_AFTER_SLOW;
+        if (isInline) copies.end();
     }
 
     @Override

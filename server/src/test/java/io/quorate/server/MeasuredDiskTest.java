@@ -75,14 +75,17 @@ class MeasuredDiskTest {
         assertThat(writesInline(LARGE_BYTES, false)).isFalse();
     }
 
+    /// The kernel delays one write of many.
     @Test
-    void slowCopiesAreLeftToAnotherThreadForAWhile() throws InterruptedException {
+    void afterOneLongDelayCopiesAreLeftToAnotherThreadForAWhile() throws InterruptedException {
+        stepNanos = SLOW_NANOS / 10;
+        assertThat(writesInline(100, false)).isTrue();
         stepNanos = SLOW_NANOS;
-        int inline = 0;
-        while (inline < 100 && writesInline(100, false)) inline++;
-        assertThat(inline).isBetween(2, 10);
-        int handedOver = 0;
-        while (handedOver < 10_000 && !writesInline(100, false)) handedOver++;
-        assertThat(handedOver).isBetween(1_000, 9_999);
+        assertThat(writesInline(100, false)).isTrue();
+        stepNanos = 0;
+        nowNanos += 10 * SLOW_NANOS;
+        assertThat(writesInline(100, false)).isFalse();
+        nowNanos += 200 * SLOW_NANOS;
+        assertThat(writesInline(100, false)).isTrue();
     }
 }

@@ -17,8 +17,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
-/// Reads on the shard's thread. They use the write buffers, cached blocks and Bloom filters, and the files only while
-/// [InlineReads] finds these in the kernel's page cache.
+/// Reads on the shard's thread. They use the write buffers, cached blocks and Bloom filters, and the files while
+/// [InlineReads] allows it.
 ///
 /// A lookup without the files calls `keyMayExist` rather than `get`. Both search the same places, but `get` reports
 /// "not in memory" by an exception, which costs three times as much as the lookup. Direct buffers are reused, because
