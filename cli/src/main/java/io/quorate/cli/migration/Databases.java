@@ -33,7 +33,7 @@ public record Databases(SortedMap<Integer, Long> keyCounts, SortedMap<Integer, L
 
     /// Asks a server which databases have keys.
     ///
-    /// @param info its reply to `INFO`. A Quorate cluster counts late there, and only tables with leaders
+    /// @param info its reply to `INFO`. The counts of a Quorate cluster lag, and leave out tables without leaders
     static Databases of(RespClient server, String info, Choice choice) throws IOException {
         SortedMap<Integer, Long> keyCounts = keyCounts(info);
         for (int number = 0; number < USUAL_COUNT; number++) {

@@ -12,7 +12,7 @@ import java.util.Collection;
 ///
 /// A node's identity has four quarters of 16 bits. Its tag is the first of them that no other node has among its own.
 /// So a node that joins never uses a tag that an earlier one may have used, and the nodes need not agree on anything.
-/// Each of the four is taken with a chance of 1 in 160 if the cluster has ever had 100 nodes.
+/// Each of the four is already in use with a chance of 1 in 160 if the cluster has ever had 100 nodes.
 public final class ClientIds {
     private static final int TAG_BITS = 16;
     private static final int TAG_MASK = (1 << TAG_BITS) - 1;

@@ -95,7 +95,7 @@ final class CellCopy implements Copy {
 
     @Override
     public void sync(Runnable then) {
-        // The copy is told of progress only while it has records that are not synced. So it waits for its own.
+        // Only its own records: a copy without unsynced records is not told when those of other partitions are synced.
         long newest = Math.min(partition.rows().newestLsn(), log.appendedLsn());
         log.sync();
         await(awaitingSync, newest, log.syncedLsn(), then);

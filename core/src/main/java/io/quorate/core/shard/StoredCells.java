@@ -52,7 +52,7 @@ final class StoredCells implements Copy.Cells {
     private SortedMap<RowKey, Cell> page = Collections.emptySortedMap();
     /// The range of which the page has all rows; null before the first page.
     private @Nullable Range pageRange;
-    /// Rows that were written since that page was read; empty before the first page.
+    /// Rows that were written since that page was read; not kept while there is no page.
     private final SortedSet<RowKey> written = new TreeSet<>();
     /// The rows that were read or written last, and their cells: a command reads its few rows several times.
     private final @Nullable RowKey[] lastRows = new RowKey[LAST_ROWS];

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// The port to the rows on disk. The store has committed data only. Each partition has its own rows, in order
 /// of row keys.
 ///
-/// No method waits. Operations that take time pass their result to a consumer, on the shard's thread and never
-/// from inside the call. After a crash, the store has the result of a prefix of its changes, which includes at
+/// Operations that take time pass their result to a consumer, on the shard's thread and never from inside the call.
+/// After a crash, the store has the result of a prefix of its changes, which includes at
 /// least all changes up to the last completed flush. The [Applied] mark of each partition matches its rows.
 ///
 /// The store knows partitions only by number. Rows of different partitions are different rows, even if their
@@ -113,7 +113,7 @@ public interface OrderedStore {
         return applied().getOrDefault(partition, Applied.NOTHING);
     }
 
-    /// The row's value, from memory only; that includes the kernel's page cache.
+    /// The row's value, from memory. A store may also read its files while that is as fast as the kernel's page cache.
     ///
     /// @return the value, not to be changed; [#ABSENT]; or [#NOT_RESIDENT]
     byte[] get(int partition, RowKey key);

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// A node's part in what makes its cluster look like one server to commands that name no key.
+/// Lets commands that name no key, such as `INFO` and `CLIENT UNBLOCK`, see the whole cluster as one server.
 final class OneServer implements WholeCluster {
     private final NodeId self;
     private final Node node;
