@@ -8,6 +8,7 @@ import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
 import io.quorate.cli.cluster.ClusterProcesses;
+import io.quorate.cli.node.NodeProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,6 +89,27 @@ class NearCachesTest {
                 }
             }
             assertThat(held).isNotEmpty();
+        }
+    }
+
+    /// A single node tells nothing twice, so the message about the deletion has to suffice.
+    @Test
+    void noOldValueStaysWhenAllKeysAreDeleted(@TempDir Path folder) throws Exception {
+        Map<String, String> held = new ConcurrentHashMap<>();
+        try (var node = NodeProcess.run(
+                        List.of(), "start", "--data", folder.toString(), "--port", "0", "--admin-port", "-1");
+                var writer = new RespClient(node.port());
+                var jedis = jedis(node.port());
+                var client = io.lettuce.core.RedisClient.create(RedisURI.create("127.0.0.1", node.port()));
+                var connection = client.connect()) {
+            CacheFrontend<String, String> lettuce =
+                    ClientSideCaching.enable(CacheAccessor.forMap(held), connection, TrackingArgs.Builder.enabled());
+            write(writer, "near", "before");
+            assertThat(List.of(jedis.get("near"), lettuce.get("near"))).containsOnly("before");
+            writer.call("FLUSHALL");
+            write(writer, "near", "after");
+            awaitValue(() -> jedis.get("near"), "after");
+            awaitValue(() -> lettuce.get("near"), "after");
         }
     }
 

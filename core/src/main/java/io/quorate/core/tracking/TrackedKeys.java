@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The keys that clients of this node may hold, and the prefixes in which they are interested.
@@ -238,29 +239,28 @@ public final class TrackedKeys {
             if (tracker.equals(writer)) tracker.dropOwn(List.of());
             else tracker.dropAll();
         }
-        tellOfAllRead(writer);
+        tellOfAllRead(writer, Tracker::ignoresDropAll);
     }
 
     /// Learns that any key may have changed.
     void changedAny() {
-        tellOfAllRead(null);
+        tellOfAllRead(null, _ -> true);
         for (Tracker tracker : trackers) {
             Tracker.Mode mode = tracker.mode();
             if (mode != null && mode.isBroadcast()) tracker.dropAll();
         }
     }
 
-    /// Tells clients the names of all keys that they have read, because some libraries cannot take a message that means
-    /// all.
-    private void tellOfAllRead(@Nullable Tracker writer) {
+    /// Forgets all keys that clients have read, and tells some of these clients their names.
+    private void tellOfAllRead(@Nullable Tracker writer, Predicate<Tracker> isTold) {
         changed.clear();
         var messages = new Messages();
         toldEarly.forEach((key, readers) -> readers.forEach((tracker, reading) -> {
-            if (reading.isOf(tracker)) messages.add(tracker, key);
+            if (reading.isOf(tracker) && isTold.test(tracker)) messages.add(tracker, key);
         }));
         byKey.forEach((key, readers) -> readers.forEach((tracker, reading) -> {
             if (!reading.isOf(tracker)) return;
-            messages.add(tracker, key);
+            if (isTold.test(tracker)) messages.add(tracker, key);
             noteEarly(key, tracker, reading);
         }));
         byKey.clear();

@@ -18,6 +18,11 @@ public final class Tracker {
         /// As [#drop], for all keys.
         void dropAll();
 
+        /// True if the client's library ignores [#dropAll], and so must be told the names of its keys.
+        default boolean ignoresDropAll() {
+            return false;
+        }
+
         /// Number of the client's requests without a reply yet.
         int unansweredCount();
 
@@ -142,6 +147,10 @@ public final class Tracker {
     void dropAll() {
         inbox.dropAll();
         repeat(List.of());
+    }
+
+    boolean ignoresDropAll() {
+        return inbox.ignoresDropAll();
     }
 
     /// Learns that a request of this client changes keys. Called while that request runs.

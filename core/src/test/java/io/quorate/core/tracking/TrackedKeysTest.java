@@ -18,6 +18,7 @@ class TrackedKeysTest {
         final Tracker tracker = new Tracker(this);
         int unansweredCount;
         int heldCount;
+        boolean ignoresDropAll;
 
         @Override
         public void drop(List<byte[]> all) {
@@ -27,6 +28,11 @@ class TrackedKeysTest {
         @Override
         public void dropAll() {
             told.add("all");
+        }
+
+        @Override
+        public boolean ignoresDropAll() {
+            return ignoresDropAll;
         }
 
         @Override
@@ -172,8 +178,12 @@ class TrackedKeysTest {
         keys.repeatEarly();
         Client client = client();
         read(client, "a");
+        Client ignorant = client();
+        ignorant.ignoresDropAll = true;
+        read(ignorant, "a");
         keys.flushed(null);
-        assertThat(client.told).containsExactly("all", "a");
+        assertThat(client.told).containsExactly("all");
+        assertThat(ignorant.told).containsExactly("all", "a");
         assertThat(keys.keyCount()).isZero();
         assertThat(keys.readerCount()).isZero();
     }

@@ -77,6 +77,12 @@ public final class NearCache implements Tracker.Inbox {
         send(Reply.NULL_ARRAY);
     }
 
+    /// Lettuce's near cache keeps its values after a message without names.
+    @Override
+    public boolean ignoresDropAll() {
+        return client.state().libraryName().startsWith("Lettuce");
+    }
+
     @Override
     public int unansweredCount() {
         return connection.unansweredCount();
