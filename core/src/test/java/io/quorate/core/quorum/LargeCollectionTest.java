@@ -85,7 +85,11 @@ class LargeCollectionTest {
     @Test
     void manyElementsThatOneSideLacksMoveInBothDirections() {
         replicas.pass(5_000);
-        add(1, IntStream.range(0, 2_000).mapToObj(i -> element("set", 2 * i + 1)).toList());
+        add(
+                1,
+                IntStream.range(0, 2_000)
+                        .mapToObj(i -> element("set", 2 * i + 1))
+                        .toList());
         add(2, IntStream.range(0, 3_000).mapToObj(i -> element("other", i)).toList());
         replicas.pass(6_000);
         assertEqualWith(ELEMENTS + 5_000);
