@@ -10,6 +10,9 @@ public interface Caller {
     /// Has messages to the sender wait for the reply to the request that runs now.
     default void awaitReply() {}
 
+    /// Learns that a script of the sender has ended without calling a command that only reads.
+    default void scriptHasNotRead() {}
+
     /// True if the sender is another node, which forwards a part of its client's request.
     default boolean isNode() {
         return false;

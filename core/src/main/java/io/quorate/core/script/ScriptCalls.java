@@ -31,6 +31,7 @@ final class ScriptCalls implements Calls {
     private int database;
 
     private int shownCount;
+    private boolean hasRead;
 
     ScriptCalls(Surroundings node, Execution outer, boolean isReadOnly) {
         this.node = node;
@@ -38,6 +39,9 @@ final class ScriptCalls implements Calls {
         this.outer = outer;
         this.isReadOnly = isReadOnly;
         this.database = outer.database();
+        outer.effect(() -> {
+            if (!hasRead) outer.caller().scriptHasNotRead();
+        });
     }
 
     @Override
@@ -51,6 +55,7 @@ final class ScriptCalls implements Calls {
         if (isReadOnly && (command.is(Flag.WRITE) || command.is(Flag.MAY_REPLICATE))) return READ_ONLY;
         Reply notHere = whyNotHere(command, arguments);
         if (notHere != null) return notHere;
+        hasRead |= command.is(Flag.READONLY);
         Execution part = outer.scriptPart(arguments);
         part.select(database);
         if (node.isShown() && shownCount++ < SHOWN_MAX) {

@@ -93,6 +93,7 @@ public final class Connection implements Caller {
 
     /// Null for a connection that another node, or a test, speaks through.
     private final @Nullable Partitions partitions;
+    private long scriptsWithoutReads;
     private boolean broken;
     private boolean closed;
 
@@ -120,6 +121,16 @@ public final class Connection implements Caller {
     @Override
     public void awaitReply() {
         client.awaitReply();
+    }
+
+    @Override
+    public void scriptHasNotRead() {
+        scriptsWithoutReads++;
+    }
+
+    /// Number of its scripts that have run on this node and called no command that only reads.
+    public long scriptsWithoutReads() {
+        return scriptsWithoutReads;
     }
 
     @Override

@@ -102,14 +102,26 @@ public final class TrackedKeys {
     // ---- Reads and writes ----
 
     /// Learns that a client's next request reads a key.
-    void read(Tracker tracker, byte[] key) {
+    ///
+    /// @return true if the key was not remembered for this client before
+    boolean read(Tracker tracker, byte[] key) {
         Map<Tracker, Tracker.Reading> readers = readersOf(byKey, new RowKey(key));
-        boolean isNew = readers.put(tracker, tracker.next()) == null;
+        Tracker.Reading former = readers.put(tracker, tracker.next());
+        boolean isNew = former == null;
         // Clients that have gone are forgotten whenever their number may have doubled.
         if (isNew && readers.size() >= READERS_MIN && Integer.bitCount(readers.size()) == 1) {
             readers.entrySet().removeIf(each -> !each.getValue().isOf(each.getKey()));
         }
         forgetOldest();
+        return former == null || !former.isOf(tracker);
+    }
+
+    /// Takes [#read] back, because the request has not read the key after all.
+    void forget(Tracker tracker, byte[] key) {
+        byKey.computeIfPresent(new RowKey(key), (_, readers) -> {
+            readers.remove(tracker);
+            return readers.isEmpty() ? null : readers;
+        });
     }
 
     private static Map<Tracker, Tracker.Reading> readersOf(Map<RowKey, Map<Tracker, Tracker.Reading>> all, RowKey key) {

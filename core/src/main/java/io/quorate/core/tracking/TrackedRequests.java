@@ -24,15 +24,26 @@ final class TrackedRequests {
             return;
         }
         Tracker.Reading reading = tracker.next();
-        List<byte[]> unsafe = remember(shard, connection, tracker, request);
+        List<byte[]> added = new ArrayList<>();
+        List<byte[]> unsafe = remember(shard, connection, tracker, request, added);
+        boolean isFirst = connection.unansweredCount() == 0 && !connection.isInTransaction();
+        long scriptsWithoutReads = connection.scriptsWithoutReads();
         shard.receive(connection, request);
+        // A client may send its next request from inside the reply.
+        boolean isOnlyRequest = isFirst && tracker.next().reply() == reading.reply() + 1;
+        // The keys of a script count only if it reads, as in Redis. That is known only if it has run here at once.
+        if (isOnlyRequest && connection.scriptsWithoutReads() > scriptsWithoutReads) {
+            for (byte[] key : added) keys.forget(tracker, key);
+        }
         if (!unsafe.isEmpty()) keys.readOld(tracker, reading, unsafe);
     }
 
     /// Remembers the keys that a request reads.
     ///
+    /// @param added takes the keys that were not remembered for this client before
     /// @return keys that the client has to drop behind the reply, because nobody would tell it of a change
-    private List<byte[]> remember(Shard shard, Connection connection, Tracker tracker, byte[][] request) {
+    private List<byte[]> remember(
+            Shard shard, Connection connection, Tracker tracker, byte[][] request, List<byte[]> added) {
         byte[][] arguments = request;
         Command command = shard.commands().find(request[0]);
         boolean isUsual = true;
@@ -55,8 +66,8 @@ final class TrackedRequests {
         if (!reads || !command.accepts(arguments.length)) return List.of();
         List<byte[]> unsafe = new ArrayList<>();
         for (byte[] key : isExec ? connection.queuedKeys() : command.keysOf(arguments)) {
-            if (isUsual && shard.readsNewest(connection, key)) keys.read(tracker, key);
-            else unsafe.add(key);
+            if (!isUsual || !shard.readsNewest(connection, key)) unsafe.add(key);
+            else if (keys.read(tracker, key)) added.add(key);
         }
         return unsafe;
     }
