@@ -28,7 +28,7 @@ class BeatConnectionsTest {
 
     @BeforeEach
     void connect() throws IOException {
-        one = PeerNode.node(1).password(PASSWORD).open();
+        one = PeerNode.node(1).password(PASSWORD).faulty().open();
         other = PeerNode.node(2).password(PASSWORD).faulty().open();
         one.knows(other).awaitLinks(other);
         beats = new BeatConnections(loop, transport, one.network(), thrown -> {
@@ -108,12 +108,15 @@ class BeatConnectionsTest {
 
     @Test
     void aCutHoldsThemBack() {
-        other.faults().cutFrom(one.id());
+        // While the connection is being opened, a newer heartbeat would replace the one that is to be held back.
+        beat("before");
+        other.awaitReceived(List.of("n1:before")::equals);
+        one.faults().cutTo(other.id());
         beat("cut off");
-        other.faults().heal();
+        one.faults().heal();
         beat("healed");
         other.awaitReceived(received -> received.contains("n1:healed"));
-        assertThat(other.received()).doesNotContain("n1:cut off");
+        assertThat(other.received()).containsExactly("n1:before", "n1:healed");
     }
 
     @Test
