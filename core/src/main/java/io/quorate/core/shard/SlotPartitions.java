@@ -55,7 +55,7 @@ final class SlotPartitions implements Partitions {
         leaderless.put(copy.partition().number(), copy);
     }
 
-    /// This node's copy of a partition; null if there is none.
+    /// The local replica of a partition; null if there is none.
     @Nullable
     Partition find(int number) {
         return byNumber.get(number);

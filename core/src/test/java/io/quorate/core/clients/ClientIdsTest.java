@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientIdsTest {
     private static final NodeId OLD = new NodeId(0xffff_0003_0002_0001L);
-    /// Its first two quarters are among those of [#OLD].
+    /// A node id with the same lowest 32 bits as [#OLD].
     private static final NodeId NEW = new NodeId(0x0008_0007_0002_0001L);
 
     private static long id(NodeId node, long start, long count, NodeId... members) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// One passenger on each of several nodes, with a clock that stands still until the test advances it.
+/// A test network with one passenger on each node. Its clock stands still until the test advances it.
 public final class HandNetwork implements ShardEnv {
     private record Task(long dueNanos, long number, Runnable work) {}
 
