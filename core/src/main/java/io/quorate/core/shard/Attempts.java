@@ -73,8 +73,10 @@ final class Attempts {
             transactionCommands.end(connection);
             waiting.end(connection, request);
             waiting.leavePlace(connection);
+        } else if (request.outcome != null) {
+            end(connection, request, request.outcome);
         } else if (lifecycle.hasStopped()) {
-            giveUp(connection, request, nothingWritten());
+            giveUp(connection, request, stopped(request));
         } else if (killed != null) {
             runs.countUnserved(connection, request, killed);
             giveUp(connection, request, killed);
@@ -140,10 +142,11 @@ final class Attempts {
 
     /// Has the leader run a blocking command. If it finds nothing, the request waits here for the reply that
     /// comes once there are data, or until there is another leader.
+    @SuppressWarnings("ReferenceEquality") // the same request, not an equal one
     void ask(Connection connection, Request request) {
         request.askedEpoch = forwarding.epochOf(request);
         forwarding.ask(connection, request, new Outcome(connection), held -> {
-            if (connection.isClosed()) return;
+            if (connection.isClosed() || connection.parked != request) return;
             if (held.reply() instanceof Reply.Blocked blocked) {
                 request.blocked = blocked;
                 if (blocked.arguments().length > 0) request.arguments = blocked.arguments();
@@ -187,7 +190,14 @@ final class Attempts {
             if (request == null || request.ticket == null) return;
             // A reply to an earlier attempt comes too late: the leader that was asked since gives it again.
             boolean isAwaited = Arrays.equals(request.ticket.encoded(), ticket);
-            if (isAwaited) finish(connection, request, Forwarding.held(connection, request, answered));
+            if (!isAwaited) return;
+            Held held = Forwarding.held(connection, request, answered);
+            if (connection.waitsFor == Waiting.Reason.DATA || connection.waitsFor == Waiting.Reason.ELSEWHERE) {
+                finish(connection, request, held);
+            } else {
+                // This node leads now and has begun to run the request. It ends when it wakes.
+                request.outcome = held;
+            }
         }
     }
 
@@ -246,7 +256,12 @@ final class Attempts {
         gate.answer(connection, held);
     }
 
-    private Reply nothingWritten() {
+    private Reply stopped(Request request) {
+        if (request.mayBeDone && request.command.mayWrite()) {
+            return Reply.error(
+                    "UNCERTAIN another node may have taken data for this request, and this node has stopped: "
+                            + lifecycle.whyStopped());
+        }
         return Reply.error("CLUSTERDOWN nothing was written, this node has stopped: " + lifecycle.whyStopped());
     }
 }

@@ -45,6 +45,9 @@ final class Request {
     Ticket ticket;
     /// True if another leader may have carried the request out: then its reply is in [Outcomes].
     boolean mayBeDone;
+    /// The reply of another leader, which came while the request ran here; null if there is none.
+    @Nullable
+    Held outcome;
     /// True if another node has sent the request, was told to wait, and has not sent it again since.
     boolean isUnasked;
     /// Its place among the requests that wait for the same keys; null if it has none.

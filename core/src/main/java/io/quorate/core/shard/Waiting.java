@@ -188,10 +188,12 @@ final class Waiting {
         woken.goOn(connection);
     }
 
-    /// Runs a waiting request again, and then the requests behind it.
+    /// Runs a waiting request again, and then the requests behind it. Has no effect on a request that is answered.
     ///
     /// @param answer the reply if the request need not run again; else null
+    @SuppressWarnings("ReferenceEquality") // the same request, not an equal one
     void wake(Connection connection, Request request, @Nullable Reply answer) {
+        if (connection.parked != request && !connection.isClosed()) return;
         internalErrors.passOn(() -> {
             Reason reason = woken.run(connection, request, answer);
             if (reason != null) begin(connection, request, reason);
@@ -230,10 +232,8 @@ final class Waiting {
             wakeHeldUp(late.connection(), late.request(), late.answer());
     }
 
-    @SuppressWarnings("ReferenceEquality") // the same request, not an equal one
     private void wakeHeldUp(Connection connection, Request request, @Nullable Reply answer) {
-        boolean isWaiting = connection.waitsFor == Reason.SCRIPT && connection.parked == request;
-        if (isWaiting) wake(connection, request, answer);
+        if (connection.waitsFor == Reason.SCRIPT) wake(connection, request, answer);
     }
 
     private void wakeAll(List<Connection> next) {

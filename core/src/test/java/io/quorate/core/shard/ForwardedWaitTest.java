@@ -194,6 +194,23 @@ class ForwardedWaitTest {
         assertThat(client.lastHeard()).isEqualTo("b");
     }
 
+    /// The client's node leads next, and is still taking over when the reply of the former leader arrives.
+    @Test
+    void aLateReplyOfTheFormerLeaderIsTheOnlyReply() {
+        var client = waitingAt(2, "BLPOP list 0");
+        cluster.isolate(2);
+        push("RPUSH list a b");
+        cluster.lead(2, 2).rest(Duration.ofMillis(300));
+        assertThat(client.connection.waitsFor).isEqualTo(Waiting.Reason.LEADER);
+        cluster.heal();
+        cluster.node(1).env.advance(Duration.ofMillis(500));
+        cluster.settle().rest(Duration.ofSeconds(2));
+        assertThat(client.heard()).containsExactly("[list, a]");
+        client.say("LPOP list");
+        cluster.rest();
+        assertThat(client.lastHeard()).isEqualTo("b");
+    }
+
     @Test
     void anElementIsNotLostWhenItsClientRunsOutOfTime() {
         var client = waitingAt(2, "BLPOP list 4");

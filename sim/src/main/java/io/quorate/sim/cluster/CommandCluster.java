@@ -45,6 +45,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     private final CommandClients clients;
     private final NearCaches caches;
     private final Deliveries deliveries;
+    private final QueueWorkers workers;
     private final List<NodeId> members;
 
     CommandCluster(ClusterRun<CommandProcess> run, Rules rules) {
@@ -62,6 +63,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         clients = new CommandClients(run, partitioning, kind);
         caches = new NearCaches(run, partitioning);
         deliveries = new Deliveries(run, partitioning);
+        workers = new QueueWorkers(run, partitioning);
     }
 
     private SimNode<CommandProcess> node(NodeId id, SlotMap map, Rules rules) {
@@ -81,6 +83,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         if (process.isReceiving()) run.count("snapshot interrupted by a crash of the receiver");
         clients.ended(process);
         caches.ended(process);
+        workers.ended(process);
     }
 
     private CommandProcess.Settings settings(Chance chance, SlotMap map, Rules rules) {
@@ -118,6 +121,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         clients.act(1_000_000_000);
         caches.begin();
         deliveries.act();
+        workers.begin();
         trouble();
     }
 
@@ -168,6 +172,8 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         run.runUntil(run.nowNanos() + SETTLE_NANOS);
         clients.readAll(partition -> authority.current(partition).leader().node(), RECOVERY_NANOS_MAX);
         run.runUntil(run.nowNanos() + SETTLE_NANOS);
+        boolean _ = run.await(() -> workers.unanswered().isEmpty(), RECOVERY_NANOS_MAX, COMPARE_NANOS);
+        workers.unanswered().ifPresent(run::violate);
         // A key that expires just now may still exist on some nodes, and its elements are deleted after it.
         boolean _ = run.await(() -> difference().isEmpty(), CATCH_UP_NANOS_MAX, COMPARE_NANOS);
         difference().ifPresent(run::violate);
