@@ -73,8 +73,6 @@ final class Attempts {
             transactionCommands.end(connection);
             waiting.end(connection, request);
             waiting.leavePlace(connection);
-        } else if (request.outcome != null) {
-            end(connection, request, request.outcome);
         } else if (lifecycle.hasStopped()) {
             giveUp(connection, request, stopped(request));
         } else if (killed != null) {
@@ -100,6 +98,7 @@ final class Attempts {
             giveUp(connection, request, moved);
             return null;
         }
+        if (request.isForwarded(connection)) return Waiting.Reason.ELSEWHERE;
         PartitionLog log = request.target.partition().log();
         boolean mayBeStale = request.target.mayBeStale() && !request.isLong;
         request.shownOffset = mayBeStale ? log.shownOffset(request.target.demand()) : Request.NEWEST;
@@ -190,14 +189,7 @@ final class Attempts {
             if (request == null || request.ticket == null) return;
             // A reply to an earlier attempt comes too late: the leader that was asked since gives it again.
             boolean isAwaited = Arrays.equals(request.ticket.encoded(), ticket);
-            if (!isAwaited) return;
-            Held held = Forwarding.held(connection, request, answered);
-            if (connection.waitsFor == Waiting.Reason.DATA || connection.waitsFor == Waiting.Reason.ELSEWHERE) {
-                finish(connection, request, held);
-            } else {
-                // This node leads now and has begun to run the request. It ends when it wakes.
-                request.outcome = held;
-            }
+            if (isAwaited) finish(connection, request, Forwarding.held(connection, request, answered));
         }
     }
 

@@ -45,9 +45,6 @@ final class Request {
     Ticket ticket;
     /// True if another leader may have carried the request out: then its reply is in [Outcomes].
     boolean mayBeDone;
-    /// The reply of another leader, which came while the request ran here; null if there is none.
-    @Nullable
-    Held outcome;
     /// True if another node has sent the request, was told to wait, and has not sent it again since.
     boolean isUnasked;
     /// Its place among the requests that wait for the same keys; null if it has none.
@@ -78,6 +75,13 @@ final class Request {
         this.arguments = arguments;
         this.target = target;
         this.seed = seed;
+    }
+
+    /// True if this node has forwarded the request as a blocking command. It never runs here directly again: if
+    /// this node leads next, it forwards the request to itself. A leader may run a request unasked at any time. So
+    /// a direct run could take data a second time, or be under way when that leader's reply arrives.
+    boolean isForwarded(Connection connection) {
+        return ticket != null && connection.kind() != Connection.Kind.REMOTE;
     }
 
     /// A request of the shard's own, without a client.

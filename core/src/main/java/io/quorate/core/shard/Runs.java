@@ -230,8 +230,6 @@ final class Runs {
             request.blocked = blocked;
             if (blocked.arguments().length > 0) request.arguments = blocked.arguments();
             keyspaceCounts.ran(transaction);
-            // The ticket of a client of this node stays valid: a newer leader may know the request, and this node not
-            // know that leader.
             if (connection.kind() != Connection.Kind.REMOTE) return Waiting.Reason.DATA;
             request.mayBeDone = false;
             if (request.ticket == null) { // its outcome could not be told

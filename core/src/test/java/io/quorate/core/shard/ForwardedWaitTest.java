@@ -194,6 +194,22 @@ class ForwardedWaitTest {
         assertThat(client.lastHeard()).isEqualTo("b");
     }
 
+    /// The client's node has asked for a leader before it became one, so it forwards the request to itself.
+    @Test
+    void aClientGetsOneElementFromItsOwnNodeAsTheNextLeader() {
+        var client = waitingAt(2, "BLPOP list 0");
+        cluster.isolate(1);
+        cluster.node(2).connectPlain().say("GET list");
+        cluster.rest(Duration.ofMillis(4_500));
+        cluster.lead(2, 2).rest();
+        push("RPUSH list a b");
+        cluster.rest();
+        assertThat(client.heard()).containsExactly("[list, a]");
+        client.say("LLEN list");
+        cluster.rest();
+        assertThat(client.lastHeard()).isEqualTo("1");
+    }
+
     /// The client's node leads next, and is still taking over when the reply of the former leader arrives.
     @Test
     void aLateReplyOfTheFormerLeaderIsTheOnlyReply() {
@@ -201,7 +217,7 @@ class ForwardedWaitTest {
         cluster.isolate(2);
         push("RPUSH list a b");
         cluster.lead(2, 2).rest(Duration.ofMillis(300));
-        assertThat(client.connection.waitsFor).isEqualTo(Waiting.Reason.LEADER);
+        assertThat(client.heard()).isEmpty();
         cluster.heal();
         cluster.node(1).env.advance(Duration.ofMillis(500));
         cluster.settle().rest(Duration.ofSeconds(2));

@@ -6,16 +6,15 @@ import io.quorate.core.partition.Partitioning;
 import io.quorate.core.shard.Client;
 import io.quorate.core.shard.Connection;
 import io.quorate.sim.run.Chance;
-import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/// Single elements on their way to clients that wait for them, at any node.
+/// Elements on their way to clients that wait for them, at any node.
 ///
-/// One client waits for a new list, and another pushes one element to it. Once both have their replies, a third takes
-/// what is left. Exactly one of the two takers must get the element. Each element has a list of its own, so a request
-/// of unknown outcome excuses the loss of that element only.
+/// One client waits for a new list, and another pushes two elements to it. Once both have their replies, a third takes
+/// what is left. Each element must go to exactly one of the two takers. Each delivery has a list of its own, so a
+/// request of unknown outcome excuses the loss of those elements only.
 final class Deliveries {
     /// Only these clients use it: others list the keys of theirs.
     private static final int DATABASE = 10;
@@ -44,7 +43,8 @@ final class Deliveries {
         var delivery = new Delivery(tag + "delivery:" + ++listCount);
         long millis = chance.between(100, WAIT_MILLIS_MAX);
         ask(delivery::waited, "BLPOP", delivery.key, Double.toString(millis / 1000.0));
-        run.after(chance.between(0, millis * 1_000_000), () -> ask(_ -> delivery.goOn(), "RPUSH", delivery.key, "e"));
+        Runnable push = () -> ask(_ -> delivery.goOn(), "RPUSH", delivery.key, "e", "f");
+        run.after(chance.between(0, millis * 1_000_000), push);
     }
 
     private final class Delivery {
@@ -63,14 +63,14 @@ final class Deliveries {
         }
 
         void goOn() {
-            if (--missingCount == 0) ask(this::check, "LPOP", key);
+            if (--missingCount == 0) ask(this::check, "LPOP", key, "2");
         }
 
         private void check(Reply reply) {
-            boolean isLeft = Replies.value(reply).isPresent();
-            if (isLeft && isDelivered) run.violate("the element of " + key + " was taken twice");
-            if (!isLeft && !isDelivered)
-                run.violate("the element of " + key + " is gone, and its waiting client got nil");
+            int leftCount = reply instanceof Reply.Array left ? left.elements().size() : 0;
+            int count = leftCount + (isDelivered ? 1 : 0);
+            if (count > 2) run.violate("an element of " + key + " was taken twice");
+            if (count < 2) run.violate("an element of " + key + " is gone, and its waiting client has not got it");
             if (isDelivered) run.count("an element is delivered to a waiting client");
         }
     }
