@@ -77,8 +77,9 @@ node_options() {
         fi
     fi
     # A collection takes as long as there are writes on their way to the store, whatever the size of the young
-    # generation. So on a large machine a larger one makes them rarer.
-    young=$((heap * 2 / 5))
+    # generation. So on a large machine a larger one makes them rarer. On a small one the row cache needs the memory.
+    young=$((heap / 6))
+    if [ $young -lt 48 ]; then young=48; fi
     if [ $young -gt 160 ]; then young=160; fi
     if [ $young -lt $((heap / 12)) ]; then young=$((heap / 12)); fi
     first=$((young + 32))

@@ -62,7 +62,7 @@ class NodeOptionsTest {
     @Test
     void theHeapIsTwoFifthsOfTheMemory() throws Exception {
         assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "1g")).output())
-                .contains("-Xmx409m", "-Xmn160m", "-Dquorate.memory=1024m");
+                .contains("-Xmx409m", "-Xmn68m", "-Dquorate.memory=1024m");
         assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "64g")).output()).contains("-Xmx4096m", "-Xmn341m");
     }
 

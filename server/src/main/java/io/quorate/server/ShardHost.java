@@ -36,6 +36,7 @@ import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.memory.NativeBlocks;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.Clients;
 import io.quorate.server.net.EventLoopEnv;
@@ -92,6 +93,7 @@ final class ShardHost implements Figures {
     private final long takenBytesMax = MemoryPlan.ofThisProcess().readBytesMax();
     private final LateInterpreter interpreter = new LateInterpreter(takenBytesMax);
     private final LongScripts longScripts = new LongScripts(this::inTurn, takenBytesMax);
+    private final NativeBlocks cacheBlocks;
     private final Surroundings surroundings = new ScriptSurroundings();
     private final ScriptCache scriptCache = new ScriptCache();
     private final ScriptSpread scriptSpread =
@@ -139,7 +141,8 @@ final class ShardHost implements Figures {
         storage.disk().observe(nanos -> latency.took(LatencyMonitor.Event.SYNC, nanos));
         sampleLatency(configuration);
         encodings.become(bounds(configuration));
-        env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts);
+        cacheBlocks = new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration)::bytes);
+        env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts, cacheBlocks);
         engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
         wholeCluster = engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
@@ -247,6 +250,7 @@ final class ShardHost implements Figures {
         engine.start(() -> {
             whenServing.run();
             interpreter.begin(); // not before: it would take time from the start
+            cacheBlocks.begin();
         });
     }
 
@@ -465,6 +469,7 @@ final class ShardHost implements Figures {
         backups.close();
         longScripts.close();
         interpreter.close();
+        cacheBlocks.close();
     }
 
     @Override

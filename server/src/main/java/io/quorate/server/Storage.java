@@ -16,6 +16,7 @@ import io.quorate.server.config.Keys;
 import io.quorate.server.config.OpenFiles;
 import io.quorate.server.log.NodeLog;
 import io.quorate.storage.DataFolder;
+import io.quorate.storage.DiskWitness;
 import io.quorate.storage.FileDisk;
 import io.quorate.storage.RocksConfig;
 import io.quorate.storage.RocksStore;
@@ -77,7 +78,7 @@ final class Storage implements AutoCloseable {
             warnOfFileSystem(path);
             RocksStore store = RocksStore.open(folder.rows(), rocksConfig(configuration), shard);
             opened.push(store);
-            store.readFromPageCache(System::nanoTime);
+            store.readFromPageCache(System::nanoTime, new DiskWitness(Path.of("/proc/thread-self/io")));
             var disk = new MeasuredDisk(
                     inline -> {
                         FileDisk files = FileDisk.open(folder.log(), shard, inline);

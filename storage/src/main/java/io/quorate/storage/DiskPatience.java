@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Decides whether the shard's thread makes calls itself that the kernel's page cache usually answers.
@@ -15,9 +16,13 @@ public final class DiskPatience {
     /// Longest pause, so that one stall of the machine has no lasting effect.
     private static final long PAUSE_NANOS_MAX = 10_000_000_000L;
 
+    /// Time beyond the allowance at which a pause begins whatever the cause.
+    private static final long STALL_NANOS = 50_000_000;
+
     private final long allowedNanos;
     private final long excessNanosMax;
     private final LongSupplier nanoTime;
+    private final BooleanSupplier isDiskToBlame;
 
     /// Time that the last calls have taken beyond their allowance.
     private long excessNanos;
@@ -29,6 +34,14 @@ public final class DiskPatience {
     /// @param excessNanosMax time beyond that, of successive calls together, at which a pause begins
     /// @param nanoTime a monotonic clock
     public DiskPatience(long allowedNanos, long excessNanosMax, LongSupplier nanoTime) {
+        this(allowedNanos, excessNanosMax, nanoTime, () -> true);
+    }
+
+    /// As above, for calls that are also slow for other causes.
+    ///
+    /// @param isDiskToBlame asked after slow calls; false if a pause would not help
+    public DiskPatience(long allowedNanos, long excessNanosMax, LongSupplier nanoTime, BooleanSupplier isDiskToBlame) {
+        this.isDiskToBlame = isDiskToBlame;
         this.allowedNanos = allowedNanos;
         this.excessNanosMax = excessNanosMax;
         this.nanoTime = nanoTime;
@@ -50,7 +63,9 @@ public final class DiskPatience {
         long now = nanoTime.getAsLong();
         excessNanos = Math.max(0, excessNanos + now - beganNanos - allowedNanos);
         if (excessNanos >= excessNanosMax) {
-            pauseEndNanos = now + Math.min(PAUSE_FACTOR * excessNanos, PAUSE_NANOS_MAX);
+            if (excessNanos >= STALL_NANOS || isDiskToBlame.getAsBoolean()) {
+                pauseEndNanos = now + Math.min(PAUSE_FACTOR * excessNanos, PAUSE_NANOS_MAX);
+            }
             excessNanos = 0;
         }
         return now - beganNanos;

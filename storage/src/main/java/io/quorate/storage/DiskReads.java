@@ -38,6 +38,15 @@ final class DiskReads implements AutoCloseable {
         return value == null ? OrderedStore.ABSENT : value;
     }
 
+    /// Reads the block of a row into the block cache.
+    void cache(Run run, RowKey key) {
+        try {
+            Page _ = prefix(run, key);
+        } catch (RocksDBException failure) {
+            // Reported to the request that reads the row.
+        }
+    }
+
     /// The rows of a scan, all as of one moment: an iterator reads a snapshot.
     Page page(Run run, Scan scan) throws RocksDBException {
         if (scan.isPrefixOfOneRow()) return prefix(run, scan.from());

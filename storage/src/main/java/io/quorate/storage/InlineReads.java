@@ -1,6 +1,7 @@
 package io.quorate.storage;
 
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Decides whether the shard's thread reads a row from RocksDB's files itself: while that is as fast as the kernel's
@@ -23,9 +24,10 @@ final class InlineReads {
 
     /// @param shard runs a task at the end of the shard's turn
     /// @param nanoTime a monotonic clock
-    InlineReads(Executor shard, LongSupplier nanoTime) {
+    /// @param hasReadDisk see [DiskWitness]
+    InlineReads(Executor shard, LongSupplier nanoTime, BooleanSupplier hasReadDisk) {
         this.shard = shard;
-        patience = new DiskPatience(ALLOWED_NANOS, EXCESS_NANOS_MAX, nanoTime);
+        patience = new DiskPatience(ALLOWED_NANOS, EXCESS_NANOS_MAX, nanoTime, hasReadDisk);
     }
 
     /// Begins a read, if one may be made now. [#end()] must follow.

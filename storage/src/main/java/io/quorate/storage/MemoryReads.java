@@ -33,6 +33,9 @@ final class MemoryReads implements AutoCloseable {
     private final LookedPages looked = new LookedPages();
     private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final ReadOptions withFiles = new ReadOptions();
+    /// The neighbours of a head row are random keys: its block is not worth a place in the block cache.
+    private final ReadOptions headWithFiles = new ReadOptions().setFillCache(false);
+
     private final ByteBuffer keyBuffer = ByteBuffer.allocateDirect(KEY_BYTES);
     private final ByteBuffer valueBuffer = ByteBuffer.allocateDirect(VALUE_BYTES);
     /// Null if files are never read.
@@ -69,9 +72,12 @@ final class MemoryReads implements AutoCloseable {
 
     private byte[] getFromFiles(InlineReads begun, Run run, RowKey row) {
         try {
-            int length = db.get(withFiles, keyBuffer, valueBuffer);
+            ReadOptions options = row.kind() == RowKey.HEAD_SPACE ? headWithFiles : withFiles;
+            int length = db.get(options, keyBuffer, valueBuffer);
             if (length == RocksDB.NOT_FOUND) return OrderedStore.ABSENT;
-            return length <= VALUE_BYTES ? take(length) : getSlowly(run.keyOf(row));
+            if (length <= VALUE_BYTES) return take(length);
+            byte[] value = db.get(options, run.keyOf(row));
+            return value == null ? OrderedStore.ABSENT : value;
         } catch (RocksDBException failure) {
             return OrderedStore.NOT_RESIDENT; // reported by the fetch that follows, as below
         } finally {
@@ -137,5 +143,6 @@ final class MemoryReads implements AutoCloseable {
     public void close() {
         memoryOnly.close();
         withFiles.close();
+        headWithFiles.close();
     }
 }

@@ -35,6 +35,9 @@ final class RocksDatabase implements AutoCloseable {
     private static final double FILTER_BITS_PER_ROW = 10;
     /// Files in level 0 at which writes stop until compaction catches up. A read may have to search each of them.
     private static final int LEVEL_0_FILES_MAX = 24;
+    /// Bytes in level 0 at which it is compacted, in 4 to 8 files. Each compaction rewrites the whole next level, so
+    /// it should bring many rows.
+    private static final long LEVEL_0_BYTES = 256L << 20;
     /// Lets the block cache adapt to the size of its blocks.
     private static final long ANY_ENTRY_BYTES = 0;
     /// Lets RocksDB choose the number of cache shards.
@@ -215,6 +218,7 @@ final class RocksDatabase implements AutoCloseable {
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(config.writeBufferBytes())
                 .setMaxWriteBufferNumber(config.writeBufferCount())
+                .setLevel0FileNumCompactionTrigger(Math.clamp(LEVEL_0_BYTES / config.writeBufferBytes(), 4, 8))
                 .setMaxBackgroundJobs(config.backgroundJobCount())
                 // Levels 0 and 1 are rewritten soon, so compressing them would not pay.
                 .setCompressionPerLevel(List.of(

@@ -21,6 +21,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -41,6 +42,10 @@ import org.rocksdb.RocksDBException;
 public final class RocksStore implements OrderedStore, AutoCloseable {
     /// Changes and flushes that may be queued: several for each of some thousand partitions.
     private static final int WAITING_WRITES_MAX = 1 << 16;
+    /// Threads for rows that are expected: a disk answers several reads at once as fast as one.
+    private static final int AHEAD_THREADS = 4;
+    /// Expected rows that may be queued. Further ones would be read too late to help.
+    private static final int WAITING_AHEAD_MAX = 4_096;
     /// The partition whose rows are written without a prefix: that of a single node.
     private static final int PLAIN_PARTITION = 0;
 
@@ -50,6 +55,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final DiskReads diskReads;
     private final DiskWrites diskWrites;
     private final ThreadPoolExecutor readers;
+    private final ThreadPoolExecutor ahead;
     /// A separate thread, so that reads of single rows do not wait for a long scan.
     private final ThreadPoolExecutor longScans;
     /// Reads views and releases their snapshots. One thread for both: no view is read after its release.
@@ -82,6 +88,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         diskWrites = new DiskWrites(database.db(), database.applied());
         waitingReadsMax = config.waitingReadsMax();
         readers = threads("rows-read", config.readerCount(), waitingReadsMax);
+        ahead = threads("rows-ahead", AHEAD_THREADS, WAITING_AHEAD_MAX);
+        ahead.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         longScans = threads("rows-scan", 1, waitingReadsMax);
         viewer = threads("rows-view", 1, WAITING_WRITES_MAX);
         writer = threads("rows-write", 1, WAITING_WRITES_MAX);
@@ -116,8 +124,9 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// shard uses the store.
     ///
     /// @param nanoTime a monotonic clock
-    public void readFromPageCache(LongSupplier nanoTime) {
-        memoryReads.readFiles(new InlineReads(shard, nanoTime));
+    /// @param hasReadDisk see [DiskWitness]
+    public void readFromPageCache(LongSupplier nanoTime, BooleanSupplier hasReadDisk) {
+        memoryReads.readFiles(new InlineReads(shard, nanoTime, hasReadDisk));
     }
 
     @Override
@@ -135,6 +144,12 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     public @Nullable Page look(int partition, Scan scan) {
         Run run = runs.get(partition);
         return run == null ? new Page(List.of(), Optional.empty()) : memoryReads.look(run, scan);
+    }
+
+    @Override
+    public void expect(int partition, RowKey key) {
+        Run run = runs.get(partition);
+        if (run != null) ahead.execute(() -> diskReads.cache(run, key));
     }
 
     @Override
@@ -278,7 +293,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// commit log.
     @Override
     public void close() {
-        for (ThreadPoolExecutor threads : List.of(readers, longScans, viewer, writer, flusher)) threads.close();
+        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, viewer, writer, flusher)) threads.close();
         open.writeLock().lock();
         try {
             if (!isOpen) return;

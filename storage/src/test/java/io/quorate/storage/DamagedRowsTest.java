@@ -138,7 +138,7 @@ class DamagedRowsTest {
     /// @return whether the damage was reported
     private static boolean isReported(Path folder) {
         try (var driver = new StoreDriver(folder)) {
-            driver.store.readFromPageCache(() -> 0);
+            driver.store.readFromPageCache(() -> 0, () -> true);
             boolean reported = false;
             for (int lsn = 1; lsn <= 2; lsn++) {
                 for (int i = 0; i < ROW_COUNT; i++) {

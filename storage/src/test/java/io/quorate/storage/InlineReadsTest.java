@@ -12,7 +12,8 @@ class InlineReadsTest {
 
     private final List<Runnable> endOfTurn = new ArrayList<>();
     private long nowNanos = -SECOND_NANOS;
-    private final InlineReads reads = new InlineReads(endOfTurn::add, () -> nowNanos);
+    private boolean hasReadDisk = true;
+    private final InlineReads reads = new InlineReads(endOfTurn::add, () -> nowNanos, () -> hasReadDisk);
 
     /// Makes a read if that is allowed.
     private boolean read(long nanos) {
@@ -33,6 +34,18 @@ class InlineReadsTest {
             assertThat(read(i % 100 == 0 ? 1_000_000 : PAGE_CACHE_NANOS)).isTrue();
             endTurn();
         }
+    }
+
+    @Test
+    void readsGoOnThoughTheirThreadHasWaitedForAProcessor() {
+        hasReadDisk = false;
+        for (int i = 0; i < 100; i++) {
+            assertThat(read(2 * InlineReads.EXCESS_NANOS_MAX)).isTrue();
+            endTurn();
+        }
+        assertThat(read(SECOND_NANOS)).isTrue();
+        endTurn();
+        assertThat(read(PAGE_CACHE_NANOS)).isFalse();
     }
 
     @Test

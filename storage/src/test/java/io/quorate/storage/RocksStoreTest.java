@@ -48,7 +48,7 @@ class RocksStoreTest {
             driver.flush();
             var nanos = new AtomicLong();
             var stepNanos = new AtomicLong();
-            driver.store.readFromPageCache(() -> nanos.addAndGet(stepNanos.get()));
+            driver.store.readFromPageCache(() -> nanos.addAndGet(stepNanos.get()), () -> true);
             assertThat(driver.store.get(0, key("k500"))).hasSize(100);
             assertThat(driver.store.get(0, key("large"))).hasSize(100_000);
             byte[] empty = driver.store.get(0, key("empty"));

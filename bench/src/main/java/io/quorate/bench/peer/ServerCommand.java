@@ -95,6 +95,12 @@ public record ServerCommand(String name, List<String> words) {
                 Stream.concat(Stream.of("taskset", "-c", cores), words.stream()).toList());
     }
 
+    /// The same Quorate node with so much memory.
+    public ServerCommand withMemory(long bytes) {
+        Stream<String> setting = Stream.of("env", "QUORATE_MEMORY=" + (bytes >> 20) + "m");
+        return new ServerCommand(name, Stream.concat(setting, words.stream()).toList());
+    }
+
     List<String> words(int port, Path data, Durability durability) {
         return words.stream()
                 .map(word -> word.replace("{port}", Integer.toString(port))

@@ -32,6 +32,7 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
     private static final int ANSWER_MILLIS = 2_000;
     private static final int LOG_LINES = 20;
+    private static final String DATA = "data";
 
     private static final Set<ServerProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -95,7 +96,7 @@ public final class ServerProcess implements AutoCloseable {
         this.folder = folder;
         this.log = folder.resolve("log");
         this.address = address;
-        Path data = Files.createDirectory(folder.resolve("data"));
+        Path data = Files.createDirectory(folder.resolve(DATA));
         this.words = command.words(address.getPort(), data, durability);
         this.process = spawn();
     }
@@ -136,6 +137,11 @@ public final class ServerProcess implements AutoCloseable {
     /// The addresses of servers, in the same order.
     public static List<InetSocketAddress> addresses(List<ServerProcess> servers) {
         return servers.stream().map(ServerProcess::address).toList();
+    }
+
+    /// The value of `{data}`.
+    public Path data() {
+        return folder.resolve(DATA);
     }
 
     public long pid() {

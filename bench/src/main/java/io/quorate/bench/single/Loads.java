@@ -33,6 +33,7 @@ final class Loads {
         return switch (command) {
             case GET -> Workload.only(Request.get());
             case SET -> Workload.only(Request.set(valueBytes));
+            case MIXED -> both(Request.get(), Request.set(valueBytes));
             case HSET -> Workload.only(hset());
             case HGET -> Workload.only(request(ExpectedReply.BULK_STRING, "HGET", "bench-hash", new Argument.Key()));
             case SADD -> Workload.only(sadd());
@@ -67,7 +68,7 @@ final class Loads {
     /// suffice.
     Optional<Request> before(SingleNodeRow.Command command) {
         return switch (command) {
-            case GET, SET, MSET_10, MGET_10, EVAL, QUEUE, STREAM, PUBLISH -> Optional.empty();
+            case GET, SET, MIXED, MSET_10, MGET_10, EVAL, QUEUE, STREAM, PUBLISH -> Optional.empty();
             case HSET, HGET -> Optional.of(hset());
             case SADD, SPOP -> Optional.of(sadd());
             case LPUSH, LPOP, LRANGE_100 -> Optional.of(lpush());

@@ -23,6 +23,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -44,21 +45,30 @@ public final class SingleNodeBenchmark {
     /// its run is not longer than a window.
     private static final long CROSS_CHECK_PER_SECOND = 40_000;
 
+    /// Least share of the reads of RocksDB alone that a node serves from the same files.
+    private static final double STORE_SHARE_MIN = 0.5;
+
     private final SingleNodeOptions options;
     private final int cores = Runtime.getRuntime().availableProcessors();
     private final KeySpace keys;
     private final Request get = Request.get();
     private final Request set;
     private final Loads loads;
+    private final LargeData large;
     private final Map<Side, ServerCommand> commands = new EnumMap<>(Side.class);
     private final List<SingleNodeOutcome> outcomes = new ArrayList<>();
     private final Set<String> versions = new LinkedHashSet<>();
+    /// Results that are not rows of the table.
+    private final List<String> notes = new ArrayList<>();
+
+    private boolean isFastBesideStore = true;
 
     public SingleNodeBenchmark(SingleNodeOptions options) {
         this.options = options;
         this.keys = KeySpace.of(options.keys());
         this.set = Request.set(options.valueBytes());
         this.loads = new Loads(keys, options.valueBytes());
+        this.large = new LargeData(options.keys());
         options.redis().ifPresent(command -> commands.put(Side.REDIS, placed(command)));
         options.quorate().ifPresent(command -> commands.put(Side.QUORATE, placed(command)));
     }
@@ -77,9 +87,15 @@ public final class SingleNodeBenchmark {
     ///     output
     /// @throws IllegalArgumentException if [SingleNodeOptions#only] matches no row
     public boolean run(PrintStream report, PrintStream progress) throws IOException {
-        List<SingleNodeRow> rows = SingleNodeRow.select(SingleNodeRow.all(options.residentKeys()), options.only());
+        List<SingleNodeRow> all = new ArrayList<>(large.rows());
+        if (all.isEmpty() || !options.only().isEmpty()) all.addAll(SingleNodeRow.all(options.residentKeys()));
+        List<SingleNodeRow> rows = new ArrayList<>(SingleNodeRow.select(all, options.only()));
+        List<SingleNodeRow> largeRows =
+                large.rows().stream().filter(rows::contains).toList();
+        rows.removeAll(largeRows);
         try {
             if (options.pinned()) Machine.pinThisThread(generatorCore());
+            if (!largeRows.isEmpty()) measureLarge(largeRows, progress);
             for (Durability durability : Durability.values()) {
                 List<SingleNodeRow> alike = rows.stream()
                         .filter(row -> !(row instanceof SingleNodeRow.Resident) && row.durability() == durability)
@@ -95,7 +111,7 @@ public final class SingleNodeBenchmark {
         } finally {
             if (!outcomes.isEmpty()) print(report);
         }
-        return table().isGood();
+        return table().isGood() && isFastBesideStore;
     }
 
     private void measure(Durability durability, List<SingleNodeRow> rows, PrintStream progress)
@@ -108,6 +124,7 @@ public final class SingleNodeBenchmark {
                 fill(server, keys, set);
             }
             for (ServerProcess server : servers.values()) warmUp(server, progress);
+            Set<SingleNodeRow.Command> warm = EnumSet.of(SingleNodeRow.Command.GET, SingleNodeRow.Command.SET);
             for (SingleNodeRow row : rows) {
                 switch (row) {
                     case SingleNodeRow.Load load -> {
@@ -118,6 +135,9 @@ public final class SingleNodeBenchmark {
                         List<String> once = Loads.once(load.command());
                         for (ServerProcess server : once.isEmpty() ? List.<ServerProcess>of() : servers.values()) {
                             ask(server, once);
+                        }
+                        if (warm.add(load.command())) {
+                            for (ServerProcess server : servers.values()) warmUp(server, load);
                         }
                         outcomes.add(measure(load, load, servers, progress));
                     }
@@ -136,6 +156,52 @@ public final class SingleNodeBenchmark {
             }
         } finally {
             close(servers);
+        }
+    }
+
+    /// Measures rows of [LargeData]. Redis is filled first, because its size decides Quorate's memory.
+    private void measureLarge(List<SingleNodeRow> rows, PrintStream progress) throws IOException, InterruptedException {
+        Map<Side, ServerProcess> servers = new EnumMap<>(Side.class);
+        try {
+            long redisBytes = 0;
+            for (Map.Entry<Side, ServerCommand> each : commands.entrySet()) {
+                boolean isRedis = each.getKey() == Side.REDIS;
+                if (isRedis && !large.fitsRedis()) continue;
+                ServerCommand command =
+                        isRedis ? each.getValue() : each.getValue().withMemory(large.memoryBytes(redisBytes));
+                ServerProcess server = start(command, Durability.BUFFERED, progress);
+                servers.put(each.getKey(), server);
+                fill(server, keys, set);
+                if (isRedis) redisBytes = server.residentBytes();
+            }
+            for (ServerProcess server : servers.values()) warmUp(server, progress);
+            for (SingleNodeRow row : rows) outcomes.add(measure(row, (SingleNodeRow.Load) row, servers, progress));
+            for (ServerProcess server : servers.values()) {
+                notes.add(Figures.figure(
+                        server.name() + " has %.0f MB of resident memory.", server.residentBytes() / 1e6));
+            }
+            ServerProcess node = servers.get(Side.QUORATE);
+            if (node != null && !large.fitsRedis()) compareWithStore(node);
+        } finally {
+            close(servers);
+        }
+    }
+
+    private void compareWithStore(ServerProcess node) throws IOException {
+        for (SingleNodeOutcome outcome : outcomes) {
+            if (!outcome.row().name().equals(LargeData.PIPELINED_READS)) continue;
+            node.crash();
+            double alone = StoreAlone.readsPerSecond(node.data().resolve("rows"), keys, options.window());
+            double share = outcome.median(Side.QUORATE, Sample::perSecond) / alone;
+            isFastBesideStore = share >= STORE_SHARE_MIN;
+            notes.add(String.format(
+                    Locale.ROOT,
+                    "RocksDB alone reads %s/s from the same files, on one thread. %s: %.2fx; aim >= %sx, met: %s.",
+                    Figures.rate(alone),
+                    LargeData.PIPELINED_READS,
+                    share,
+                    Figures.plain(STORE_SHARE_MIN),
+                    isFastBesideStore ? "yes" : "NO"));
         }
     }
 
@@ -181,19 +247,8 @@ public final class SingleNodeBenchmark {
 
     private Sample window(ServerProcess server, SingleNodeRow.Load row, int repeat) throws IOException {
         var gauge = new Gauge(List.of(server));
-        LoadResult result = drive(
-                server,
-                new LoadPlan(
-                        List.of(Share.all(server.address(), keys)),
-                        keys,
-                        loads.of(row.command()),
-                        row.connections(),
-                        row.pipeline(),
-                        shorter(ROW_WARM_UP, options.window()),
-                        options.window(),
-                        repeat),
-                gauge);
-        return gauge.sample(result);
+        LoadPlan plan = plan(server, row, shorter(ROW_WARM_UP, options.window()), options.window(), repeat);
+        return gauge.sample(drive(server, plan, gauge));
     }
 
     private Sample crossCheck(ServerProcess server, SingleNodeRow.Load row) throws IOException, InterruptedException {
@@ -245,8 +300,7 @@ public final class SingleNodeBenchmark {
         }
     }
 
-    /// Warms up a server with all kinds of requests that will be measured: half of the time without pipelines, half
-    /// with them.
+    /// Warms up a server with `GET` and `SET`: half of the time without pipelines, half with them.
     private void warmUp(ServerProcess server, PrintStream progress) throws IOException {
         Duration half = options.warmUp().dividedBy(2);
         if (!half.isPositive()) return;
@@ -267,6 +321,19 @@ public final class SingleNodeBenchmark {
                     1);
             drive(server, plan, LoadGenerator.WindowListener.NONE);
         }
+    }
+
+    /// Warms up a server with the command of a row, for half the time.
+    private void warmUp(ServerProcess server, SingleNodeRow.Load row) throws IOException {
+        Duration half = options.warmUp().dividedBy(2);
+        if (half.isPositive())
+            drive(server, plan(server, row, Duration.ZERO, half, 1), LoadGenerator.WindowListener.NONE);
+    }
+
+    private LoadPlan plan(ServerProcess server, SingleNodeRow.Load row, Duration warmUp, Duration window, long seed) {
+        List<Share> shares = List.of(Share.all(server.address(), keys));
+        Workload workload = loads.of(row.command());
+        return new LoadPlan(shares, keys, workload, row.connections(), row.pipeline(), warmUp, window, seed);
     }
 
     private static LoadResult drive(ServerProcess server, LoadPlan plan, LoadGenerator.WindowListener listener)
@@ -314,6 +381,7 @@ public final class SingleNodeBenchmark {
                         ? "servers on cores " + serverCores() + ", generator on core " + generatorCore()
                         : "no process pinned to a core");
         out.print(table().print(options.markdown()));
+        notes.forEach(out::println);
     }
 
     private SingleNodeTable table() {

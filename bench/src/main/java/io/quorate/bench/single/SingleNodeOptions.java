@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param repeats windows of each row for each server, the servers in turn, at least 1; odd numbers have a true median
 /// @param window length of a window
 /// @param warmUp load on each server before its first window: otherwise the JIT compiler of a new JVM is measured. The
-///     generator is a JVM as well, so both servers are warmed up
+///     generator is a JVM as well, so both servers are warmed up. Commands other than `GET` and `SET` get
+///     half as long of their own
 /// @param keys number of keys that are written first and drawn from later
 /// @param valueBytes length of a value
 /// @param residentKeys number of keys to write before memory is measured

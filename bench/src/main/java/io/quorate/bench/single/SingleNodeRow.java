@@ -19,6 +19,8 @@ sealed interface SingleNodeRow {
     enum Command {
         GET,
         SET,
+        /// As many `GET` as `SET`.
+        MIXED,
         HSET,
         HGET,
         SADD,
@@ -41,7 +43,7 @@ sealed interface SingleNodeRow {
         private boolean isRead() {
             return switch (this) {
                 case GET, HGET, LRANGE_100, ZRANGE_100, MGET_10 -> true;
-                case SET, HSET, SADD, SPOP, LPUSH, LPOP, ZADD, MSET_10, EVAL, QUEUE, STREAM, PUBLISH -> false;
+                case SET, MIXED, HSET, SADD, SPOP, LPUSH, LPOP, ZADD, MSET_10, EVAL, QUEUE, STREAM, PUBLISH -> false;
             };
         }
     }
@@ -126,7 +128,7 @@ sealed interface SingleNodeRow {
                         List.of(Aim.rate(Side.REDIS, 0.9)))));
         for (Command command : Command.values()) {
             switch (command) {
-                case GET, SET, PUBLISH -> {}
+                case GET, SET, MIXED, PUBLISH -> {}
                 case EVAL -> rows.addAll(ofDataTypes(command, List.of(Aim.rate(Side.REDIS, 0.5))));
                 case QUEUE ->
                     rows.addAll(ofDataTypes(command, List.of(Aim.rate(Side.REDIS, 0.8), Aim.p99(Side.REDIS, 1.5))));

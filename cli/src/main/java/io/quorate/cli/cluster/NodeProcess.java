@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ public final class NodeProcess {
     private static final String PAUSE =
             "trap '' INT TERM; kill -STOP \"$0\" && echo paused && read -r _; kill -CONT \"$0\"";
 
+    /// Least memory of a node, MiB: its heap, and what the JVM and RocksDB need beside it.
+    private static final long MEMORY_MIB_MIN = 1_024;
+
     private final Process process;
     private final Path log;
     private @Nullable Process pause;
@@ -47,12 +52,29 @@ public final class NodeProcess {
     ///
     /// @param options options of `quorate start`
     /// @param log file to which the node's output is appended
+    /// @param nodeCount number of nodes that share the machine's memory
     /// @param ended called when the node has ended by itself
-    public static NodeProcess start(List<String> options, Path log, Consumer<NodeProcess> ended) throws IOException {
-        return start(List.of(), List.of(), System.getProperty("java.class.path"), options, log, ended);
+    public static NodeProcess start(List<String> options, Path log, int nodeCount, Consumer<NodeProcess> ended)
+            throws IOException {
+        List<String> flags = memory(nodeCount)
+                .map(size -> List.of("-Dquorate.memory=" + size))
+                .orElse(List.of());
+        return start(List.of(), flags, System.getProperty("java.class.path"), options, log, ended);
     }
 
-    /// Like [#start(List, Path, Consumer)], with more options.
+    /// A node's memory: what QUORATE_MEMORY says, or its part of half of the machine's, but enough for its heap.
+    ///
+    /// @return empty if only QUORATE_HEAP is set: the node derives its memory from that
+    private static Optional<String> memory(int nodeCount) {
+        String given = System.getenv("QUORATE_MEMORY");
+        if (given != null && !given.isEmpty()) return Optional.of(given);
+        if (System.getenv("QUORATE_HEAP") != null) return Optional.empty();
+        long all =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        return Optional.of(Math.max(MEMORY_MIB_MIN, all / 2 / nodeCount >> 20) + "m");
+    }
+
+    /// Like [#start(List, Path, int, Consumer)], with more options.
     ///
     /// @param before words before the command, such as `nsenter`, which must replace itself by the command
     /// @param flags additional JVM flags

@@ -68,7 +68,8 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         options.add("--partition=" + TableOptions.word(plan.division()));
         if (faults != null) options.add("--set=peer-faults=yes");
         processes.put(
-                place.name(), NodeProcess.start(options, place.log(plan.folder()), ended -> tellOfEnd(place, ended)));
+                place.name(),
+                NodeProcess.start(options, place.log(plan.folder()), places.size(), ended -> tellOfEnd(place, ended)));
     }
 
     private synchronized void tellOfEnd(Place place, NodeProcess ended) {

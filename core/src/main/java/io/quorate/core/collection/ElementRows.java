@@ -134,6 +134,11 @@ final class ElementRows {
         transaction.signposts().add(key.element(generation, element));
     }
 
+    /// Forgets a remembered element.
+    void forget(byte[] element) {
+        transaction.signposts().remove(key.element(generation, element));
+    }
+
     /// A remembered element from near a random place: see [#draw]; null if none is left.
     ///
     /// @param choice a random number

@@ -275,15 +275,15 @@ public final class StreamEntries {
         long before = count;
         List<StreamNode> whole = new ArrayList<>();
         StreamNode next = takeWhole(trimming, whole);
-        if (!whole.isEmpty()) removeWhole(whole);
-        if (next != null && !trimming.isOfNodes()) trimWithin(next, trimming);
+        if (!whole.isEmpty()) removeWhole(whole, next);
+        if (next != null && !trimming.isOfNodes() && !trimming.isDone(count)) trimWithin(next, trimming);
         return before - count;
     }
 
     /// Finds the nodes that are removed as a whole, and subtracts them from the counts.
     ///
     /// @param whole receives them, the oldest first
-    /// @return the node behind them; null if no more entries are to be removed
+    /// @return the node behind them; null if there is none, or if nothing is to be removed
     private @Nullable StreamNode takeWhole(Trimming trimming, List<StreamNode> whole) {
         if (trimming.isDone(count)) return null;
         StreamNode oldest = knownOldest();
@@ -291,7 +291,7 @@ public final class StreamEntries {
         long before = count;
         byte[] from = first.behind(NODE);
         // Most trims concern the first node or two.
-        for (int portion = 2; !trimming.isDone(count); portion = NODE_PORTION) {
+        for (int portion = 2; ; portion = NODE_PORTION) {
             List<StreamNode> nodes = new ArrayList<>();
             for (Element each : rows.range(from, NODE_REVERSED, portion)) nodes.add(StreamNode.of(each));
             boolean isEnd = nodes.size() < portion;
@@ -299,10 +299,9 @@ public final class StreamEntries {
             else if (tail.count() > 0) nodes.add(tail);
             for (StreamNode node : nodes) {
                 boolean isTooMuch = trimming.removedMax() > 0 && before - count + node.count() > trimming.removedMax();
-                if (isTooMuch || trimming.isDone(count)) return null;
-                if (!trimming.takes(node, count)) {
+                if (isTooMuch || !trimming.takes(node, count)) {
                     if (!node.equals(tail)) rows.remember(node.last().behind(NODE));
-                    return node;
+                    return isTooMuch ? null : node;
                 }
                 whole.add(node);
                 count -= node.count();
@@ -310,7 +309,6 @@ public final class StreamEntries {
             }
             if (isEnd) return null;
         }
-        return null;
     }
 
     /// The node of the first entry if an earlier trim has found it; else null. Spares most trims a search.
@@ -325,10 +323,14 @@ public final class StreamEntries {
     /// Removes the rows of nodes and their entries.
     ///
     /// @param nodes the oldest ones, in order, already subtracted from the counts
-    private void removeWhole(List<StreamNode> nodes) {
+    /// @param next the node behind them; null if it is not known
+    private void removeWhole(List<StreamNode> nodes, @Nullable StreamNode next) {
         isChanged = true;
         StreamId end = nodes.getLast().last();
-        rows.bury(first.behind(ENTRY), ElementRows.behind(end.behind(ENTRY)));
+        StreamId kept = next != null && next.removedCount() == 0 ? next.first() : firstFrom(end.next());
+        // Up to the first entry that is kept, so that the range of the next trim adjoins this one.
+        rows.bury(first.behind(ENTRY), count > 0 ? kept.behind(ENTRY) : ElementRows.behind(end.behind(ENTRY)));
+        first = kept;
         boolean isAll = nodes.getLast().equals(tail);
         if (isAll) tail = StreamNode.NONE;
         List<StreamNode> closed = isAll ? nodes.subList(0, nodes.size() - 1) : nodes;
@@ -342,7 +344,6 @@ public final class StreamEntries {
                     oldest.last().behind(NODE), ElementRows.behind(newest.last().behind(NODE)));
             rows.bury(reversedKey(newest), ElementRows.behind(reversedKey(oldest)));
         }
-        first = firstFrom(end.next());
     }
 
     private void trimWithin(StreamNode node, Trimming trimming) {
@@ -399,6 +400,7 @@ public final class StreamEntries {
     private void deleteRows(StreamNode node) {
         rows.remove(node.last().behind(NODE));
         rows.remove(reversedKey(node));
+        rows.forget(node.last().behind(NODE));
     }
 
     private static byte[] reversedKey(StreamNode node) {

@@ -8,7 +8,8 @@ import java.util.List;
 
 /// A partition's records on their way from the log to the store, in order.
 final class ApplyQueue {
-    private record Entry(long offset, WriteSet writeSet, long bytes) {}
+    /// Repeats the number of changes: their list has left the processor's cache by the time that it is needed.
+    private record Entry(long offset, WriteSet writeSet, long bytes, int changeCount) {}
 
     /// Describes a partition's log for the store to keep beside the rows: see [OrderedStore.Applied#outline()].
     @FunctionalInterface
@@ -28,7 +29,7 @@ final class ApplyQueue {
 
     /// @param bytes size of the write set's keys and values
     void add(long offset, WriteSet writeSet, long bytes) {
-        entries.add(new Entry(offset, writeSet, bytes));
+        entries.add(new Entry(offset, writeSet, bytes, writeSet.changes().size()));
     }
 
     /// Offset up to which records were taken for the store.
@@ -79,7 +80,7 @@ final class ApplyQueue {
             if (!batch.hasRoomFor(first.bytes())) break;
             entries.remove();
             WriteSet writeSet = first.writeSet();
-            batch.add(partition, writeSet, first.bytes());
+            batch.add(partition, writeSet, first.bytes(), first.changeCount());
             lsn = first.offset();
             keyCount += writeSet.keyCountChange();
             expiringCount += writeSet.expiringCountChange();

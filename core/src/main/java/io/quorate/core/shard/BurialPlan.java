@@ -6,18 +6,23 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes the elements of collections that were deleted or replaced, and ranges of elements that a stream has lost.
 /// The key itself was changed at once. The rows of the elements are deleted here, one generation or range after the
-/// other.
+/// other. Ranges that adjoin are deleted as one: a stream with a bound buries many short ones.
 ///
 /// Rows of their own name the buried generations and ranges, so the next leader continues with them.
 final class BurialPlan implements SweepPlan {
     /// Most elements that one step deletes: some hundred microseconds of work.
     private static final int ELEMENTS_PER_STEP_MAX = 128;
+
+    /// Most ranges that are deleted as one.
+    private static final int RANGES_MAX = 16;
 
     private final LongRun longRun;
     private final KnownCounts counts;
@@ -32,9 +37,11 @@ final class BurialPlan implements SweepPlan {
     private boolean knowsDatabases;
     /// The step that is under way, or has failed and is repeated by the next sweep; null between complete sweeps.
     private @Nullable Scan step;
-    /// The generation or range whose elements are being deleted; null while the next one is searched for.
-    private @Nullable RowKey buried;
-    /// End of its element rows.
+    /// The generation or the ranges whose elements are being deleted; empty while the next are searched for.
+    private final List<RowKey> buried = new ArrayList<>();
+    /// True if the step searches for ranges that adjoin the one that was found.
+    private boolean isJoining;
+    /// End of their element rows.
     private RowKey end = Key.endOfBuried(0);
     /// True if the rows were replaced during the step under way: its result says nothing about the new rows.
     private boolean isOverturned;
@@ -63,7 +70,8 @@ final class BurialPlan implements SweepPlan {
 
     private @Nullable Scan more() {
         if (unsearched.isEmpty()) return null;
-        buried = null;
+        buried.clear();
+        isJoining = false;
         return search(unsearched.pollFirstEntry().getValue()); // later burials note the database again
     }
 
@@ -78,12 +86,12 @@ final class BurialPlan implements SweepPlan {
 
     @Override
     public void carryOut(Page page, Transaction transaction) {
-        RowKey generation = buried;
+        if (buried.isEmpty() || isJoining) return;
         // The generation may not be buried any more: this node was deposed, and its deletion was never
         // committed.
-        if (generation == null || transaction.row(generation).isEmpty()) return;
+        for (byte[] value : transaction.rows(buried)) if (value == null) return;
         for (Page.Row row : page.rows()) transaction.deleteRow(row.key());
-        if (page.next().isEmpty()) transaction.deleteRow(generation);
+        if (page.next().isEmpty()) buried.forEach(transaction::deleteRow);
     }
 
     @Override
@@ -97,24 +105,37 @@ final class BurialPlan implements SweepPlan {
             isOverturned = false;
             return more();
         }
-        RowKey generation = buried;
-        if (generation == null) {
+        if (isJoining) return join(page);
+        if (buried.isEmpty()) {
             if (page.rows().isEmpty()) {
                 // Buried generations may follow behind rows that are deleted already.
                 return page.next().map(BurialPlan::search).orElseGet(this::more);
             }
             Page.Row found = page.rows().getFirst();
-            generation = found.key();
+            RowKey generation = found.key();
             if (longRun.isMaking(generation)) {
                 note(passed, generation);
                 return page.next().map(BurialPlan::search).orElseGet(this::more);
             }
-            buried = generation;
+            buried.add(generation);
             end = Key.endOfBuried(generation, found.value());
             note(unsearched, generation); // this one until it is done, and perhaps others behind it
-            return elements(Key.elementsOf(generation, false));
+            isJoining = found.value().length > 0;
+            return isJoining
+                    ? new Scan(generation, Key.endOfRanges(generation), RANGES_MAX, Scan.ALL)
+                    : elements(Key.elementsOf(generation, false));
         }
         return page.next().isPresent() ? elements(page.next().get()) : more();
+    }
+
+    private Scan join(Page ranges) {
+        isJoining = false;
+        for (Page.Row range : ranges.rows()) {
+            if (!Key.elementsOf(range.key(), false).equals(end)) continue;
+            buried.add(range.key());
+            end = Key.endOfBuried(range.key(), range.value());
+        }
+        return elements(Key.elementsOf(buried.getFirst(), false));
     }
 
     private Scan elements(RowKey from) {
@@ -137,7 +158,8 @@ final class BurialPlan implements SweepPlan {
 
     @Override
     public void lookAnew() {
-        buried = null;
+        buried.clear();
+        isJoining = false;
         step = null;
         note(unsearched, Key.buriedFrom(0));
         knowsDatabases = false;

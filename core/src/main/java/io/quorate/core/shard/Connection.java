@@ -44,6 +44,8 @@ public final class Connection implements Caller {
 
     /// Requests that have not begun, because one before them waits.
     final ArrayDeque<Incoming> incoming = new ArrayDeque<>();
+    /// Number of the first of these that [LookAhead] has seen.
+    int lookedAheadCount;
     /// Keys of its requests under way on tables without leaders: see [LeaderlessRequests#mayBegin].
     final SortedSet<RowKey> openKeys = new TreeSet<>();
     /// Replies that may not leave yet, oldest first.

@@ -85,6 +85,7 @@ final class Requests {
             Connection.Incoming next = connection.incoming.peek();
             if (next == null || !leaderless.mayBegin(connection, next.arguments())) return;
             connection.incoming.remove();
+            connection.lookedAheadCount = Math.max(0, connection.lookedAheadCount - 1);
             begin(connection, next.arguments(), next.partition(), next.epoch());
         }
     }

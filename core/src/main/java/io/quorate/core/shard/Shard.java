@@ -57,10 +57,10 @@ public final class Shard {
     /// Number of a single node's only partition.
     public static final int ONLY_PARTITION = 0;
 
-    /// Delay before a full disk is tried again.
     /// Elements of collections are remembered in so small a part of the memory that a command may read.
     private static final int WITNESSES_SHARE = 8;
 
+    /// Delay before a full disk is tried again.
     static final long RETRY_NANOS = 500_000_000;
 
     /// Interval of the shard's periodic work.
@@ -81,6 +81,7 @@ public final class Shard {
     private final LongScript longScript;
     private final Waiting waiting;
     private final Targets targets;
+    private final LookAhead lookAhead;
     private final Attempts attempts;
     private final Requests requests;
     private final LeaderlessSweep leaderlessSweep;
@@ -144,8 +145,9 @@ public final class Shard {
                 LevelCommands.commands(),
                 LeaderlessCommands.commands(),
                 List.of(ReplicaCounts.QUESTION, Waiting.END));
-        memory = new RowMemory(config.rowCacheBytesMax(), config.readBytesMax(), config.writeBytesMax());
-        feed = new StoreFeed(env, store, new FeedListener());
+        memory = new RowMemory(
+                config.rowCacheBytesMax(), env.cacheBlocks(), config.readBytesMax(), config.writeBytesMax());
+        feed = new StoreFeed(env, store, config.backlogBytesMax(), new FeedListener());
         gate = new ReplyGate(rules, this::nameOf, new TableStates(env, () -> home().partitions()));
         var longRun = new LongRun(rules);
         longScript = new LongScript(
@@ -183,6 +185,7 @@ public final class Shard {
         waiting = new Waiting(
                 env, backpressure, longRun, longScript, keyWaits, scatterGather, internalErrors, new WokenRequests());
         targets = new Targets(home.partitions(), transactionCommands, internalErrors, rules);
+        lookAhead = new LookAhead(this.commands, targets);
         var runs = new Runs(
                 env,
                 transactionCommands,
@@ -352,6 +355,11 @@ public final class Shard {
         }
 
         @Override
+        public void fetches(Connection connection, Request request) {
+            lookAhead.behind(connection, request);
+        }
+
+        @Override
         public void ask(Connection connection, Request request) {
             attempts.ask(connection, request);
         }
@@ -395,6 +403,11 @@ public final class Shard {
 
     private final class FeedListener implements StoreFeed.Listener {
         @Override
+        public void wantSync() {
+            log.sync();
+        }
+
+        @Override
         public void applied() {
             retryWaiting();
         }
@@ -428,6 +441,7 @@ public final class Shard {
             log.poll();
         }
         feed.tick();
+        memory.tick();
         waiting.wakeRefused(request -> targets.refusal(request) != null);
         waiting.tick(home.partitions().version());
         // The overlay also shrinks when the last fetch that kept it ends, and no event reports that.

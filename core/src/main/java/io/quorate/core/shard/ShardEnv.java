@@ -1,5 +1,7 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.store.CacheBlocks;
+
 /// The services that a shard needs from outside: clocks, random numbers, timers and event reports. No call
 /// waits.
 public interface ShardEnv {
@@ -25,6 +27,11 @@ public interface ShardEnv {
 
     /// Reports an event that an operator or a test wants to know.
     void report(Event event);
+
+    /// The memory for the row cache.
+    default CacheBlocks cacheBlocks() {
+        return CacheBlocks.HEAP;
+    }
 
     /// Runs the requests that take longer than a turn. Only an interpreter of scripts finds such requests.
     default Aside aside() {

@@ -29,9 +29,9 @@ final class StoreBatch {
     }
 
     /// @param itsBytes size of the write set's keys and values
-    void add(int partition, WriteSet writeSet, long itsBytes) {
+    void add(int partition, WriteSet writeSet, long itsBytes, int itsChangeCount) {
         writeSets.computeIfAbsent(partition, _ -> new ArrayList<>()).add(writeSet);
-        changeCount += writeSet.changes().size();
+        changeCount += itsChangeCount;
         bytes += itsBytes;
     }
 

@@ -15,6 +15,9 @@ import java.util.function.Consumer;
 final class StoreFeed {
     /// Callbacks to the shard.
     interface Listener {
+        /// There are records for a batch: the log is to sync them, so that they are settled soon.
+        void wantSync();
+
         /// The store has applied a batch, so the overlays may have shrunk.
         void applied();
 
@@ -30,8 +33,13 @@ final class StoreFeed {
 
     /// Longest time that a settled record waits for others, unless there are enough for a batch.
     private static final long DELAY_NANOS = 200_000_000;
-    /// Number of changes that make a batch worthwhile.
-    private static final int WORTHWHILE_CHANGES = 16_384;
+    /// Most changes that wait for a batch. Larger batches cost the store less, but every pause of the garbage collector
+    /// copies the records that wait: about a millisecond for each thousand.
+    private static final int WORTHWHILE_CHANGES_MAX = 8_192;
+
+    private static final int WORTHWHILE_CHANGES_MIN = 256;
+    /// Bytes of the backlog for each change that waits for a batch.
+    private static final int BACKLOG_BYTES_PER_CHANGE = 4_096;
 
     /// A caller that waits until everything up to some offsets is applied and flushed.
     private record Checkpoint(Map<Partition, Long> offsets, Consumer<OrderedStore.Outcome> then) {
@@ -54,6 +62,8 @@ final class StoreFeed {
     private final ShardEnv env;
     private final OrderedStore store;
     private final Listener listener;
+    /// Number of changes that make a batch worthwhile.
+    private final int worthwhileChanges;
     /// Partitions with records that the store does not contain.
     private final SortedSet<Partition> waiting = new TreeSet<>(Partition.BY_NUMBER);
     /// Partitions with applied records that are not flushed.
@@ -62,6 +72,9 @@ final class StoreFeed {
     private final ArrayDeque<Checkpoint> checkpoints = new ArrayDeque<>();
     private long waitingChanges;
     private long waitingBytes;
+    /// Number of changes that were queued since the log was last asked to sync.
+    private long unsyncedChanges;
+
     private long waitingSinceNanos;
     /// Offsets up to which partitions are applied once the batch under way is done.
     private final Map<Partition, Long> applying = new TreeMap<>(Partition.BY_NUMBER);
@@ -74,7 +87,9 @@ final class StoreFeed {
     private boolean isFull;
     private boolean isFlushWanted;
 
-    StoreFeed(ShardEnv env, OrderedStore store, Listener listener) {
+    StoreFeed(ShardEnv env, OrderedStore store, long backlogBytesMax, Listener listener) {
+        worthwhileChanges =
+                Math.clamp(backlogBytesMax / BACKLOG_BYTES_PER_CHANGE, WORTHWHILE_CHANGES_MIN, WORTHWHILE_CHANGES_MAX);
         this.env = env;
         this.store = store;
         this.listener = listener;
@@ -88,6 +103,7 @@ final class StoreFeed {
         partition.unapplied().add(offset, writeSet, bytes);
         waitingChanges += writeSet.changes().size();
         waitingBytes += bytes;
+        unsyncedChanges += writeSet.changes().size();
     }
 
     /// Drops a partition's queued records above an offset.
@@ -112,6 +128,10 @@ final class StoreFeed {
 
     /// Learns that more records are settled in some partition.
     void settled() {
+        if (unsyncedChanges >= worthwhileChanges) {
+            unsyncedChanges = 0;
+            listener.wantSync();
+        }
         if (isWorthwhile() || !checkpoints.isEmpty()) apply();
     }
 
@@ -124,7 +144,7 @@ final class StoreFeed {
 
     /// True if the queued records, settled or not, are worth a batch.
     private boolean isWorthwhile() {
-        return waitingChanges >= WORTHWHILE_CHANGES || waitingBytes >= StoreBatch.BYTES_MAX;
+        return waitingChanges >= worthwhileChanges || waitingBytes >= StoreBatch.BYTES_MAX;
     }
 
     /// Learns that another user of the store has found it broken.

@@ -69,6 +69,9 @@ final class Waiting {
         /// Starts the next requests of a connection, unless it waits.
         void goOn(Connection connection);
 
+        /// Learns that a request waits for rows.
+        void fetches(Connection connection, Request request);
+
         /// Has another node run a blocking command.
         void ask(Connection connection, Request request);
 
@@ -143,13 +146,15 @@ final class Waiting {
         if (request.keyWait != null) keyWaits.reads(request.keyWait, reason == Reason.ROWS);
         Partition partition = request.target.partition();
         switch (reason) {
-            case ROWS ->
+            case ROWS -> {
                 partition
                         .fetches()
                         .fetch(
                                 request,
                                 Objects.requireNonNull(request.missing),
                                 error -> wake(connection, request, error == null ? null : Reply.error(error)));
+                woken.fetches(connection, request);
+            }
             case LEADER -> partition.log().park(() -> wake(connection, request, null));
             case ROOM -> {
                 // Fetched rows keep newer writes in the overlay, which must shrink before there is room.

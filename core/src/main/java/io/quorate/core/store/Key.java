@@ -183,6 +183,13 @@ public final class Key {
         return new RowKey(row);
     }
 
+    /// The end of the rows that name buried ranges of the same generation as a given one.
+    public static RowKey endOfRanges(RowKey buried) {
+        byte[] row = Arrays.copyOf(buried.bytes(), ELEMENT_PREFIX);
+        putLong(row, 3, getLong(row, 3) + 1);
+        return new RowKey(row);
+    }
+
     /// The first deadline row of a database's slot group whose deadline is at or after a time.
     ///
     /// @param group 0 to [#SLOT_GROUPS] - 1, or that bound itself for the end of the index

@@ -126,6 +126,9 @@ public interface OrderedStore {
         return null;
     }
 
+    /// Learns that [#get] will soon be called for a row. The store may read it into its memory meanwhile.
+    default void expect(int partition, RowKey key) {}
+
     /// Reads one row, from disk if necessary.
     ///
     /// @param then receives the value or [#ABSENT], as it was at some time after this call

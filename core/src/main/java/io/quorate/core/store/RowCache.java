@@ -1,72 +1,94 @@
 package io.quorate.core.store;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Recently used rows, by partition and key. Limited by the memory that they take.
 ///
-/// Rows are stored as bytes in a ring of chunks. As objects, they would take most of the garbage collector's
-/// time, because a cache constantly replaces old entries. A new row is appended at the ring's hand. A changed
-/// row is overwritten in place if its size is the same. When the hand reaches a chunk, it drops the rows that
-/// were not used since its last visit, compacts the others, and continues behind them (second chance).
+/// Rows are stored as bytes ([CachedRow]) in chunks. As objects, they would take most of the garbage collector's time,
+/// because a cache constantly replaces old entries. A changed row is overwritten in place if its size is the same.
+/// Other rows are appended to the open chunk. When that is full, the next one is:
 ///
-/// Format of a row, padded to a multiple of 8 bytes: `| lsn i64 | hash i32 | key length i32 | value length i32,
-/// -1 for a deleted row | partition i32 | key | value |`. A place is the offset of a row from the start of the
-/// ring, in units of 8 bytes.
+/// 1. a chunk that is half empty, because its rows were replaced or deleted;
+/// 2. else a new chunk, if there is memory;
+/// 3. else the next chunk in turn. Its rows are dropped unless they were used since its last turn (second chance).
+///
+/// The former rows of the open chunk are moved or dropped one by one, as room is needed. The place of a row is its
+/// offset from the start of the first chunk, in units of [CachedRow#UNIT].
 final class RowCache {
     /// Most memory that a cache may take, bytes. A place has 31 bits.
     static final long BYTES_MAX = 8L << 30;
 
-    /// Chunks of a large cache. To clean one takes about ten microseconds if the cache has 64 MiB.
-    private static final int CHUNKS = 256;
-    /// Smallest chunk of a small cache, bytes.
+    /// Largest chunk. A single row may fill a chunk.
+    private static final int CHUNK_BYTES_MAX = 4 << 20;
+    /// Smallest chunk, unless the cache would have fewer than [#CHUNKS_MIN].
     private static final int CHUNK_BYTES_MIN = 4_096;
-    /// Fewest chunks. A single row may fill a chunk.
+    /// Chunks of a cache whose chunks are between these sizes, at least.
+    private static final int CHUNKS = 64;
+
     private static final int CHUNKS_MIN = 4;
-    /// Chunks that are cleaned for one new row before used rows are dropped, too. This limits the work of a
-    /// turn.
-    private static final int SPARING_CHUNKS_MAX = 4;
+    /// Chunks that must be spare for one to be taken: the node's other memory comes and goes.
+    private static final int SPARE_CHUNKS = 4;
+    /// Used rows that are kept to make room for one new row; further ones are dropped. This limits the work of a turn.
+    private static final int SPARED_MAX = 1_024;
+    /// Bytes of values that are copied in or out between two looks at the spare memory: the copies take memory, too.
+    private static final int COPIED_BYTES_MAX = 4 << 20;
+    /// Most copies of a value that a node has at a time.
+    private static final int COPIES_MAX = 5;
 
     /// Bytes of the cache for each slot that the index may grow to; a slot takes eight more. At most three of four
     /// are used. So a cache whose size is a power of two is full with rows of 86 bytes; smaller rows fill the index
     /// first.
     private static final int BYTES_PER_SLOT = 64;
 
-    private static final int HASH = 8;
-    private static final int KEY_LENGTH = 12;
-    private static final int VALUE_LENGTH = 16;
-    private static final int PARTITION = 20;
-    private static final int KEY = 24;
-    private static final int UNIT = 8;
-    /// Spreads rows with the same key in several partitions; 2^32 divided by the golden ratio.
+    /// Spreads rows with the same key in several partitions; 2^32 divided by the golden ratio. It is odd, so such rows
+    /// never have the same hash, and a row need not store its partition.
     private static final int PARTITION_FACTOR = 0x9E3779B9;
-    private static final int ABSENT = -1;
 
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-
+    private final CacheBlocks blocks;
     private final RowIndex index;
+    /// A power of two, or 0.
     private final int chunkBytes;
-    /// Each chunk is allocated when the hand first reaches it.
-    private final byte[] @Nullable [] chunks;
-    /// End of the rows in each chunk, bytes, including rows that were removed from the index.
-    private final int[] ends;
+    /// Number of the low bits of a place that are its offset in the chunk.
+    private final int offsetBits;
 
-    private int hand;
+    private final List<ByteBuffer> chunks = new ArrayList<>();
+    /// End of the rows in each chunk, bytes. In the open chunk: end of its former rows.
+    private final int[] ends;
+    /// Bytes of the rows in each chunk that are in the index and have a value.
+    private final int[] liveBytes;
+    /// The row that was found or written last.
+    private final CachedRow row = new CachedRow();
+
+    /// Number of the open chunk; -1 if there is none.
+    private int open = -1;
+    /// Where the next row is written in the open chunk.
+    private int to;
+    /// The first former row of the open chunk that is neither moved nor dropped yet.
+    private int from;
+    /// True if unused rows of the open chunk are dropped.
+    private boolean isEvicting;
+    /// The chunk whose rows were evicted last.
+    private int hand = -1;
+
     private long bytes;
+    private long copiedBytes;
 
     /// @param bytesMax most memory for the rows, bytes, at most [#BYTES_MAX]
-    RowCache(long bytesMax) {
+    RowCache(long bytesMax, CacheBlocks blocks) {
         if (bytesMax > BYTES_MAX) throw new IllegalArgumentException("a row cache of " + bytesMax + " bytes");
-        chunkBytes = (int) Math.max(bytesMax / CHUNKS, Math.min(bytesMax / CHUNKS_MIN, CHUNK_BYTES_MIN)) / UNIT * UNIT;
-        int chunkCount = chunkBytes == 0 ? 0 : (int) (bytesMax / chunkBytes);
-        chunks = new byte[chunkCount][];
-        ends = new int[chunkCount];
-        long slots = Math.clamp(bytesMax / BYTES_PER_SLOT, 16, 1 << 28);
-        index = new RowIndex(Integer.highestOneBit((int) slots));
+        this.blocks = blocks;
+        long smallest = Math.min(bytesMax / CHUNKS_MIN, CHUNK_BYTES_MIN);
+        chunkBytes = Integer.highestOneBit((int) Math.clamp(bytesMax / CHUNKS, smallest, CHUNK_BYTES_MAX));
+        offsetBits = Integer.numberOfTrailingZeros(chunkBytes / CachedRow.UNIT);
+        int chunkCountMax = chunkBytes == 0 ? 0 : (int) (bytesMax / chunkBytes);
+        ends = new int[chunkCountMax];
+        liveBytes = new int[chunkCountMax];
+        int slots = Math.clamp(bytesMax / BYTES_PER_SLOT, 16, 1 << 28);
+        index = new RowIndex(Integer.highestOneBit(slots), blocks, chunkBytes);
     }
 
     /// Memory that the rows take, bytes.
@@ -78,163 +100,221 @@ final class RowCache {
         return index.count();
     }
 
+    boolean has(int partition, RowKey key) {
+        return find(hash(partition, key), key) != RowIndex.NONE;
+    }
+
     /// The version of a row, with a copy of its value; null if the row is not cached.
     @Nullable
     Version get(int partition, RowKey key) {
-        int slot = find(partition, key);
-        if (slot == RowIndex.NONE) return null;
-        index.markUsed(slot);
-        int place = index.place(slot);
-        byte[] chunk = chunk(place);
-        int at = at(place);
-        int length = (int) INT.get(chunk, at + VALUE_LENGTH);
-        int from = at + KEY + key.bytes().length;
-        byte[] value = length == ABSENT ? OrderedStore.ABSENT : Arrays.copyOfRange(chunk, from, from + length);
-        return new Version(key, value, (long) LONG.get(chunk, at));
+        if (find(hash(partition, key), key) == RowIndex.NONE) return null;
+        row.markUsed(true);
+        Version version = row.version(key);
+        copied(version);
+        return version;
     }
 
     /// Adds the row, or replaces its older version. If the row is too large, only the older version is dropped.
     void put(int partition, Version version) {
-        int slot = find(partition, version.key);
-        int size = sizeOf(version);
+        copied(version);
+        int hash = hash(partition, version.key);
+        int slot = find(hash, version.key);
+        long size = CachedRow.sizeOf(version);
         if (slot != RowIndex.NONE) {
             int place = index.place(slot);
-            if (sizeOf(chunk(place), at(place)) == size) {
-                write(partition, version, chunk(place), at(place));
-                index.markUsed(slot);
+            if (row.size() == size && row.isAbsent() == version.isAbsent()) {
+                row.write(chunks.get(chunkOf(place)), offsetOf(place), hash, version, true);
+                return;
+            }
+            free(place);
+            if (size <= roomBytes()) {
+                index.move(slot, placeOf(open, to));
+                append(hash, version);
                 return;
             }
             index.remove(slot);
-            takeBack(place);
         }
         if (size > chunkBytes) return;
-        makeRoom(size);
-        byte[] chunk = chunkAt(hand);
-        write(partition, version, chunk, ends[hand]);
-        if (!index.add(hash(partition, version.key), placeOf(hand, ends[hand]))) return;
-        ends[hand] += size;
-        bytes += size;
+        makeRoom((int) size);
+        if (index.add(hash, placeOf(open, to))) append(hash, version);
     }
 
-    /// Frees a row's bytes if it is the one that was added last: a new row often follows the search that did not find
-    /// it.
-    private void takeBack(int place) {
-        int at = at(place);
-        if (place / (chunkBytes / UNIT) != hand) return;
-        int size = sizeOf(chunkAt(hand), at);
-        if (at + size != ends[hand]) return;
-        ends[hand] = at;
-        bytes -= size;
+    private void append(int hash, Version version) {
+        row.write(chunks.get(open), to, hash, version, false);
+        to += row.size();
+        count(open, row.size());
     }
 
     void remove(int partition, RowKey key) {
-        int slot = find(partition, key);
-        if (slot != RowIndex.NONE) index.remove(slot);
+        int slot = find(hash(partition, key), key);
+        if (slot != RowIndex.NONE) drop(slot);
     }
 
     /// Drops every row, in a time that does not depend on their number.
     void clear() {
         index.clear();
         Arrays.fill(ends, 0);
-        hand = 0;
+        Arrays.fill(liveBytes, 0);
+        open = -1;
         bytes = 0;
     }
+
+    // ---- Single rows ----
 
     private static int hash(int partition, RowKey key) {
         return key.hashCode() + partition * PARTITION_FACTOR;
     }
 
-    private int find(int partition, RowKey key) {
-        int hash = hash(partition, key);
+    /// The slot of a row, which becomes [#row].
+    private int find(int hash, RowKey key) {
+        if (index.count() == 0) return RowIndex.NONE;
         for (int slot = index.first(hash); !index.isFree(slot); slot = index.next(slot)) {
-            if (index.hasHash(slot, hash) && isRowOf(partition, key, index.place(slot))) return slot;
+            if (!index.hasHash(slot, hash)) continue;
+            int place = index.place(slot);
+            if (row.read(chunks.get(chunkOf(place)), offsetOf(place)).hasKey(key)) return slot;
         }
         return RowIndex.NONE;
     }
 
-    private boolean isRowOf(int partition, RowKey key, int place) {
-        byte[] chunk = chunk(place);
-        if ((int) INT.get(chunk, at(place) + PARTITION) != partition) return false;
-        int from = at(place) + KEY;
-        int length = (int) INT.get(chunk, at(place) + KEY_LENGTH);
-        return Arrays.equals(chunk, from, from + length, key.bytes(), 0, key.bytes().length);
+    /// The slot of [#row].
+    private int slotAt(int chunk, int offset) {
+        return index.find(row.hash(), placeOf(chunk, offset));
     }
 
-    private static void write(int partition, Version version, byte[] chunk, int at) {
-        byte[] key = version.key.bytes();
-        LONG.set(chunk, at, version.lsn);
-        INT.set(chunk, at + HASH, hash(partition, version.key));
-        INT.set(chunk, at + KEY_LENGTH, key.length);
-        INT.set(chunk, at + VALUE_LENGTH, version.isAbsent() ? ABSENT : version.value.length);
-        INT.set(chunk, at + PARTITION, partition);
-        System.arraycopy(key, 0, chunk, at + KEY, key.length);
-        System.arraycopy(version.value, 0, chunk, at + KEY + key.length, version.value.length);
+    /// Drops [#row].
+    private void drop(int slot) {
+        free(index.place(slot));
+        index.remove(slot);
     }
 
-    /// Moves the hand to a chunk with room for a row, and makes room in the index.
+    /// Frees the bytes of [#row].
+    private void free(int place) {
+        row.markRemoved();
+        count(chunkOf(place), -row.size());
+        // A new row often follows the search that did not find it, and then takes the place of its note.
+        if (chunkOf(place) == open && offsetOf(place) + row.size() == to) to = offsetOf(place);
+    }
+
+    /// Counts the bytes of [#row] in or out.
+    private void count(int chunk, int moreBytes) {
+        bytes += moreBytes;
+        if (!row.isAbsent()) liveBytes[chunk] += moreBytes;
+    }
+
+    private int chunkOf(int place) {
+        return place >>> offsetBits;
+    }
+
+    private int offsetOf(int place) {
+        return place * CachedRow.UNIT & chunkBytes - 1;
+    }
+
+    private int placeOf(int chunk, int offset) {
+        return chunk << offsetBits | offset / CachedRow.UNIT;
+    }
+
+    // ---- Room ----
+
+    /// Makes room for a row in the open chunk and in the index.
     private void makeRoom(int size) {
-        for (int cleaned = 0; ends[hand] + size > chunkBytes || index.isFull(); cleaned++) {
-            hand = (hand + 1) % chunks.length;
-            clean(hand, cleaned < SPARING_CHUNKS_MAX);
+        for (int spared = 0; roomBytes() < size || index.isFull(); ) {
+            if (open < 0 || from >= ends[open]) openNext(size);
+            else if (passFormerRow(spared < SPARED_MAX)) spared++;
         }
     }
 
-    /// Drops the rows of a chunk that were removed from the index, and those that were not used since its last
-    /// cleaning.
+    private int roomBytes() {
+        if (open < 0) return 0;
+        return (from < ends[open] ? from : chunkBytes) - to;
+    }
+
+    /// Moves or drops the next former row of the open chunk.
     ///
-    /// @param isSparing true to keep the rows that were used
-    private void clean(int number, boolean isSparing) {
-        byte[] chunk = chunkAt(number);
-        int to = 0;
-        for (int from = 0, size; from < ends[number]; from += size) {
-            size = sizeOf(chunk, from);
-            int hash = (int) INT.get(chunk, from + HASH);
-            int slot = index.find(hash, placeOf(number, from));
-            if (slot == RowIndex.NONE) continue;
-            if (!isSparing || !index.isUsed(slot)) {
-                index.remove(slot);
-                continue;
+    /// @param isSparing false to evict a row although it was used
+    /// @return true if the row has got its second chance
+    private boolean passFormerRow(boolean isSparing) {
+        ByteBuffer chunk = chunks.get(open);
+        int offset = from;
+        int size = row.read(chunk, offset).size();
+        from += size;
+        if (row.isRemoved()) return false;
+        boolean isAtStake = isEvicting || row.isAbsent();
+        if (isAtStake && !(isSparing && row.isUsed())) {
+            drop(slotAt(open, offset));
+            return false;
+        }
+        if (isAtStake) row.markUsed(false);
+        if (offset != to) {
+            index.move(slotAt(open, offset), placeOf(open, to));
+            chunk.put(to, chunk, offset, size);
+        }
+        to += size;
+        return isAtStake;
+    }
+
+    private void openNext(int size) {
+        if (open >= 0) ends[open] = to;
+        int emptiest = emptiestChunk();
+        boolean isHalfEmpty = emptiest >= 0 && liveBytes[emptiest] <= Math.min(chunkBytes / 2, chunkBytes - size);
+        isEvicting = index.isFull() || !isHalfEmpty && !mayGrow();
+        if (isEvicting) {
+            hand = (hand + 1) % chunks.size();
+            open = hand;
+        } else if (isHalfEmpty) {
+            open = emptiest;
+        } else {
+            open = chunks.size();
+            chunks.add(blocks.take(chunkBytes).order(CachedRow.ORDER));
+        }
+        from = 0;
+        to = 0;
+    }
+
+    /// The chunk with the fewest live bytes, but not the open one, whose rows are the newest; -1 if there is none.
+    private int emptiestChunk() {
+        int emptiest = -1;
+        for (int i = 0; i < chunks.size(); i++) {
+            if (i != open && (emptiest < 0 || liveBytes[i] < liveBytes[emptiest])) emptiest = i;
+        }
+        return emptiest;
+    }
+
+    private boolean mayGrow() {
+        return chunks.size() < CHUNKS_MIN
+                || chunks.size() < ends.length && blocks.spareBytes() / SPARE_CHUNKS >= chunkBytes;
+    }
+
+    // ---- Memory for other work ----
+
+    private void copied(Version version) {
+        copiedBytes += version.value.length;
+        if (copiedBytes > COPIED_BYTES_MAX) fit();
+    }
+
+    /// Returns chunks, with their rows, as far as the node needs the memory. A chunk takes some milliseconds, so one
+    /// call returns no more than the copies of recent values may need, or else one of the largest chunks.
+    void fit() {
+        long returnedBytesMax = Math.max(CHUNK_BYTES_MAX, COPIES_MAX * copiedBytes);
+        copiedBytes = 0;
+        if (chunks.size() <= CHUNKS_MIN) return;
+        long spare = Math.max(blocks.spareBytes(), -returnedBytesMax);
+        for (; spare < 0 && chunks.size() > CHUNKS_MIN; spare += chunkBytes) {
+            int last = chunks.size() - 1;
+            if (last == open) {
+                open = -1;
+                dropRows(last, 0, to);
+                dropRows(last, from, ends[last]);
+            } else {
+                dropRows(last, 0, ends[last]);
             }
-            System.arraycopy(chunk, from, chunk, to, size);
-            index.move(slot, placeOf(number, to));
-            to += size;
+            ends[last] = 0;
+            blocks.giveBack(chunks.removeLast());
         }
-        bytes -= ends[number] - to;
-        ends[number] = to;
     }
 
-    private byte[] chunkAt(int number) {
-        byte[] chunk = chunks[number];
-        if (chunk == null) {
-            chunk = new byte[chunkBytes];
-            chunks[number] = chunk;
+    private void dropRows(int chunk, int first, int end) {
+        for (int offset = first; offset < end; offset += row.size()) {
+            if (!row.read(chunks.get(chunk), offset).isRemoved()) drop(slotAt(chunk, offset));
         }
-        return chunk;
-    }
-
-    private byte[] chunk(int place) {
-        return chunkAt(place / (chunkBytes / UNIT));
-    }
-
-    private int at(int place) {
-        return place % (chunkBytes / UNIT) * UNIT;
-    }
-
-    private int placeOf(int chunk, int at) {
-        return chunk * (chunkBytes / UNIT) + at / UNIT;
-    }
-
-    private static int sizeOf(byte[] chunk, int at) {
-        int keyLength = (int) INT.get(chunk, at + KEY_LENGTH);
-        return sizeOf(keyLength, Math.max(0, (int) INT.get(chunk, at + VALUE_LENGTH)));
-    }
-
-    private static int sizeOf(Version version) {
-        return sizeOf(version.key.bytes().length, version.value.length);
-    }
-
-    private static int sizeOf(int keyLength, int valueLength) {
-        long size = (KEY + (long) keyLength + valueLength + UNIT - 1) / UNIT * UNIT;
-        return (int) Math.min(size, Integer.MAX_VALUE / UNIT * UNIT);
     }
 }

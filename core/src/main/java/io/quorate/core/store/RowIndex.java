@@ -1,6 +1,10 @@
 package io.quorate.core.store;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /// The index of [RowCache]: finds the place of a row by the hash of its key. A hash table of numbers that grows with
 /// its rows, so that the index of a few rows fits into the processor's caches.
@@ -8,7 +12,7 @@ import java.util.Arrays;
 /// The table consists of segments with open addressing. The high bits of a hash choose the segment, the low bits a slot
 /// in it. A segment that fills up is split in two, so no step of the growth takes long (extendible hashing).
 ///
-/// A slot holds `| hash 32 | used 1 | place + 1, 31 |`, or 0 if it is free. The number of a slot is valid until the
+/// A slot holds `| hash 32 | place + 1, 32 |`, or 0 if it is free. The number of a slot is valid until the
 /// next row is added or removed.
 final class RowIndex {
     /// Returned if there is no slot.
@@ -24,15 +28,17 @@ final class RowIndex {
     /// Most rows of a segment that cannot be split. Only keys that were chosen for their hashes reach it.
     private static final int SEGMENT_COUNT_MAX = SEGMENT_SLOTS / 8 * 7;
 
-    private static final long USED = 1L << 31;
-    private static final long PLACE_MASK = USED - 1;
+    private static final int SEGMENT_BYTES = SEGMENT_SLOTS * Long.BYTES;
 
+    private final CacheBlocks source;
+    /// Number of the low bits of a slot's number that are its position in a block.
+    private final int blockBits;
     private final int countMax;
     /// Most high bits that choose a segment.
     private final int depthMax;
 
-    /// The slots of each segment, by its number.
-    private long[][] slots;
+    /// The slots of all segments, by their numbers. Blocks are kept for later segments when the table is cleared.
+    private final List<ByteBuffer> blocks = new ArrayList<>();
     /// Number of rows in each segment.
     private int[] counts;
     /// Number of high bits that all hashes of each segment share.
@@ -45,7 +51,10 @@ final class RowIndex {
     private int count;
 
     /// @param slotsMax a power of two, at most 2^30
-    RowIndex(int slotsMax) {
+    /// @param blockBytes the preferred size of blocks: a power of two, or 0
+    RowIndex(int slotsMax, CacheBlocks source, int blockBytes) {
+        this.source = source;
+        blockBits = Integer.numberOfTrailingZeros(Math.max(blockBytes, SEGMENT_BYTES) / Long.BYTES);
         countMax = slotsMax / 4 * 3;
         depthMax = Math.max(0, Integer.numberOfTrailingZeros(slotsMax) - SEGMENT_BITS);
         clear();
@@ -53,12 +62,11 @@ final class RowIndex {
 
     /// Drops every row, in a time that does not depend on their number.
     void clear() {
-        slots = new long[][] {new long[SEGMENT_SLOTS]};
         counts = new int[1];
         depths = new int[1];
         directory = new int[1];
         depth = 0;
-        segmentCount = 1;
+        segmentCount = 0;
         count = 0;
     }
 
@@ -72,7 +80,7 @@ final class RowIndex {
         return count >= countMax;
     }
 
-    /// The slot at which the search for a hash begins.
+    /// The slot at which the search for a hash begins. The table must not be empty.
     int first(int hash) {
         return segmentOf(hash) << SEGMENT_BITS | hash & SLOT_MASK;
     }
@@ -97,16 +105,7 @@ final class RowIndex {
 
     /// The place of a slot's row in the cache.
     int place(int slot) {
-        return (int) ((at(slot) & PLACE_MASK) - 1);
-    }
-
-    /// True if the row of a slot was used since [#move].
-    boolean isUsed(int slot) {
-        return (at(slot) & USED) != 0;
-    }
-
-    void markUsed(int slot) {
-        set(slot, at(slot) | USED);
+        return (int) at(slot) - 1;
     }
 
     /// The slot of the row at a place; [#NONE] if that row was removed.
@@ -119,10 +118,11 @@ final class RowIndex {
     ///
     /// @return false if the row was not added
     boolean add(int hash, int place) {
+        if (segmentCount == 0) addSegment();
         int segment = segmentOf(hash);
         if (counts[segment] >= SPLIT_COUNT && depths[segment] < depthMax) split(segment, hash);
         if (counts[segmentOf(hash)] >= SEGMENT_COUNT_MAX) return false;
-        insert((long) hash << 32 | place + 1);
+        insert(entry(hash, place));
         count++;
         return true;
     }
@@ -139,18 +139,31 @@ final class RowIndex {
     /// @param hash any hash of the segment
     private void split(int segment, int hash) {
         if (depths[segment] == depth) doubleDirectory();
-        int added = segmentCount++;
+        int added = addSegment();
         int shared = ++depths[segment];
         depths[added] = shared;
         int half = 1 << depth - shared;
         int from = hash >>> Integer.SIZE - depth & -half | half;
         Arrays.fill(directory, from, from + half, added);
 
-        long[] entries = slots[segment];
-        slots[segment] = new long[SEGMENT_SLOTS];
-        slots[added] = new long[SEGMENT_SLOTS];
-        counts[segment] = 0;
+        long[] entries = new long[SEGMENT_SLOTS];
+        for (int i = 0; i < SEGMENT_SLOTS; i++) entries[i] = at(segment << SEGMENT_BITS | i);
+        empty(segment);
         for (long entry : entries) if (entry != 0) insert(entry);
+    }
+
+    /// @return the number of the new, empty segment
+    private int addSegment() {
+        if (segmentCount << SEGMENT_BITS >>> blockBits == blocks.size()) {
+            blocks.add(source.take(Long.BYTES << blockBits).order(ByteOrder.LITTLE_ENDIAN));
+        }
+        empty(segmentCount);
+        return segmentCount++;
+    }
+
+    private void empty(int segment) {
+        for (int i = 0; i < SEGMENT_SLOTS; i++) set(segment << SEGMENT_BITS | i, 0);
+        counts[segment] = 0;
     }
 
     private void doubleDirectory() {
@@ -158,14 +171,13 @@ final class RowIndex {
         for (int i = 0; i < doubled.length; i++) doubled[i] = directory[i / 2];
         directory = doubled;
         depth++;
-        slots = Arrays.copyOf(slots, doubled.length);
         counts = Arrays.copyOf(counts, doubled.length);
         depths = Arrays.copyOf(depths, doubled.length);
     }
 
-    /// Gives the row of a slot a new place, and marks the row as not used.
+    /// Gives the row of a slot a new place.
     void move(int slot, int place) {
-        set(slot, (long) hashOf(at(slot)) << 32 | place + 1);
+        set(slot, entry(hashOf(at(slot)), place));
     }
 
     /// Empties a slot, and closes the gap in the probe sequences that pass it (Knuth 6.4, algorithm R).
@@ -183,15 +195,23 @@ final class RowIndex {
         set(hole, 0);
     }
 
+    private static long entry(int hash, int place) {
+        return (long) hash << 32 | place + 1L;
+    }
+
     private static int hashOf(long entry) {
         return (int) (entry >>> 32);
     }
 
     private long at(int slot) {
-        return slots[slot >>> SEGMENT_BITS][slot & SLOT_MASK];
+        return blocks.get(slot >>> blockBits).getLong(offsetOf(slot));
     }
 
     private void set(int slot, long entry) {
-        slots[slot >>> SEGMENT_BITS][slot & SLOT_MASK] = entry;
+        blocks.get(slot >>> blockBits).putLong(offsetOf(slot), entry);
+    }
+
+    private int offsetOf(int slot) {
+        return (slot & (1 << blockBits) - 1) * Long.BYTES;
     }
 }

@@ -25,7 +25,12 @@ public final class RowMemory {
     /// @param readBytesMax most bytes of rows that a command may read
     /// @param writeBytesMax most bytes of rows that a command may write
     public RowMemory(long cacheBytesMax, long readBytesMax, long writeBytesMax) {
-        cache = new RowCache(cacheBytesMax);
+        this(cacheBytesMax, CacheBlocks.HEAP, readBytesMax, writeBytesMax);
+    }
+
+    /// As above, with the cache in given memory.
+    public RowMemory(long cacheBytesMax, CacheBlocks blocks, long readBytesMax, long writeBytesMax) {
+        cache = new RowCache(cacheBytesMax, blocks);
         this.readBytesMax = readBytesMax;
         this.writeBytesMax = writeBytesMax;
     }
@@ -40,6 +45,11 @@ public final class RowMemory {
     /// newest state, on the way to the log, and on the way to the store.
     long writeBytesMax() {
         return writeBytesMax;
+    }
+
+    /// Shrinks the cache if the node needs its memory; called every tick.
+    public void tick() {
+        cache.fit();
     }
 
     RowCache cache() {

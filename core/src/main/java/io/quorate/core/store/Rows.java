@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The sequence number (LSN) of a record is its offset in the partition's log.
 public final class Rows {
+    /// Most changes of a record whose deleted rows are noted in the cache. Those of a sweep are never read again.
+    private static final int CACHED_DELETIONS_MAX = 32;
+
     private final OrderedStore store;
     private final int partition;
     private final RowMemory memory;
@@ -93,6 +96,11 @@ public final class Rows {
         return version;
     }
 
+    /// Has the store prepare for a read of a row, unless the row is in memory.
+    public void expect(RowKey key) {
+        if (!cache.has(partition, key) && overlay.get(key) == null) store.expect(partition, key);
+    }
+
     /// Rows of the store in order; null if some would have to be read from disk.
     @Nullable
     Page look(Scan scan) {
@@ -125,6 +133,7 @@ public final class Rows {
         expiringCount += writeSet.expiringCountChange();
         Layer top = overlay.topFor(writeSet);
         boolean isLarge = Overlay.isLarge(writeSet);
+        boolean isSweeping = writeSet.changes().size() > CACHED_DELETIONS_MAX;
         boolean hasWrittenRows = false;
         for (WriteSet.Change change : writeSet.changes()) {
             switch (change) {
@@ -132,7 +141,7 @@ public final class Rows {
                     var version = new Version(row.key(), row.newValue(), lsn);
                     top.put(version);
                     // The rows of a large record would evict the rows that are in use.
-                    if (isLarge) cache.remove(partition, version.key);
+                    if (isLarge || isSweeping && version.isAbsent()) cache.remove(partition, version.key);
                     else cache.put(partition, version);
                     hasWrittenRows = true;
                 }

@@ -28,6 +28,9 @@ public final class HandStore implements OrderedStore {
     /// True if all rows are in memory and can be read at once.
     public boolean isWarm = true;
 
+    /// The rows that were expected, in order.
+    public final List<RowKey> expected = new ArrayList<>();
+
     public boolean isFull;
     private Predicate<String> failing = _ -> false;
     private String heldBack = "";
@@ -120,6 +123,11 @@ public final class HandStore implements OrderedStore {
     @Override
     public byte[] get(int partition, RowKey key) {
         return isWarm ? rows(partition).getOrDefault(key, ABSENT) : NOT_RESIDENT;
+    }
+
+    @Override
+    public void expect(int partition, RowKey key) {
+        expected.add(key);
     }
 
     @Override

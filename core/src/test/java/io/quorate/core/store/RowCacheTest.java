@@ -9,6 +9,31 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RowCacheTest {
+    /// Counts its blocks, and spoils them before and after their use.
+    private static final class Blocks implements CacheBlocks {
+        private long bytes;
+        private long bytesMax = Long.MAX_VALUE;
+
+        @Override
+        public ByteBuffer take(int size) {
+            bytes += size;
+            ByteBuffer block = ByteBuffer.allocate(size);
+            Arrays.fill(block.array(), (byte) 0x55);
+            return block;
+        }
+
+        @Override
+        public void giveBack(ByteBuffer block) {
+            bytes -= block.capacity();
+            block.limit(0);
+        }
+
+        @Override
+        public long spareBytes() {
+            return bytesMax - bytes;
+        }
+    }
+
     private static RowKey key(int number) {
         return new RowKey(ByteBuffer.allocate(5).put((byte) 1).putInt(number).array());
     }
@@ -21,11 +46,12 @@ class RowCacheTest {
 
     @Test
     void theLastVersionPutIsFound() {
-        var cache = new RowCache(20_000);
+        var blocks = new Blocks();
+        var cache = new RowCache(40_000, blocks);
         var newest = new TreeMap<RowKey, Version>();
         var random = new Random(1);
         for (int i = 0; i < 100_000; i++) {
-            int number = random.nextInt(400);
+            int number = random.nextInt(1_200);
             switch (random.nextInt(10)) {
                 case 0 -> {
                     cache.remove(0, key(number));
@@ -47,18 +73,22 @@ class RowCacheTest {
                     }
                 }
             }
+            if (i % 1_000 == 0) {
+                blocks.bytesMax = random.nextInt(100_000);
+                cache.fit();
+            }
             if (i == 50_000) {
                 cache.clear();
                 newest.clear();
             }
-            assertThat(cache.bytes()).isLessThanOrEqualTo(20_000);
+            assertThat(cache.bytes()).isLessThanOrEqualTo(40_000);
         }
         assertThat(cache.count()).isPositive();
     }
 
     @Test
     void aRowThatIsUsedOutlivesRowsThatAreNot() {
-        var cache = new RowCache(20_000);
+        var cache = new RowCache(20_000, CacheBlocks.HEAP);
         cache.put(0, version(-1, 10, 1));
         for (int i = 0; i < 10_000; i++) {
             cache.put(0, version(i, 10, 1));
@@ -68,8 +98,8 @@ class RowCacheTest {
 
     @Test
     void aNewRowTakesThePlaceOfTheNoteThatThereWasNone() {
-        var cache = new RowCache(20_000);
-        var expected = new RowCache(20_000);
+        var cache = new RowCache(20_000, CacheBlocks.HEAP);
+        var expected = new RowCache(20_000, CacheBlocks.HEAP);
         for (int i = 0; i < 10; i++) {
             cache.put(0, Version.neverWritten(key(i)));
             cache.put(0, version(i, 50, 1));
@@ -81,7 +111,7 @@ class RowCacheTest {
 
     @Test
     void aHugeRowPushesNothingOutAndHidesNoOlderVersion() {
-        var cache = new RowCache(20_000);
+        var cache = new RowCache(20_000, CacheBlocks.HEAP);
         cache.put(0, version(1, 10, 1));
         cache.put(0, version(2, 10, 1));
         cache.put(0, version(1, 19_000, 2));
@@ -91,15 +121,77 @@ class RowCacheTest {
 
     @Test
     void aCacheIsFullOfSmallRowsBeforeItsIndexIs() {
-        var cache = new RowCache(1 << 20);
-        int rowBytes = 96; // header 24, key 5, value 64, padded to a multiple of 8
+        var cache = new RowCache(1 << 20, CacheBlocks.HEAP);
+        int rowBytes = 88; // header 16, key 5, value 64, padded to a multiple of 4
         for (int i = 0; i < 50_000; i++) cache.put(0, version(i, 64, 1));
         assertThat((long) cache.count() * rowBytes).isGreaterThan(950_000);
     }
 
     @Test
+    void rowsOfPartitionsWithTheSameKeyAreDifferentRows() {
+        var cache = new RowCache(1 << 20, CacheBlocks.HEAP);
+        for (int partition = 0; partition < 1_000; partition++) cache.put(partition, version(1, 10, partition));
+        for (int partition = 0; partition < 1_000; partition++) {
+            assertThat(cache.get(partition, key(1))).usingRecursiveComparison().isEqualTo(version(1, 10, partition));
+        }
+    }
+
+    @Test
+    void aRowWithALongKeyIsNotKept() {
+        var cache = new RowCache(10_000_000, CacheBlocks.HEAP);
+        for (int length : new int[] {4_095, 4_096, 100_000}) {
+            var key = new RowKey(new byte[length]);
+            cache.put(0, new Version(key, new byte[1], 1));
+            assertThat(cache.has(0, key)).isEqualTo(length < 4_096);
+        }
+    }
+
+    @Test
+    void replacedAndDeletedRowsDoNotMakeALargeCacheGrow() {
+        var blocks = new Blocks();
+        var cache = new RowCache(16 << 20, blocks);
+        for (int i = 0; i < 1_000; i++) cache.put(0, version(i, 100, 1));
+        for (int i = 0; i < 200_000; i++) {
+            cache.put(0, version(-1 - i % 50, i % 300, 1));
+            cache.put(0, new Version(key(1_000 + i), OrderedStore.ABSENT, 1));
+        }
+        assertThat(blocks.bytes).isLessThan(2 << 20);
+        for (int i = 0; i < 1_000; i++) assertThat(cache.has(0, key(i))).isTrue();
+    }
+
+    @Test
+    void aCacheTakesSpareMemoryAndReturnsItForLargeValues() {
+        var blocks = new Blocks();
+        blocks.bytesMax = 8 << 20;
+        var cache = new RowCache(16 << 20, blocks);
+        for (int i = 0; i < 20_000; i++) cache.put(0, version(i, 1_000, 1));
+        assertThat(blocks.bytes).isBetween(6L << 20, 8L << 20);
+        blocks.bytesMax = 3 << 20;
+        cache.put(0, version(-1, 5 << 20, 1));
+        assertThat(blocks.bytes).isBetween(2L << 20, 3L << 20);
+        assertThat(cache.bytes()).isLessThan(blocks.bytes);
+        blocks.bytesMax = Long.MAX_VALUE;
+        for (int i = 0; i < 20_000; i++) cache.put(0, version(i, 1_000, 1));
+        assertThat(cache.bytes()).isBetween(15L << 20, 16L << 20);
+    }
+
+    @Test
+    void muchMemoryIsReturnedInSteps() {
+        var blocks = new Blocks();
+        var cache = new RowCache(32 << 20, blocks);
+        for (int i = 0; i < 4_000; i++) cache.put(0, version(i, 10_000, 1));
+        cache.fit();
+        long full = blocks.bytes;
+        blocks.bytesMax = 0;
+        cache.fit();
+        assertThat(full - blocks.bytes).isEqualTo(4 << 20);
+        for (int i = 0; i < 7; i++) cache.fit();
+        assertThat(blocks.bytes).isLessThan(3 << 20);
+    }
+
+    @Test
     void onlyVersionsPutAfterAClearAreFound() {
-        var cache = new RowCache(10_000_000);
+        var cache = new RowCache(10_000_000, CacheBlocks.HEAP);
         for (int i = 0; i < 10_000; i++) cache.put(0, version(i, 10, 1));
         cache.clear();
         assertThat(cache.count()).isZero();

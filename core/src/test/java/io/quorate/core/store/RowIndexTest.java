@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class RowIndexTest {
     private static final int SLOTS = 1 << 17;
 
-    private final RowIndex index = new RowIndex(SLOTS);
+    private final RowIndex index = new RowIndex(SLOTS, CacheBlocks.HEAP, 1 << 17);
 
     @Test
     void rowsAreFoundWhileTheTableGrowsAndOthersAreRemoved() {
@@ -31,12 +31,15 @@ class RowIndexTest {
     }
 
     @Test
-    void theMarkOfAUsedRowSurvivesASplit() {
+    void aTableThatWasClearedGrowsAgainInItsBlocks() {
         var random = new SplittableRandom(2);
-        assertThat(index.add(-1, 0)).isTrue();
-        index.markUsed(index.find(-1, 0));
-        for (int place = 1; place < SLOTS / 2; place++) index.add(random.nextInt(), place);
-        assertThat(index.isUsed(index.find(-1, 0))).isTrue();
+        for (int place = 0; place < SLOTS / 2; place++) index.add(random.nextInt(), place);
+        index.clear();
+        int[] hashes = random.ints(SLOTS / 2).toArray();
+        for (int i = 0; i < hashes.length; i++) index.add(hashes[i], Integer.MAX_VALUE - i);
+        assertThat(IntStream.range(0, hashes.length))
+                .allMatch(i -> index.find(hashes[i], Integer.MAX_VALUE - i) != RowIndex.NONE);
+        assertThat(index.count()).isEqualTo(hashes.length);
     }
 
     @Test

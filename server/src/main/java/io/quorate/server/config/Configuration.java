@@ -118,12 +118,10 @@ public final class Configuration {
                     + " (must be at least limits.output-pause-bytes, " + get(Keys.OUTPUT_PAUSE_BYTES) + ")");
         }
         // Keys that are not set are sized by MemoryPlan to fit the heap.
-        long rowBytes = (has(Keys.ROWS_CACHE_BYTES) ? get(Keys.ROWS_CACHE_BYTES) : 0)
-                + (has(Keys.ROWS_BACKLOG_BYTES) ? get(Keys.ROWS_BACKLOG_BYTES) : 0);
         long heapBytes = Runtime.getRuntime().maxMemory();
-        if (rowBytes > heapBytes / 2) {
-            throw new ConfigurationException("rows.cache-bytes: " + get(Keys.ROWS_CACHE_BYTES)
-                    + " (must be, together with rows.backlog-bytes, at most half of the heap, which is " + heapBytes
+        if (has(Keys.ROWS_BACKLOG_BYTES) && get(Keys.ROWS_BACKLOG_BYTES) > heapBytes / 2) {
+            throw new ConfigurationException("rows.backlog-bytes: " + get(Keys.ROWS_BACKLOG_BYTES)
+                    + " (must be at most half of the heap, which is " + heapBytes
                     + " bytes; QUORATE_HEAP sets a larger heap, such as QUORATE_HEAP=4g)");
         }
         return this;

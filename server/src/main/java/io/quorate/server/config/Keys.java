@@ -221,8 +221,10 @@ public final class Keys {
             read if it sends less than 256 KiB in this time.\
             """);
 
-    public static final Key<Long> ROWS_CACHE_BYTES =
-            fixed("rows.cache-bytes", new Bytes(0, 8 * GIB), 64 * MIB, "Memory for hot rows, on the heap.");
+    public static final Key<Long> ROWS_CACHE_BYTES = fixed("rows.cache-bytes", new Bytes(0, 8 * GIB), 64 * MIB, """
+                Memory for hot rows, outside the heap; their index takes up to an eighth more. If not set, the cache \
+                shrinks while the node or the machine is short of memory.\
+                """);
     public static final Key<Long> ROWS_BACKLOG_BYTES =
             fixed("rows.backlog-bytes", new Bytes(MIB, 1024 * GIB), 48 * MIB, """
                 Memory for written rows that are not yet in the store, on the heap. At the limit writes wait.\

@@ -2,11 +2,15 @@ package io.quorate.server.config;
 
 import io.quorate.server.config.Kind.Bytes;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.memory.SpareMemory;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Divides a node's memory between caches, clients and writes on their way to the disk, for the keys that are not
 /// set.
+///
+/// The row cache has no fixed share. It takes what the rest of the node does not use: see [#spare].
 ///
 /// A value that is being written exists up to five times: as received, as the newest state, on its way into the log,
 /// on its way into the store, and once more while one of these buffers grows. So the largest value is limited to an
@@ -18,7 +22,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     private static final long MIB = 1L << 20;
     /// System property with the memory that the start script found and sized the heap by.
     private static final String MEMORY = "quorate.memory";
-    /// Maximum size of the young generation: the start script gives it two fifths of the heap, up to this limit.
+    /// Maximum size of the young generation: at most two fifths of the heap, up to this limit.
     private static final long YOUNG_BYTES_MAX = 160 * MIB;
     /// The JVM's code and threads, socket buffers, and RocksDB without its caches.
     private static final long FIXED_BYTES = 160 * MIB;
@@ -41,8 +45,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         return new MemoryPlan(0, 0).values().containsKey(key);
     }
 
-    /// Sets the memory keys that were not set to their share. Logs a warning if the values together exceed the
-    /// memory.
+    /// Sets the memory keys that were not set to their share. Logs the shares, and a warning if they exceed the memory.
     public Configuration fit(Configuration given) {
         Configuration fitted = given;
         for (Map.Entry<Key<Long>, Long> each : values().entrySet()) {
@@ -57,13 +60,28 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
             long pause = fitted.get(Keys.OUTPUT_PAUSE_BYTES);
             fitted = fitted.with(Keys.OUTPUT_BYTES_MAX, Math.max(pause, fitted.get(Keys.OUTPUT_BYTES_MAX)));
         }
+        report(fitted);
         warn(fitted);
         return fitted;
     }
 
+    private void report(Configuration fitted) {
+        NodeLog.info(
+                "memory.plan",
+                "memory",
+                memoryBytes,
+                "heap",
+                heapBytes,
+                "row-cache",
+                fitted.get(Keys.ROWS_CACHE_BYTES),
+                "block-cache",
+                fitted.get(Keys.STORE_BLOCK_CACHE_BYTES),
+                "write-buffers",
+                2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES));
+    }
+
     private void warn(Configuration fitted) {
-        long onHeap = fitted.get(Keys.ROWS_CACHE_BYTES)
-                + fitted.get(Keys.ROWS_BACKLOG_BYTES)
+        long onHeap = fitted.get(Keys.ROWS_BACKLOG_BYTES)
                 + fitted.get(Keys.CLIENTS_BYTES_MAX)
                 + 3 * fitted.get(Keys.PROTO_MAX_BULK_LEN);
         if (onHeap > heapBytes) {
@@ -74,12 +92,13 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                     "wanted",
                     onHeap,
                     "why",
-                    "rows.cache-bytes, rows.backlog-bytes, limits.clients-bytes and three values of proto-max-bulk-len",
+                    "rows.backlog-bytes, limits.clients-bytes and three values of proto-max-bulk-len",
                     "effect",
                     "the node may run out of heap under load: lower them, or set a larger QUORATE_HEAP");
         }
         long all = heapBytes
                 + FIXED_BYTES / 2
+                + (isCacheSet(fitted) ? fitted.get(Keys.ROWS_CACHE_BYTES) : 0)
                 + fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)
                 + 2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES);
         if (all > memoryBytes) {
@@ -90,10 +109,35 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                     "wanted",
                     all,
                     "why",
-                    "the heap, store.block-cache-bytes and two of store.write-buffer-bytes",
+                    "the heap, rows.cache-bytes if it is set, store.block-cache-bytes and two of"
+                            + " store.write-buffer-bytes",
                     "effect",
                     "the operating system may kill the node under load: lower them");
         }
+    }
+
+    /// The memory for the row cache. Two of the largest values fit beside it, because the cache shrinks only after
+    /// the heap has grown.
+    public SpareMemory spare(Configuration fitted) {
+        long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
+        // More than the rows and their index ever take.
+        long certain = isCacheSet(fitted) ? 2 * fitted.get(Keys.ROWS_CACHE_BYTES) : oldBytes() / 6;
+        return new SpareMemory(Path.of("/proc"), memoryBytes - 2 * largest, certain);
+    }
+
+    /// True if the size of the row cache is not the plan's. Such a cache does not shrink.
+    private boolean isCacheSet(Configuration fitted) {
+        return !fitted.get(Keys.ROWS_CACHE_BYTES)
+                .equals(Keys.ROWS_CACHE_BYTES.kind().nearest(cacheBytesMax()));
+    }
+
+    private long cacheBytesMax() {
+        return memoryBytes / 4 * 3;
+    }
+
+    /// The part of the heap that certainly is old generation.
+    private long oldBytes() {
+        return heapBytes - Math.min(YOUNG_BYTES_MAX, heapBytes * 2 / 5);
     }
 
     /// Maximum size of the rows that one command may read.
@@ -113,10 +157,10 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     }
 
     private Map<Key<Long>, Long> values() {
-        long old = heapBytes - Math.min(YOUNG_BYTES_MAX, heapBytes * 2 / 5);
+        long old = oldBytes();
         long clients = old / 4;
         Map<Key<Long>, Long> values = new LinkedHashMap<>();
-        values.put(Keys.ROWS_CACHE_BYTES, old / 6);
+        values.put(Keys.ROWS_CACHE_BYTES, cacheBytesMax());
         values.put(Keys.ROWS_BACKLOG_BYTES, Math.min(old / 12, 64 * MIB));
         values.put(Keys.CLIENTS_BYTES_MAX, clients);
         values.put(Keys.OUTPUT_PAUSE_BYTES, Math.min(clients / 8, 16 * MIB));
@@ -124,7 +168,9 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         long largest = Math.min(old / 8 / MIB * MIB, 64 * MIB);
         values.put(Keys.PROTO_MAX_BULK_LEN, largest);
         values.put(Keys.REQUEST_BYTES_MAX, largest + largest / 2);
-        values.put(Keys.STORE_BLOCK_CACHE_BYTES, (memoryBytes - heapBytes - FIXED_BYTES) / 3);
+        // A block holds one wanted row and many others, so a small node does better with the row cache.
+        long blocks = Math.max(memoryBytes / 32, (memoryBytes - 1024 * MIB) / 6);
+        values.put(Keys.STORE_BLOCK_CACHE_BYTES, Math.min(blocks, (memoryBytes - heapBytes - FIXED_BYTES) / 3));
         values.put(Keys.STORE_WRITE_BUFFER_BYTES, Math.min(memoryBytes / 48, 64 * MIB));
         return values;
     }

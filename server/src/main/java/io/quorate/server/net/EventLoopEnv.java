@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.shard.Aside;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.store.CacheBlocks;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -23,18 +24,25 @@ public final class EventLoopEnv implements ShardEnv {
     private final Consumer<Event> events;
     private final Consumer<Throwable> bugs;
     private final Aside aside;
+    private final CacheBlocks cacheBlocks;
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
 
     /// @param events receives each event, on the shard's thread
     /// @param bugs receives exceptions thrown by tasks: the node must then stop
     /// @param aside runs the requests that take longer than a turn
     public EventLoopEnv(
-            EventLoop loop, WallClock clock, Consumer<Event> events, Consumer<Throwable> bugs, Aside aside) {
+            EventLoop loop,
+            WallClock clock,
+            Consumer<Event> events,
+            Consumer<Throwable> bugs,
+            Aside aside,
+            CacheBlocks cacheBlocks) {
         this.loop = loop;
         this.clock = clock;
         this.events = events;
         this.bugs = bugs;
         this.aside = aside;
+        this.cacheBlocks = cacheBlocks;
     }
 
     @Override
@@ -73,6 +81,11 @@ public final class EventLoopEnv implements ShardEnv {
     @Override
     public void report(Event event) {
         events.accept(event);
+    }
+
+    @Override
+    public CacheBlocks cacheBlocks() {
+        return cacheBlocks;
     }
 
     @Override

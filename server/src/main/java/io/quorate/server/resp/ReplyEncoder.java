@@ -105,7 +105,7 @@ public final class ReplyEncoder {
                 currentBytes = 0;
                 Reply next = waiting.poll();
                 if (next == null) return;
-                currentBytes = weight(next);
+                currentBytes = waiting.isEmpty() ? waitingBytes : weight(next);
                 if (next instanceof Reply.Shared shared) sharedBytes -= othersBytes(shared);
                 begin(next, out, end);
             }

@@ -74,10 +74,8 @@ class ConfigurationTest {
 
     @Test
     void rowsThatTheHeapCannotHoldAreRefused() {
-        assertThatThrownBy(() -> set("rows.cache-bytes=8gb"))
-                .hasMessageStartingWith(
-                        "rows.cache-bytes: 8589934592 (must be, together with rows.backlog-bytes, at most half of the"
-                                + " heap")
+        assertThatThrownBy(() -> set("rows.backlog-bytes=8gb"))
+                .hasMessageStartingWith("rows.backlog-bytes: 8589934592 (must be at most half of the heap")
                 .hasMessageContaining("QUORATE_HEAP");
     }
 

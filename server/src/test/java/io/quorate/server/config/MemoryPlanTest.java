@@ -20,12 +20,12 @@ class MemoryPlanTest {
         MemoryPlan plan = of(memoryMib);
         Configuration fitted = plan.fit(Configuration.defaults());
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
-        assertThat(fitted.get(Keys.ROWS_CACHE_BYTES)
-                        + fitted.get(Keys.CLIENTS_BYTES_MAX)
-                        + fitted.get(Keys.ROWS_BACKLOG_BYTES)
-                        + 3 * largest)
+        assertThat(fitted.get(Keys.CLIENTS_BYTES_MAX) + fitted.get(Keys.ROWS_BACKLOG_BYTES) + 3 * largest)
                 .isLessThan(plan.heapBytes());
-        assertThat(fitted.get(Keys.STORE_BLOCK_CACHE_BYTES) + 2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES))
+        assertThat(plan.spare(fitted).residentBytesMax()).isEqualTo(plan.memoryBytes() - 2 * largest);
+        assertThat(plan.spare(fitted).cacheBytesMin()
+                        + fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)
+                        + 2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES))
                 .isLessThan(plan.memoryBytes() - plan.heapBytes());
         assertThat(plan.clusterReadBytesMax()).isBetween(largest, 128 * MIB).isLessThan(plan.heapBytes() / 9);
         assertThat(plan.writeBytesMax()).isGreaterThanOrEqualTo(largest);
@@ -42,9 +42,11 @@ class MemoryPlanTest {
     void whatIsGivenStaysInForce() {
         Configuration given = Configuration.defaults()
                 .with(Keys.STORE_BLOCK_CACHE_BYTES, 9 * MIB)
+                .with(Keys.ROWS_CACHE_BYTES, 100 * MIB)
                 .with(Keys.PROTO_MAX_BULK_LEN, 40 * MIB);
         Configuration fitted = of(512).fit(given);
         assertThat(fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)).isEqualTo(9 * MIB);
+        assertThat(of(512).spare(fitted).bytes(100 * MIB)).isPositive();
         assertThat(fitted.get(Keys.PROTO_MAX_BULK_LEN)).isEqualTo(40 * MIB);
         assertThat(fitted.get(Keys.REQUEST_BYTES_MAX)).isEqualTo(60 * MIB);
     }

@@ -19,6 +19,7 @@ import io.quorate.core.shard.Aside;
 import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
+import io.quorate.core.store.CacheBlocks;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.stats.Traffic;
@@ -88,7 +89,7 @@ class ClientConnectionTest {
             throw new AssertionError("there are no scripts");
         };
         var shard = new Shard(
-                new EventLoopEnv(channel.eventLoop(), new WallClock(), _ -> {}, bugs, noScripts),
+                new EventLoopEnv(channel.eventLoop(), new WallClock(), _ -> {}, bugs, noScripts, CacheBlocks.HEAP),
                 List.of(
                         command("ping", _ -> new Reply.Simple("PONG")),
                         command("echo", ClientConnectionTest::echo),

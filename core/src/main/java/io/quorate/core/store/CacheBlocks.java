@@ -1,0 +1,33 @@
+package io.quorate.core.store;
+
+import java.nio.ByteBuffer;
+
+/// The port to the memory of the row cache. The cache takes blocks as it grows, and returns some when the node needs
+/// the memory for other work.
+public interface CacheBlocks {
+    /// Blocks on the heap, which is never short.
+    CacheBlocks HEAP = new CacheBlocks() {
+        @Override
+        public ByteBuffer take(int bytes) {
+            return ByteBuffer.allocate(bytes);
+        }
+
+        @Override
+        public void giveBack(ByteBuffer block) {}
+
+        @Override
+        public long spareBytes() {
+            return Long.MAX_VALUE;
+        }
+    };
+
+    /// A new block with any content.
+    ByteBuffer take(int bytes);
+
+    /// Frees a block. It must not be used afterwards.
+    void giveBack(ByteBuffer block);
+
+    /// Memory that the cache may still take, bytes; negative if it has to return some. A call may take some
+    /// microseconds.
+    long spareBytes();
+}
