@@ -141,8 +141,14 @@ public final class SingleNodeBenchmark {
                         }
                         outcomes.add(measure(load, load, servers, progress));
                     }
-                    case SingleNodeRow.Messages messages ->
+                    case SingleNodeRow.Messages messages -> {
+                        for (ServerProcess server : servers.values()) {
+                            try (Subscribers _ = Subscribers.connect(server.address(), messages.subscribers())) {
+                                warmUp(server, messages.load());
+                            }
+                        }
                         outcomes.add(measure(messages, messages.load(), servers, progress));
+                    }
                     case SingleNodeRow.CrossCheck check -> {
                         if (RedisBenchmark.isThere()) {
                             outcomes.add(measure(check, check.like(), servers, progress));

@@ -205,8 +205,8 @@ final class Partition {
 
     /// Adds a record of the log to the newest state.
     void becomeNewest(long offset, WriteSet writeSet) {
-        rows.write(offset, writeSet);
-        feed.add(this, offset, writeSet);
+        int repeatedCount = rows.write(offset, writeSet);
+        feed.add(this, offset, writeSet, repeatedCount);
         for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
     }
 

@@ -33,11 +33,14 @@ final class StoreFeed {
 
     /// Longest time that a settled record waits for others, unless there are enough for a batch.
     private static final long DELAY_NANOS = 200_000_000;
-    /// Most changes that wait for a batch. Larger batches cost the store less, but every pause of the garbage collector
+    /// Most changes that make a batch worthwhile. Larger batches cost the store less, but every pause of the garbage collector
     /// copies the records that wait: about a millisecond for each thousand.
     private static final int WORTHWHILE_CHANGES_MAX = 8_192;
 
     private static final int WORTHWHILE_CHANGES_MIN = 256;
+    /// Buffered changes wait for a sync until there are so many batches of them, or one batch that repeats the same
+    /// rows. Only different rows cost the store less in a larger batch.
+    private static final int REPEATED_WEIGHT = 4;
     /// Bytes of the backlog for each change that waits for a batch.
     private static final int BACKLOG_BYTES_PER_CHANGE = 4_096;
 
@@ -72,8 +75,8 @@ final class StoreFeed {
     private final ArrayDeque<Checkpoint> checkpoints = new ArrayDeque<>();
     private long waitingChanges;
     private long waitingBytes;
-    /// Number of changes that were queued since the log was last asked to sync.
-    private long unsyncedChanges;
+    /// Number of changes that were queued since the log was last asked to sync, by [#REPEATED_WEIGHT].
+    private long unsyncedWeight;
 
     private long waitingSinceNanos;
     /// Offsets up to which partitions are applied once the batch under way is done.
@@ -96,14 +99,16 @@ final class StoreFeed {
     }
 
     /// Queues a record that is being written to a partition's log.
-    void add(Partition partition, long offset, WriteSet writeSet) {
+    ///
+    /// @param repeatedCount number of its rows that a recent record has written, too
+    void add(Partition partition, long offset, WriteSet writeSet, int repeatedCount) {
         if (waiting.isEmpty()) waitingSinceNanos = env.monotonicNanos();
         if (partition.unapplied().isEmpty()) waiting.add(partition);
         long bytes = writeSet.bytes();
         partition.unapplied().add(offset, writeSet, bytes);
         waitingChanges += writeSet.changes().size();
         waitingBytes += bytes;
-        unsyncedChanges += writeSet.changes().size();
+        unsyncedWeight += writeSet.changes().size() + (REPEATED_WEIGHT - 1L) * repeatedCount;
     }
 
     /// Drops a partition's queued records above an offset.
@@ -128,8 +133,8 @@ final class StoreFeed {
 
     /// Learns that more records are settled in some partition.
     void settled() {
-        if (unsyncedChanges >= worthwhileChanges) {
-            unsyncedChanges = 0;
+        if (unsyncedWeight >= (long) REPEATED_WEIGHT * worthwhileChanges) {
+            unsyncedWeight = 0;
             listener.wantSync();
         }
         if (isWorthwhile() || !checkpoints.isEmpty()) apply();

@@ -16,7 +16,7 @@ public interface CacheBlocks {
         public void giveBack(ByteBuffer block) {}
 
         @Override
-        public long spareBytes() {
+        public long spareBytes(long expectedBytes) {
             return Long.MAX_VALUE;
         }
     };
@@ -29,5 +29,7 @@ public interface CacheBlocks {
 
     /// Memory that the cache may still take, bytes; negative if it has to return some. A call may take some
     /// microseconds.
-    long spareBytes();
+    ///
+    /// @param expectedBytes memory that other work may soon take beyond what it has
+    long spareBytes(long expectedBytes);
 }

@@ -106,14 +106,15 @@ final class Layer {
         bytes += size;
     }
 
-    void put(Version version) {
+    /// @return true if it replaces a version in the trees
+    boolean put(Version version) {
         if (bulk != null) {
             bulk.put(version);
-            return;
+            return false;
         }
         int hash = version.key.hashCode();
         hashes[wordOf(hash)] |= 1L << hash;
-        treeFor(version.key).put(version.key, version);
+        return treeFor(version.key).put(version.key, version) != null;
     }
 
     /// Hides the rows of a range, also those of older layers and of the store. Their memory is freed with the

@@ -36,8 +36,10 @@ final class RowCache {
     private static final int SPARED_MAX = 1_024;
     /// Bytes of values that are copied in or out between two looks at the spare memory: the copies take memory, too.
     private static final int COPIED_BYTES_MAX = 4 << 20;
-    /// Most copies of a value that a node has at a time.
-    private static final int COPIES_MAX = 5;
+    /// Memory that is left to other work for each byte of the largest recent value: the copies of several such values.
+    private static final int COPIES_MAX = 16;
+    /// The largest recent value counts for 1/256 less after each look: some ten seconds of ticks halve it.
+    private static final int FADING_SHIFT = 8;
 
     /// Bytes of the cache for each slot that the index may grow to; a slot takes eight more. At most three of four
     /// are used. So a cache whose size is a power of two is full with rows of 86 bytes; smaller rows fill the index
@@ -76,6 +78,8 @@ final class RowCache {
 
     private long bytes;
     private long copiedBytes;
+    /// Size of the largest recent value.
+    private long largestBytes;
 
     /// @param bytesMax most memory for the rows, bytes, at most [#BYTES_MAX]
     RowCache(long bytesMax, CacheBlocks blocks) {
@@ -281,23 +285,29 @@ final class RowCache {
 
     private boolean mayGrow() {
         return chunks.size() < CHUNKS_MIN
-                || chunks.size() < ends.length && blocks.spareBytes() / SPARE_CHUNKS >= chunkBytes;
+                || chunks.size() < ends.length && spareBytes() / SPARE_CHUNKS >= chunkBytes;
     }
 
     // ---- Memory for other work ----
 
+    private long spareBytes() {
+        return blocks.spareBytes(COPIES_MAX * largestBytes);
+    }
+
     private void copied(Version version) {
+        largestBytes = Math.max(largestBytes, version.value.length);
         copiedBytes += version.value.length;
         if (copiedBytes > COPIED_BYTES_MAX) fit();
     }
 
     /// Returns chunks, with their rows, as far as the node needs the memory. A chunk takes some milliseconds, so one
-    /// call returns no more than the copies of recent values may need, or else one of the largest chunks.
+    /// call returns no more than the copies of recent values may need, and two of the largest chunks.
     void fit() {
-        long returnedBytesMax = Math.max(CHUNK_BYTES_MAX, COPIES_MAX * copiedBytes);
+        long returnedBytesMax = 2L * CHUNK_BYTES_MAX + COPIES_MAX * largestBytes;
+        largestBytes -= largestBytes >> FADING_SHIFT;
         copiedBytes = 0;
         if (chunks.size() <= CHUNKS_MIN) return;
-        long spare = Math.max(blocks.spareBytes(), -returnedBytesMax);
+        long spare = Math.max(spareBytes(), -returnedBytesMax);
         for (; spare < 0 && chunks.size() > CHUNKS_MIN; spare += chunkBytes) {
             int last = chunks.size() - 1;
             if (last == open) {

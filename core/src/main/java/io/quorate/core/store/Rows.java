@@ -124,7 +124,8 @@ public final class Rows {
     /// Adds a record to the newest state.
     ///
     /// @param lsn its sequence number, above those of all earlier records
-    public void write(long lsn, WriteSet writeSet) {
+    /// @return number of its rows that a recent record has written, too
+    public int write(long lsn, WriteSet writeSet) {
         if (lsn <= newestLsn && rules.hold(Rule.NEWEST_IS_ON_TOP)) {
             throw new IllegalStateException("L5: record " + lsn + " after record " + newestLsn);
         }
@@ -135,11 +136,12 @@ public final class Rows {
         boolean isLarge = Overlay.isLarge(writeSet);
         boolean isSweeping = writeSet.changes().size() > CACHED_DELETIONS_MAX;
         boolean hasWrittenRows = false;
+        int repeatedCount = 0;
         for (WriteSet.Change change : writeSet.changes()) {
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     var version = new Version(row.key(), row.newValue(), lsn);
-                    top.put(version);
+                    if (top.put(version)) repeatedCount++;
                     // The rows of a large record would evict the rows that are in use.
                     if (isLarge || isSweeping && version.isAbsent()) cache.remove(partition, version.key);
                     else cache.put(partition, version);
@@ -153,6 +155,7 @@ public final class Rows {
             }
         }
         overlay.added(top, lsn, writeSet);
+        return repeatedCount;
     }
 
     /// Removes the records above a sequence number: the reign that wrote them is over, and another leader may

@@ -29,8 +29,8 @@ class RowCacheTest {
         }
 
         @Override
-        public long spareBytes() {
-            return bytesMax - bytes;
+        public long spareBytes(long expectedBytes) {
+            return bytesMax - bytes - expectedBytes;
         }
     }
 
@@ -166,11 +166,11 @@ class RowCacheTest {
         var cache = new RowCache(16 << 20, blocks);
         for (int i = 0; i < 20_000; i++) cache.put(0, version(i, 1_000, 1));
         assertThat(blocks.bytes).isBetween(6L << 20, 8L << 20);
-        blocks.bytesMax = 3 << 20;
         cache.put(0, version(-1, 5 << 20, 1));
-        assertThat(blocks.bytes).isBetween(2L << 20, 3L << 20);
+        assertThat(blocks.bytes).isLessThan(2 << 20);
         assertThat(cache.bytes()).isLessThan(blocks.bytes);
-        blocks.bytesMax = Long.MAX_VALUE;
+        blocks.bytesMax = 20 << 20;
+        for (int tick = 0; tick < 2_000; tick++) cache.fit();
         for (int i = 0; i < 20_000; i++) cache.put(0, version(i, 1_000, 1));
         assertThat(cache.bytes()).isBetween(15L << 20, 16L << 20);
     }
@@ -184,7 +184,7 @@ class RowCacheTest {
         long full = blocks.bytes;
         blocks.bytesMax = 0;
         cache.fit();
-        assertThat(full - blocks.bytes).isEqualTo(4 << 20);
+        assertThat(full - blocks.bytes).isBetween(8L << 20, 9L << 20);
         for (int i = 0; i < 7; i++) cache.fit();
         assertThat(blocks.bytes).isLessThan(3 << 20);
     }

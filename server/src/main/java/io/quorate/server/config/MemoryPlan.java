@@ -26,6 +26,8 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     private static final long YOUNG_BYTES_MAX = 160 * MIB;
     /// The JVM's code and threads, socket buffers, and RocksDB without its caches.
     private static final long FIXED_BYTES = 160 * MIB;
+    /// Least memory that the row cache leaves unused: a flush and a compaction may begin at any time.
+    private static final long MARGIN_BYTES_MIN = 64 * MIB;
     /// Maximum size of the rows that one command may read, with enough memory.
     private static final long READ_BYTES_MAX = 1024 * MIB;
     /// Maximum size of the rows that one command may read in a cluster, with enough memory.
@@ -116,13 +118,13 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         }
     }
 
-    /// The memory for the row cache. Two of the largest values fit beside it, because the cache shrinks only after
+    /// The memory for the row cache. Three of the largest values fit beside it, because the cache shrinks only after
     /// the heap has grown.
     public SpareMemory spare(Configuration fitted) {
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
         // More than the rows and their index ever take.
         long certain = isCacheSet(fitted) ? 2 * fitted.get(Keys.ROWS_CACHE_BYTES) : oldBytes() / 6;
-        return new SpareMemory(Path.of("/proc"), memoryBytes - 2 * largest, certain);
+        return new SpareMemory(Path.of("/proc"), memoryBytes - Math.max(3 * largest, MARGIN_BYTES_MIN), certain);
     }
 
     /// True if the size of the row cache is not the plan's. Such a cache does not shrink.

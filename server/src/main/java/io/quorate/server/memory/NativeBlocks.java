@@ -5,7 +5,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.IdentityHashMap;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongBinaryOperator;
 
 /// Blocks outside the heap. Unlike the heap's, their memory goes back to the system as soon as they are freed.
 ///
@@ -15,11 +15,11 @@ public final class NativeBlocks implements CacheBlocks, AutoCloseable {
     private volatile boolean hasMappings;
 
     private final IdentityHashMap<ByteBuffer, Arena> arenas = new IdentityHashMap<>();
-    private final LongUnaryOperator spare;
+    private final LongBinaryOperator spare;
     private long takenBytes;
 
-    /// @param spare the spare memory, given the bytes of all blocks: [SpareMemory#bytes]
-    public NativeBlocks(LongUnaryOperator spare) {
+    /// @param spare the spare memory, given the bytes of all blocks and those that are expected: [SpareMemory#bytes]
+    public NativeBlocks(LongBinaryOperator spare) {
         this.spare = spare;
     }
 
@@ -53,8 +53,8 @@ public final class NativeBlocks implements CacheBlocks, AutoCloseable {
     }
 
     @Override
-    public long spareBytes() {
-        return spare.applyAsLong(takenBytes);
+    public long spareBytes(long expectedBytes) {
+        return spare.applyAsLong(takenBytes, expectedBytes);
     }
 
     /// Frees all blocks. After the shard's thread has ended.

@@ -17,15 +17,16 @@ public record SpareMemory(Path proc, long residentBytesMax, long cacheBytesMin) 
     private static final long KIB = 1024;
 
     /// @param cacheBytes memory that the cache has
+    /// @param expectedBytes memory that the rest of the node may soon take beyond what it has
     /// @return negative if the cache has too much
-    public long bytes(long cacheBytes) {
+    public long bytes(long cacheBytes, long expectedBytes) {
         long owed = cacheBytesMin - cacheBytes;
         try {
             String process = read("self/status");
             String machine = read("meminfo");
             long inNode = residentBytesMax - figure(process, "VmRSS:");
             long inMachine = figure(machine, "MemAvailable:") - figure(machine, "MemTotal:") / FREE_SHARE;
-            return Math.max(owed, Math.min(inNode, inMachine));
+            return Math.max(owed, Math.min(inNode, inMachine) - expectedBytes);
         } catch (IOException unknown) {
             // The files of Linux are unreadable only for a moment, as when no more files can be opened.
             return Files.exists(proc.resolve("meminfo")) ? Math.max(owed, 0) : owed;

@@ -22,7 +22,7 @@ class MemoryPlanTest {
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
         assertThat(fitted.get(Keys.CLIENTS_BYTES_MAX) + fitted.get(Keys.ROWS_BACKLOG_BYTES) + 3 * largest)
                 .isLessThan(plan.heapBytes());
-        assertThat(plan.spare(fitted).residentBytesMax()).isEqualTo(plan.memoryBytes() - 2 * largest);
+        assertThat(plan.spare(fitted).residentBytesMax()).isLessThanOrEqualTo(plan.memoryBytes() - 3 * largest);
         assertThat(plan.spare(fitted).cacheBytesMin()
                         + fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)
                         + 2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES))
@@ -46,7 +46,7 @@ class MemoryPlanTest {
                 .with(Keys.PROTO_MAX_BULK_LEN, 40 * MIB);
         Configuration fitted = of(512).fit(given);
         assertThat(fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)).isEqualTo(9 * MIB);
-        assertThat(of(512).spare(fitted).bytes(100 * MIB)).isPositive();
+        assertThat(of(512).spare(fitted).bytes(100 * MIB, 0)).isPositive();
         assertThat(fitted.get(Keys.PROTO_MAX_BULK_LEN)).isEqualTo(40 * MIB);
         assertThat(fitted.get(Keys.REQUEST_BYTES_MAX)).isEqualTo(60 * MIB);
     }

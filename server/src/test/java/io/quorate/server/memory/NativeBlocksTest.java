@@ -13,12 +13,12 @@ class NativeBlocksTest {
     @Test
     void blocksAreCountedAndCannotBeUsedOnceFreed() {
         ByteBuffer kept;
-        try (var blocks = new NativeBlocks(taken -> 10_000 - taken)) {
+        try (var blocks = new NativeBlocks((taken, expected) -> 10_000 - taken - expected)) {
             ByteBuffer returned = blocks.take(4_096);
             kept = blocks.take(1_024).putLong(1_016, 7);
-            assertThat(blocks.spareBytes()).isEqualTo(4_880);
+            assertThat(blocks.spareBytes(80)).isEqualTo(4_800);
             blocks.giveBack(returned);
-            assertThat(blocks.spareBytes()).isEqualTo(8_976);
+            assertThat(blocks.spareBytes(0)).isEqualTo(8_976);
             assertThatIllegalStateException().isThrownBy(() -> returned.get(0));
             assertThat(kept.getLong(1_016)).isEqualTo(7);
         }
