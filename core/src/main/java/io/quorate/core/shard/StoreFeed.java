@@ -33,8 +33,8 @@ final class StoreFeed {
 
     /// Longest time that a settled record waits for others, unless there are enough for a batch.
     private static final long DELAY_NANOS = 200_000_000;
-    /// Most changes that make a batch worthwhile. Larger batches cost the store less, but every pause of the garbage collector
-    /// copies the records that wait: about a millisecond for each thousand.
+    /// Most changes that make a batch worthwhile. Larger batches cost the store less, but every pause of the
+    /// garbage collector copies the records that wait: about a millisecond for each thousand.
     private static final int WORTHWHILE_CHANGES_MAX = 8_192;
 
     private static final int WORTHWHILE_CHANGES_MIN = 256;

@@ -284,8 +284,7 @@ final class RowCache {
     }
 
     private boolean mayGrow() {
-        return chunks.size() < CHUNKS_MIN
-                || chunks.size() < ends.length && spareBytes() / SPARE_CHUNKS >= chunkBytes;
+        return chunks.size() < CHUNKS_MIN || chunks.size() < ends.length && spareBytes() / SPARE_CHUNKS >= chunkBytes;
     }
 
     // ---- Memory for other work ----

@@ -37,6 +37,7 @@ class SpareMemoryTest {
 
     @Test
     void withoutFiguresTheCacheHasItsLeastSize(@TempDir Path proc) {
-        assertThat(new SpareMemory(proc, 1_000 * MIB, 40 * MIB).bytes(10 * MIB, 0)).isEqualTo(30 * MIB);
+        assertThat(new SpareMemory(proc, 1_000 * MIB, 40 * MIB).bytes(10 * MIB, 0))
+                .isEqualTo(30 * MIB);
     }
 }
