@@ -1,6 +1,5 @@
 package io.quorate.cli.cluster;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -69,8 +68,7 @@ public final class NodeProcess {
         String given = System.getenv("QUORATE_MEMORY");
         if (given != null && !given.isEmpty()) return Optional.of(given);
         if (System.getenv("QUORATE_HEAP") != null) return Optional.empty();
-        long all =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        long all = 4 * Runtime.getRuntime().maxMemory(); // the default heap is a quarter of the memory
         return Optional.of(Math.max(MEMORY_MIB_MIN, all / 2 / nodeCount >> 20) + "m");
     }
 
