@@ -1,9 +1,9 @@
 package io.quorate.server;
 
+import io.quorate.server.memory.MemoryFigures;
 import io.quorate.storage.StoreEstimates;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -20,25 +20,17 @@ record Vitals(long residentBytes, long machineBytes, long diskFreeBytes, Optiona
     /// Reads all figures. Blocks on the disk.
     static Vitals read(Path folder, Optional<StoreEstimates> store) throws IOException {
         return new Vitals(
-                kibibytes(STATUS, "VmRSS:"),
-                kibibytes(MEMORY, "MemTotal:"),
+                bytes(STATUS, "VmRSS:"),
+                bytes(MEMORY, "MemTotal:"),
                 Files.getFileStore(folder).getUsableSpace(),
                 store);
     }
 
-    private static long kibibytes(Path file, String field) throws IOException {
+    private static long bytes(Path file, String label) {
         try {
-            for (String line : Files.readAllLines(file)) {
-                if (line.startsWith(field)) {
-                    return Long.parseLong(line.substring(field.length())
-                                    .replace("kB", "")
-                                    .strip())
-                            * 1024;
-                }
-            }
-        } catch (NoSuchFileException _) {
-            return 0; // not Linux
+            return MemoryFigures.read(file).bytes(label);
+        } catch (IOException _) {
+            return 0; // the operating system does not report it
         }
-        return 0;
     }
 }
