@@ -63,11 +63,13 @@ public final class NodeProcess {
 
     /// A node's memory: what QUORATE_MEMORY says, or its part of half of the machine's, but enough for its heap.
     ///
-    /// @return empty if only QUORATE_HEAP is set: the node derives its memory from that
+    /// @return empty if only a heap is given: the node derives its memory from that
     private static Optional<String> memory(int nodeCount) {
         String given = System.getenv("QUORATE_MEMORY");
         if (given != null && !given.isEmpty()) return Optional.of(given);
-        if (System.getenv("QUORATE_HEAP") != null) return Optional.empty();
+        boolean hasHeap = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(flag -> flag.startsWith("-Xmx") || flag.startsWith("-XX:MaxRAM"));
+        if (hasHeap || System.getenv("QUORATE_HEAP") != null) return Optional.empty();
         long all = 4 * Runtime.getRuntime().maxMemory(); // the default heap is a quarter of the memory
         return Optional.of(Math.max(MEMORY_MIB_MIN, all / 2 / nodeCount >> 20) + "m");
     }

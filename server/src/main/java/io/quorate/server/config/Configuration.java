@@ -117,7 +117,13 @@ public final class Configuration {
             throw new ConfigurationException("limits.output-bytes: " + get(Keys.OUTPUT_BYTES_MAX)
                     + " (must be at least limits.output-pause-bytes, " + get(Keys.OUTPUT_PAUSE_BYTES) + ")");
         }
-        // Keys that are not set are sized by MemoryPlan to fit the heap.
+        // Keys that are not set are sized by MemoryPlan to fit the memory.
+        long memoryBytes = MemoryPlan.ofThisProcess().memoryBytes();
+        if (has(Keys.ROWS_CACHE_BYTES) && get(Keys.ROWS_CACHE_BYTES) > memoryBytes) {
+            throw new ConfigurationException("rows.cache-bytes: " + get(Keys.ROWS_CACHE_BYTES)
+                    + " (must be at most the node's memory, which is " + memoryBytes
+                    + " bytes; QUORATE_MEMORY sets it)");
+        }
         long heapBytes = Runtime.getRuntime().maxMemory();
         if (has(Keys.ROWS_BACKLOG_BYTES) && get(Keys.ROWS_BACKLOG_BYTES) > heapBytes / 2) {
             throw new ConfigurationException("rows.backlog-bytes: " + get(Keys.ROWS_BACKLOG_BYTES)

@@ -36,10 +36,17 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     private static final long WRITE_BYTES_MAX = 128 * MIB;
 
     /// The plan of this process. Without a start script the heap is assumed to be two fifths of the memory.
+    ///
+    /// @throws ConfigurationException if the memory is given, but not as a size
     public static MemoryPlan ofThisProcess() {
         long heap = Runtime.getRuntime().maxMemory();
         String memory = System.getProperty(MEMORY);
-        return new MemoryPlan(memory == null ? heap * 5 / 2 : new Bytes(MIB, Long.MAX_VALUE).parse(memory), heap);
+        if (memory == null) return new MemoryPlan(heap * 5 / 2, heap);
+        try {
+            return new MemoryPlan(new Bytes(MIB, Long.MAX_VALUE).parse(memory), heap);
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigurationException("QUORATE_MEMORY: " + memory + " (must be a size, as 768m)");
+        }
     }
 
     /// True if the default of a key depends on the memory.
@@ -122,7 +129,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     /// the heap has grown.
     public SpareMemory spare(Configuration fitted) {
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
-        // More than the rows and their index ever take.
+        // Twice a size that is set: more than the rows and their index ever take.
         long certain = isCacheSet(fitted) ? 2 * fitted.get(Keys.ROWS_CACHE_BYTES) : oldBytes() / 6;
         return new SpareMemory(Path.of("/proc"), memoryBytes - Math.max(3 * largest, MARGIN_BYTES_MIN), certain);
     }

@@ -73,6 +73,13 @@ class ConfigurationTest {
     }
 
     @Test
+    void aCacheThatTheMemoryCannotHoldIsRefused() {
+        assertThatThrownBy(() -> set("rows.cache-bytes=8gb"))
+                .hasMessageStartingWith("rows.cache-bytes: 8589934592 (must be at most the node's memory")
+                .hasMessageContaining("QUORATE_MEMORY");
+    }
+
+    @Test
     void rowsThatTheHeapCannotHoldAreRefused() {
         assertThatThrownBy(() -> set("rows.backlog-bytes=8gb"))
                 .hasMessageStartingWith("rows.backlog-bytes: 8589934592 (must be at most half of the heap")
