@@ -215,6 +215,9 @@ public enum Rule {
     WAITER_REPLY_IS_STORED(Part.ROUTE, "a lost reply to a waiting client is forgotten"),
     /// The leader decides how the wait of another node's client ends, because it may have taken data for that client.
     WAIT_ENDS_AT_LEADER(Part.ROUTE, "a waiting client gets nil, whatever the leader has taken for it"),
+    /// A blocking command that was forwarded once stays forwarded, to its own node if that leads next. A leader may run
+    /// it unasked at any time, so a direct run could take data a second time.
+    WAIT_STAYS_FORWARDED(Part.ROUTE, "a waiting client is in the leader's line twice"),
     /// If a message about changed keys is lost, clients drop all that they have read.
     LOST_CHANGE_DROPS_ALL(Part.TRACKING, "a lost message about changed keys goes unnoticed"),
     /// While a leader cannot be heard, clients drop again and again what they have read.

@@ -98,7 +98,7 @@ final class Attempts {
             giveUp(connection, request, moved);
             return null;
         }
-        if (request.isForwarded(connection)) return Waiting.Reason.ELSEWHERE;
+        if (request.isForwarded) return Waiting.Reason.ELSEWHERE;
         PartitionLog log = request.target.partition().log();
         boolean mayBeStale = request.target.mayBeStale() && !request.isLong;
         request.shownOffset = mayBeStale ? log.shownOffset(request.target.demand()) : Request.NEWEST;

@@ -142,6 +142,7 @@ final class Forwarding {
         Ticket ticket = last == null ? new Ticket(route.name(), ++connection.ticketCount, first) : last.again();
         request.ticket = ticket;
         request.mayBeDone = true;
+        request.isForwarded = rules.hold(Rule.WAIT_STAYS_FORWARDED);
         // With such a ticket a request is carried out once, however often it is sent.
         boolean isUncertainIfLost = request.target.mayWrite() && !ticket.isAgain();
         ask(connection, request, ticket.on(withTerms(connection, request)), isUncertainIfLost, then);

@@ -43,6 +43,8 @@ final class Request {
     /// Names the request for other nodes; null unless one was asked to run it, or has sent it.
     @Nullable
     Ticket ticket;
+    /// True if this node has forwarded the request as a blocking command. It never runs here directly again.
+    boolean isForwarded;
     /// True if another leader may have carried the request out: then its reply is in [Outcomes].
     boolean mayBeDone;
     /// True if another node has sent the request, was told to wait, and has not sent it again since.
@@ -75,13 +77,6 @@ final class Request {
         this.arguments = arguments;
         this.target = target;
         this.seed = seed;
-    }
-
-    /// True if this node has forwarded the request as a blocking command. It never runs here directly again: if
-    /// this node leads next, it forwards the request to itself. A leader may run a request unasked at any time. So
-    /// a direct run could take data a second time, or be under way when that leader's reply arrives.
-    boolean isForwarded(Connection connection) {
-        return ticket != null && connection.kind() != Connection.Kind.REMOTE;
     }
 
     /// A request of the shard's own, without a client.

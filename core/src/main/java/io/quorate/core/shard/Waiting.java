@@ -259,7 +259,7 @@ final class Waiting {
         request.target.partition().fetches().release(request);
         KeyWaits.Wait wait =
                 keyWaits.await(connection, request, Objects.requireNonNull(request.blocked), env.monotonicNanos());
-        if (request.isForwarded(connection)) keyWaits.stepAside(wait); // its place is in the leader's line
+        if (request.isForwarded) keyWaits.stepAside(wait); // its place is in the leader's line
         Reply answer = wait.answer();
         if (answer != null) env.schedule(0, () -> end(wait, answer));
         else setTimer();

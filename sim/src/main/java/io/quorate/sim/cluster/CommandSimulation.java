@@ -85,6 +85,7 @@ public final class CommandSimulation {
             Rule.FORWARDED_FOR_ONE_REIGN,
             Rule.WAITER_REPLY_IS_STORED,
             Rule.WAIT_ENDS_AT_LEADER,
+            Rule.WAIT_STAYS_FORWARDED,
             Rule.LOST_CHANGE_DROPS_ALL,
             Rule.EARLY_DROP_IS_REPEATED);
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /// Elements on their way to clients that wait for them, at any node.
 ///
-/// One client waits for a new list, and another pushes two elements to it. Once both have their replies, a third takes
+/// A client waits for a new list, and another pushes two elements to it. Once both have their replies, a third takes
 /// what is left. Each element must go to exactly one of the two takers. Each delivery has a list of its own, so a
 /// request of unknown outcome excuses the loss of those elements only.
 final class Deliveries {

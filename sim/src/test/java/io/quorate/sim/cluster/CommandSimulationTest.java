@@ -40,6 +40,7 @@ class CommandSimulationTest {
                 "FETCH_YIELDS_TO_WRITE",
                 "WAITER_REPLY_IS_STORED",
                 "WAIT_ENDS_AT_LEADER",
+                "WAIT_STAYS_FORWARDED",
                 "LOST_CHANGE_DROPS_ALL",
                 "EARLY_DROP_IS_REPEATED"
             })
