@@ -39,10 +39,10 @@ final class BurialPlan implements SweepPlan {
     private @Nullable Scan step;
     /// The generation or the ranges whose elements are being deleted; empty while the next are searched for.
     private final List<RowKey> buried = new ArrayList<>();
-    /// True if the step searches for ranges that adjoin the one that was found.
-    private boolean isJoining;
     /// End of their element rows.
     private RowKey end = Key.endOfBuried(0);
+    /// True if the step searches for ranges that adjoin the one that was found.
+    private boolean isJoining;
     /// True if the rows were replaced during the step under way: its result says nothing about the new rows.
     private boolean isOverturned;
 

@@ -38,8 +38,8 @@ final class StoreFeed {
     private static final int WORTHWHILE_CHANGES_MAX = 8_192;
 
     private static final int WORTHWHILE_CHANGES_MIN = 256;
-    /// Buffered changes wait for a sync until there are so many batches of them, or one batch that repeats the same
-    /// rows. Only different rows cost the store less in a larger batch.
+    /// Weight of a change that repeats a recent row; any other weighs 1. The log is synced early at the weight of a
+    /// batch of repeated rows. Different rows wait longer, because they cost the store less in a larger batch.
     private static final int REPEATED_WEIGHT = 4;
     /// Bytes of the backlog for each change that waits for a batch.
     private static final int BACKLOG_BYTES_PER_CHANGE = 4_096;
@@ -75,7 +75,7 @@ final class StoreFeed {
     private final ArrayDeque<Checkpoint> checkpoints = new ArrayDeque<>();
     private long waitingChanges;
     private long waitingBytes;
-    /// Number of changes that were queued since the log was last asked to sync, by [#REPEATED_WEIGHT].
+    /// Weight of the changes that were queued since the log was last asked to sync.
     private long unsyncedWeight;
 
     private long waitingSinceNanos;

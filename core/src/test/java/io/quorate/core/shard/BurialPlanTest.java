@@ -53,6 +53,20 @@ class BurialPlanTest {
         assertThat(plan.next(0)).isEqualTo(first);
     }
 
+    /// Living elements may lie in a gap between two ranges.
+    @Test
+    void onlyRangesThatAdjoinAreDeletedAsOne() {
+        plan.next(0);
+        plan.next(new Page(List.of(range(1, 3)), Optional.empty()), 0);
+        Scan elements = plan.next(new Page(List.of(range(1, 3), range(3, 5), range(6, 8)), Optional.empty()), 0);
+        assertThat(from(elements)).isEqualTo(KEY.element(7, new byte[] {1}));
+        assertThat(Objects.requireNonNull(elements).to()).isEqualTo(KEY.element(7, new byte[] {5}));
+    }
+
+    private static Page.Row range(int from, int to) {
+        return new Page.Row(KEY.buried(7, new byte[] {(byte) from}), new byte[] {(byte) to}, 1);
+    }
+
     private static RowKey from(@Nullable Scan step) {
         return Objects.requireNonNull(step).from();
     }

@@ -32,6 +32,22 @@ class FlushTest {
         assertThat(ticksUntilSynced(node)).isEqualTo(10);
     }
 
+    /// Both runs fill the same segments, and a full segment is synced anyway.
+    @Test
+    void bufferedWritesAreSyncedEarlyIfTheyRepeatARow() {
+        assertThat(syncedAfterWrites(1)).isGreaterThan(syncedAfterWrites(258));
+    }
+
+    /// The number of records that are synced after a little more than a batch of writes, while no time passes.
+    private static long syncedAfterWrites(int keyCount) {
+        var config = new ShardConfig(ShardConfig.Durability.BUFFERED, 0, 1 << 20, 1 << 20, Duration.ofSeconds(1));
+        Node node = Node.serving(config);
+        var client = node.connect();
+        for (int i = 0; i < 258; i++) client.say("SET k" + (100 + i % keyCount) + " v");
+        node.settle();
+        return node.shard.log().syncedLsn();
+    }
+
     /// Writes a key. A tick takes 50 ms.
     private static int ticksUntilSynced(Node node) {
         node.connect().say("SET a 1");

@@ -227,6 +227,16 @@ class ForwardedWaitTest {
         assertThat(client.lastHeard()).isEqualTo("b");
     }
 
+    /// The leader may take an element for the client at any time.
+    @Test
+    void aWaitIsUncertainWhenItsNodeStops() {
+        var client = waitingAt(2, "BLPOP list 0");
+        cluster.node(2).store.failWhen("apply"::equals);
+        push("SET other 1");
+        cluster.rest();
+        assertThat(client.heard()).singleElement().asString().startsWith("UNCERTAIN another node may have taken data");
+    }
+
     @Test
     void anElementIsNotLostWhenItsClientRunsOutOfTime() {
         var client = waitingAt(2, "BLPOP list 4");
