@@ -144,7 +144,8 @@ final class BenchCommand implements Runnable {
                 "Starts Redis and Quorate in turn, puts the same load on both and prints throughput, latency,"
                         + " processor time, memory and their ratios.",
                 "From 2,000,000 keys on it measures the rows `large ...`, and gives Quorate as much memory as Redis"
-                        + " takes. Above 20,000,000 keys it gives it 2 GB, and compares with RocksDB alone.",
+                        + " takes. Above 20,000,000 keys it leaves Redis out, and compares with RocksDB alone."
+                        + " Without Redis, Quorate gets 2 GB. --only chooses other rows.",
                 "Status 1 if a target is missed."
             },
             mixinStandardHelpOptions = true,
