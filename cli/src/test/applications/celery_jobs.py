@@ -4,11 +4,13 @@ The worker takes a task off the queue, runs it, and then confirms that it took i
 when it ends, and marks it: only a marked task may run again, and once for each worker.
 """
 
+import gc
 import re
 import subprocess
 import sys
 
 from celery import Celery
+from celery.signals import worker_ready
 
 import work
 
@@ -21,6 +23,16 @@ app.conf.update(
     task_publish_retry=False,  # a task whose reply was lost would be there twice
     worker_redirect_stdouts=False,
 )
+
+
+@worker_ready.connect
+def forget_refused_connections(**_):
+    """Works round a fault of kombu 5.2, which shows with Redis too.
+
+    A connection that was refused stays as garbage. If Python collects it after the worker has begun to ask for tasks,
+    kombu takes it for the worker's connection, and never asks again.
+    """
+    gc.collect()
 
 
 @app.task(name="run", bind=True)
@@ -46,7 +58,7 @@ def follow_worker():
     taken = set()
     for line in worker.stdout:
         if not (told := RUN.fullmatch(line)):
-            print(line, end="", flush=True)
+            work.say(line.rstrip())
             continue
         job, mark = told.groups()
         if job in taken:
@@ -64,8 +76,7 @@ def follow_workers():
 
 if sys.argv[2:] == ["worker"]:
     work.start(lambda: work.over.wait() and work.leave(0))  # ends with its parent
-    # A worker first looks for others (mingle). If the reply comes before it is ready, it leaves it unread, and waits for
-    # ever.
+    # The search for other workers (mingle) begins to poll before the worker is ready, and so before the workaround.
     app.worker_main(["worker", "--pool=solo", "--loglevel=WARNING", "--without-mingle"])
 else:
     work.start(follow_workers)

@@ -29,6 +29,12 @@ def _read():
 threading.Thread(target=_read, daemon=True).start()
 
 
+def say(line):
+    """Writes a line in one piece: `print` writes several, and those of other threads may come between."""
+    sys.stdout.write(line + "\n")
+    sys.stdout.flush()
+
+
 def leave(status):
     sys.stdout.flush()
     sys.stderr.flush()
@@ -36,7 +42,7 @@ def leave(status):
 
 
 def fail(why):
-    print(why, file=sys.stderr)
+    say(why)
     leave(1)
 
 
@@ -45,11 +51,11 @@ def did(count=1):
     with changed:
         before, _done = _done, _done + count
     if before // 10 < _done // 10:
-        print(_done, "done", flush=True)
+        say(f"{_done} done")
 
 
 def end(lost=0, again=0):
-    print(f"end: {_done} done, {lost} lost, {again} again, {_errors} errors")
+    say(f"end: {_done} done, {lost} lost, {again} again, {_errors} errors")
     leave(0)
 
 
@@ -57,7 +63,7 @@ def complain(error):
     """An error of a connection: the libraries connect again by themselves, at the next request."""
     global _errors
     _errors += 1
-    print("".join(traceback.format_exception(error)), flush=True)
+    say("".join(traceback.format_exception(error)))
     time.sleep(0.1)  # leaves the processor to the node that starts again
 
 
