@@ -24,14 +24,14 @@ final class ClusterRows {
             new ClusterRow.Loaded(
                     "write 64",
                     new Load(Operation.WRITE, 64, 1),
-                    List.of(Aim.cpu(45), Aim.rate(ETCD, 4), Aim.p99(ETCD, 0.25), Aim.rate(REDIS_FSYNC, 1.2))),
+                    List.of(Aim.cpu(45), Aim.rate(ETCD, 4), Aim.p99(ETCD, 0.25), Aim.rate(REDIS_FSYNC, 1.4))),
             new ClusterRow.Loaded("write 1", new Load(Operation.WRITE, 1, 1), List.of(Aim.rate(ETCD, 2))),
             new ClusterRow.Loaded(
                     "write 64 pipeline 16", new Load(Operation.WRITE, 64, 16), List.of(Aim.rate(REDIS_FSYNC, 2))),
             new ClusterRow.Loaded(
                     "buffered write 64",
                     new Load(Operation.BUFFERED_WRITE, 64, 1),
-                    List.of(Aim.rate(REDIS_BUFFERED, 0.9))),
+                    List.of(Aim.rate(REDIS_BUFFERED, 1.1))),
             new ClusterRow.Loaded(
                     "buffered write 64 from Java",
                     new Load(Operation.BUFFERED_WRITE_FROM_JAVA, 64, 1),
@@ -39,7 +39,7 @@ final class ClusterRows {
             new ClusterRow.Loaded(
                     "read 64",
                     new Load(Operation.READ, 64, 1),
-                    List.of(Aim.cpu(14), Aim.rate(REDIS_CLUSTER, 0.75), Aim.rate(ETCD, 10))),
+                    List.of(Aim.cpu(16), Aim.rate(REDIS_CLUSTER, 0.95), Aim.rate(ETCD, 10))),
             new ClusterRow.Loaded(
                     "read 64 plain port",
                     new Load(Operation.READ_ANYWHERE, 64, 1),

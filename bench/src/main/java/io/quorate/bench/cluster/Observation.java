@@ -26,7 +26,7 @@ enum Observation {
             sleep(IDLE_WINDOW);
             Duration used = cpuTime(store).minus(before);
             return List.of(
-                    new Figure("CPU", 100 * Sample.seconds(used) / Sample.seconds(IDLE_WINDOW), "% of a core", 3),
+                    new Figure("CPU", 100 * Sample.seconds(used) / Sample.seconds(IDLE_WINDOW), "% of a core", 2),
                     new Figure("memory", residentBytes(store) / 1e9, "GB", 1.2));
         }
     },
@@ -136,8 +136,8 @@ enum Observation {
                             .sorted()
                             .toArray();
             return List.of(
-                    new Figure("median", seconds[(seconds.length - 1) / 2], "s", 1),
-                    new Figure("longest", seconds[seconds.length - 1], "s", 3));
+                    new Figure("median", seconds[(seconds.length - 1) / 2], "s", 0.6),
+                    new Figure("longest", seconds[seconds.length - 1], "s", 1.2));
         }
     };
 

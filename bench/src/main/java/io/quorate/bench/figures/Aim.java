@@ -16,6 +16,8 @@ public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
         P99,
         /// As [#P99], in milliseconds.
         P99_MILLIS,
+        /// The 99.9th percentile of latency.
+        P999,
         /// Seconds of processor time of all nodes for a million operations.
         CPU,
         /// As [#CPU], beside a peer's.
@@ -37,6 +39,11 @@ public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
     /// At most this many milliseconds for the 99th percentile of latency.
     public static <P> Aim<P> p99Millis(double millis) {
         return new Aim<>(Kind.P99_MILLIS, Optional.empty(), millis);
+    }
+
+    /// At most this many times a peer's 99.9th percentile of latency.
+    public static <P> Aim<P> p999(P peer, double times) {
+        return new Aim<>(Kind.P999, Optional.of(peer), times);
     }
 
     /// At most this many seconds of processor time of all nodes for a million operations.
@@ -63,6 +70,7 @@ public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
             case RATE -> ">= " + number + "x";
             case P99 -> "p99 <= " + number + "x";
             case P99_MILLIS -> "p99 <= " + number + " ms";
+            case P999 -> "p99.9 <= " + number + "x";
             case CPU -> "CPU <= " + number + " s/M";
             case CPU_RATIO -> "CPU <= " + number + "x";
             case RESIDENT -> "< " + number + " MB";
@@ -78,6 +86,7 @@ public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
             case RATE -> quorate.median(Sample::perSecond) / beside.median(Sample::perSecond);
             case P99 -> quorate.median(Sample::p99Micros) / beside.median(Sample::p99Micros);
             case P99_MILLIS -> quorate.median(Sample::p99Micros) / 1_000;
+            case P999 -> quorate.median(Sample::p999Micros) / beside.median(Sample::p999Micros);
             case CPU -> quorate.median(Sample::cpuSecondsPerMillion);
             case CPU_RATIO ->
                 quorate.median(Sample::cpuSecondsPerMillion) / beside.median(Sample::cpuSecondsPerMillion);
@@ -91,6 +100,7 @@ public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
             case RATE -> Figures.figure("%.2fx", measured);
             case P99 -> Figures.figure("p99 %.2fx", measured);
             case P99_MILLIS -> Figures.figure("p99 %.1f ms", measured);
+            case P999 -> Figures.figure("p99.9 %.2fx", measured);
             case CPU -> "CPU " + Figures.threeDigits(measured) + " s/M";
             case CPU_RATIO -> Figures.figure("CPU %.2fx", measured);
             case RESIDENT -> Figures.figure("%.0f MB", measured);
@@ -101,7 +111,7 @@ public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
     public boolean isMetBy(double measured) {
         return switch (kind) {
             case RATE -> measured >= bound;
-            case P99, P99_MILLIS, CPU, CPU_RATIO -> measured <= bound;
+            case P99, P99_MILLIS, P999, CPU, CPU_RATIO -> measured <= bound;
             case RESIDENT -> measured < bound;
         };
     }

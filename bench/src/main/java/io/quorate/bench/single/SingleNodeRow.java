@@ -101,9 +101,15 @@ sealed interface SingleNodeRow {
                 Command.GET,
                 64,
                 1,
-                List.of(Aim.rate(Side.REDIS, 0.9), Aim.p99(Side.REDIS, 1.5), Aim.cpu(9)));
+                List.of(Aim.rate(Side.REDIS, 1), Aim.p99(Side.REDIS, 1.5), Aim.cpu(9)));
+        Aim<Side> tail = Aim.p999(Side.REDIS, 1.5);
         var set = new Load(
-                "SET fsync 64", Durability.FSYNC, Command.SET, 64, 1, List.of(Aim.rate(Side.REDIS, 1.2), Aim.cpu(15)));
+                "SET fsync 64",
+                Durability.FSYNC,
+                Command.SET,
+                64,
+                1,
+                List.of(Aim.rate(Side.REDIS, 1.3), tail, Aim.cpu(15)));
         List<SingleNodeRow> rows = new ArrayList<>(List.of(
                 get,
                 new Load(
@@ -113,7 +119,7 @@ sealed interface SingleNodeRow {
                         64,
                         16,
                         List.of(Aim.rate(Side.REDIS, 0.7))),
-                new Load("SET fsync 1", Durability.FSYNC, Command.SET, 1, 1, List.of(Aim.rate(Side.REDIS, 1.4))),
+                new Load("SET fsync 1", Durability.FSYNC, Command.SET, 1, 1, List.of(Aim.rate(Side.REDIS, 1.4), tail)),
                 new Load("SET fsync 16", Durability.FSYNC, Command.SET, 16, 1, List.of(Aim.rate(Side.REDIS, 1.5))),
                 set,
                 new Load("SET fsync 256", Durability.FSYNC, Command.SET, 256, 1, List.of(Aim.rate(Side.REDIS, 0.9))),
@@ -125,13 +131,15 @@ sealed interface SingleNodeRow {
                         Command.SET,
                         64,
                         1,
-                        List.of(Aim.rate(Side.REDIS, 0.9)))));
+                        List.of(Aim.rate(Side.REDIS, 1), tail))));
         for (Command command : Command.values()) {
             switch (command) {
                 case GET, SET, MIXED, PUBLISH -> {}
                 case EVAL -> rows.addAll(ofDataTypes(command, List.of(Aim.rate(Side.REDIS, 0.5))));
                 case QUEUE ->
                     rows.addAll(ofDataTypes(command, List.of(Aim.rate(Side.REDIS, 0.8), Aim.p99(Side.REDIS, 1.5))));
+                case HSET -> rows.addAll(ofWrites(command, 0.6, 1, tail));
+                case ZADD -> rows.addAll(ofWrites(command, 0.9, 0.85, tail));
                 default -> rows.addAll(ofDataTypes(command, List.of(Aim.rate(Side.REDIS, 0.6))));
             }
         }
@@ -146,9 +154,20 @@ sealed interface SingleNodeRow {
     /// A single row for a read command, one row per durability for a write command.
     private static List<SingleNodeRow> ofDataTypes(Command command, List<Aim<Side>> aims) {
         if (command.isRead()) return List.of(new Load(command + " 64", Durability.FSYNC, command, 64, 1, aims));
+        return ofWrites(command, aims, aims);
+    }
+
+    /// @param synced least ratio to Redis of synced writes
+    /// @param buffered the same for buffered writes
+    private static List<SingleNodeRow> ofWrites(Command command, double synced, double buffered, Aim<Side> tail) {
+        return ofWrites(
+                command, List.of(Aim.rate(Side.REDIS, synced), tail), List.of(Aim.rate(Side.REDIS, buffered), tail));
+    }
+
+    private static List<SingleNodeRow> ofWrites(Command command, List<Aim<Side>> synced, List<Aim<Side>> buffered) {
         return List.of(
-                new Load(command + " fsync 64", Durability.FSYNC, command, 64, 1, aims),
-                new Load(command + " buffered 64", Durability.BUFFERED, command, 64, 1, aims));
+                new Load(command + " fsync 64", Durability.FSYNC, command, 64, 1, synced),
+                new Load(command + " buffered 64", Durability.BUFFERED, command, 64, 1, buffered));
     }
 
     /// The rows with the given names.

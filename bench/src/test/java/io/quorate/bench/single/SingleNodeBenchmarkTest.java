@@ -39,7 +39,7 @@ class SingleNodeBenchmarkTest {
                 .contains("- two: redis_version:0.0.0 (")
                 .contains("100 keys of 16 bytes")
                 .contains("| row | one /s |")
-                .containsPattern("\\| GET 64 \\| [0-9.]+k? \\[.*x \\| >= 0.9x; p99 <= 1.5x; CPU <= 9 s/M \\| ")
+                .containsPattern("\\| GET 64 \\| [0-9.]+k? \\[.*x \\| >= 1x; p99 <= 1.5x; CPU <= 9 s/M \\| ")
                 .containsPattern("\\| RSS after 50 keys \\| \\d+ MB \\|")
                 .doesNotContain("ERRORS");
     }

@@ -36,6 +36,17 @@ class SingleNodeTableTest {
     }
 
     @Test
+    void theSlowestThousandthHasAnAimOfItsOwn() {
+        var set = new SingleNodeRow.Load(
+                "SET", Durability.FSYNC, SingleNodeRow.Command.SET, 64, 1, List.of(Aim.p999(Side.REDIS, 1.5)));
+        Sample redis = new Sample(1, 1, 1, 1_000, 1, 0.8, 0.1, new TreeMap<>());
+        assertThat(print(of(set, redis, new Sample(1, 9, 9, 1_500, 1, 0.8, 0.1, new TreeMap<>()))))
+                .contains("| p99.9 <= 1.5x | yes |");
+        assertThat(print(of(set, redis, new Sample(1, 1, 1, 1_600, 1, 0.8, 0.1, new TreeMap<>()))))
+                .contains("| p99.9 <= 1.5x | NO: p99.9 1.60x |");
+    }
+
+    @Test
     void theMedianDecidesNotTheBestWindow() {
         var outcome = new SingleNodeOutcome.Loaded(
                 GET,
