@@ -27,23 +27,6 @@ final class RowBatch {
     private static final int DELETE = 0x00;
     private static final int DELETE_RANGE = 0x0f;
 
-    /// A change of one row, with the first bytes of its key: most comparisons while sorting need no more.
-    private record RowChange(long prefix, WriteSet.Change.OfRow change) implements Comparable<RowChange> {
-        static RowChange of(WriteSet.Change.OfRow change) {
-            return new RowChange(change.key().prefix(), change);
-        }
-
-        @Override
-        public int compareTo(RowChange other) {
-            int byPrefix = Long.compareUnsigned(prefix, other.prefix);
-            return byPrefix != 0 ? byPrefix : change.key().compareTo(other.change.key());
-        }
-
-        boolean isOfRowOf(RowChange other) {
-            return prefix == other.prefix && change.key().equals(other.change.key());
-        }
-    }
-
     /// The batch of one partition.
     ///
     /// @param run the run that holds the partition's rows
@@ -89,11 +72,11 @@ final class RowBatch {
 
     private static List<WriteSet.Change> inOrder(List<WriteSet> writeSets) {
         List<WriteSet.Change> changes = new ArrayList<>(writeSets.size() + 1);
-        List<RowChange> run = new ArrayList<>(writeSets.size());
+        List<WriteSet.Change.OfRow> run = new ArrayList<>(writeSets.size());
         for (WriteSet writeSet : writeSets) {
             for (WriteSet.Change change : writeSet.changes()) {
                 switch (change) {
-                    case WriteSet.Change.OfRow row -> run.add(RowChange.of(row));
+                    case WriteSet.Change.OfRow row -> run.add(row);
                     case WriteSet.Change.DeleteRange range -> {
                         // Keeps the order: the range delete covers earlier changes but not later ones.
                         addRun(run, changes);
@@ -107,15 +90,11 @@ final class RowBatch {
         return changes;
     }
 
-    /// Adds the last change of each row, sorted by key. The sort is stable, so the last of equal keys is the
-    /// newest.
-    private static void addRun(List<RowChange> run, List<WriteSet.Change> changes) {
-        run.sort(null);
-        for (int i = 0; i < run.size(); i++) {
-            RowChange row = run.get(i);
-            if (i + 1 < run.size() && run.get(i + 1).isOfRowOf(row)) continue;
-            changes.add(row.change());
-        }
+    /// Adds the last change of each row, sorted by key.
+    private static void addRun(List<WriteSet.Change.OfRow> run, List<WriteSet.Change> changes) {
+        byte[][] keys = new byte[run.size()][];
+        for (int i = 0; i < keys.length; i++) keys[i] = run.get(i).key().bytes();
+        for (int index : KeyOrder.lastOfEach(keys)) changes.add(run.get(index));
     }
 
     private static long bytesOf(int prefix, WriteSet.Change change) {

@@ -71,6 +71,11 @@ final class StreamReads {
         private byte @Nullable [] consumer;
         /// Place of the first key; 0 if there is none.
         private int keysFrom;
+        /// The first stream and its group, as they were found when the ids were checked; null without a group. The
+        /// others are read again, because a key may be named twice.
+        private @Nullable StreamEntries firstStream;
+
+        private @Nullable ConsumerGroup firstGroup;
 
         Request(Execution execution, boolean isOfGroup) {
             this.execution = execution;
@@ -127,7 +132,7 @@ final class StreamReads {
                 Key key = execution.key(keysFrom + i);
                 Reply entries = group == null || consumer == null
                         ? entries(key, ids.get(i))
-                        : entriesOfGroup(key, ids.get(i), group, consumer);
+                        : entriesOfGroup(key, i == 0, ids.get(i), group, consumer);
                 if (entries == null) continue;
                 found.add(Reply.bulk(key.bytes()));
                 found.add(entries);
@@ -155,7 +160,12 @@ final class StreamReads {
         /// The id behind which a stream is read.
         private StreamId id(int keyPlace, byte[] text) {
             StreamEntries stream = Streams.read(execution, execution.key(keyPlace));
-            if (group != null && (stream == null || stream.group(group) == null)) {
+            ConsumerGroup its = group == null || stream == null ? null : stream.group(group);
+            if (keyPlace == keysFrom && its != null) {
+                firstStream = stream;
+                firstGroup = its;
+            }
+            if (group != null && its == null) {
                 throw new Refusal("NOGROUP No such key '" + Errors.quoted(execution.argument(keyPlace))
                         + "' or consumer group '" + Errors.quoted(group) + "' in XREADGROUP with GROUP option");
             }
@@ -188,9 +198,10 @@ final class StreamReads {
             return found.isEmpty() ? null : StreamIds.entries(found);
         }
 
-        private @Nullable Reply entriesOfGroup(Key key, StreamId behind, byte[] groupName, byte[] consumerName) {
-            StreamEntries stream = Streams.toWrite(execution, key);
-            ConsumerGroup its = stream == null ? null : stream.group(groupName);
+        private @Nullable Reply entriesOfGroup(
+                Key key, boolean isFirst, StreamId behind, byte[] groupName, byte[] consumerName) {
+            StreamEntries stream = isFirst ? firstStream : Streams.toWrite(execution, key);
+            ConsumerGroup its = isFirst ? firstGroup : stream == null ? null : stream.group(groupName);
             if (stream == null || its == null) return null;
             Consumer reader = ConsumerGroups.consumerOrNew(execution, key, its, consumerName);
             reader.see(execution.nowMillis());

@@ -3,29 +3,20 @@ package io.quorate.core.store;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.NoSuchElementException;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The newest change to each row by a run of successive records, in order of keys. A layer is dropped as a
+/// The newest change to each row by a run of successive records. A layer is dropped as a
 /// whole, so rows are never removed from it one by one.
 ///
-/// Rows lie in many small trees rather than in one large tree: within a space they are spread over the slots,
-/// and a search in a tree of a few rows is short (docs/internals/decisions/0005-rows-in-memory.md). A record
-/// that would fill a layer has a layer of its own, with a [Bulk] instead of the trees.
+/// Rows lie in a hash table, and their order is kept apart. A record that would fill a layer has a layer of its own,
+/// with a [Bulk] instead of both.
 final class Layer {
     /// Changes after which a layer is full. The store applies a few layers in one batch.
     static final int CHANGES_MAX = 8_192;
     /// Memory after which a layer is full, bytes.
     static final long BYTES_MAX = 1L << 20;
 
-    /// Trees in a space, each for a run of 16 slots.
-    private static final int TREES = 1_024;
-    /// Number of low bits of the slot that do not count towards the number of its tree.
-    private static final int SLOT_BITS_IN_TREE = 4;
-
-    private static final int SPACES = 256;
     /// Words of the filter: 4 bits for each change. A power of two.
     private static final int HASH_WORDS = CHANGES_MAX * 4 / Long.SIZE;
 
@@ -41,17 +32,17 @@ final class Layer {
         }
     }
 
-    /// Trees by space and number. Spaces and trees are created for their first row.
-    private final @Nullable TreeMap<RowKey, Version>[][] spaces = spaces();
+    private final VersionTable table = new VersionTable();
+    private final OrderedKeys keys = new OrderedKeys();
 
     /// A record with its sequence number.
     record Recorded(long lsn, WriteSet writeSet) {}
 
-    /// A bit for the hash of each row in the trees. For most rows that are not in the trees, the bit is 0 and
-    /// no tree is searched.
+    /// A bit for the hash of each row in the table. For most rows that are not there, the bit is 0. The bits of many
+    /// layers stay in the processor's cache; their tables would not.
     private final long[] hashes = new long[HASH_WORDS];
 
-    /// Used instead of the trees by the layer of one large record; null otherwise.
+    /// Used instead of the table by the layer of one large record; null otherwise.
     private final @Nullable Bulk bulk;
 
     private final List<Range> ranges = new ArrayList<>();
@@ -106,7 +97,7 @@ final class Layer {
         bytes += size;
     }
 
-    /// @return true if it replaces a version in the trees
+    /// @return true if it replaces a version in the table
     boolean put(Version version) {
         if (bulk != null) {
             bulk.put(version);
@@ -114,7 +105,9 @@ final class Layer {
         }
         int hash = version.key.hashCode();
         hashes[wordOf(hash)] |= 1L << hash;
-        return treeFor(version.key).put(version.key, version) != null;
+        if (table.put(version)) return true;
+        keys.add(version.key);
+        return false;
     }
 
     /// Hides the rows of a range, also those of older layers and of the store. Their memory is freed with the
@@ -139,8 +132,7 @@ final class Layer {
 
     private @Nullable Version written(RowKey key) {
         if (bulk != null) return bulk.get(key);
-        TreeMap<RowKey, Version> tree = mayHave(key) ? tree(treeOf(key)) : null;
-        return tree == null ? null : tree.get(key);
+        return mayHave(key) ? table.get(key) : null;
     }
 
     private boolean mayHave(RowKey key) {
@@ -152,7 +144,7 @@ final class Layer {
         return hash >>> 6 & HASH_WORDS - 1;
     }
 
-    /// As [#get], but without the records after `lsn`. Searches the records themselves, because the trees have
+    /// As [#get], but without the records after `lsn`. Searches the records themselves, because the table has
     /// only the last change to each row.
     @Nullable
     Version getAsOf(RowKey key, long lsn) {
@@ -187,95 +179,18 @@ final class Layer {
     /// The rows with `from <= key < to` that the records have written, in order. Includes deletions of single
     /// rows, but not deletions of ranges.
     Iterator<Version> range(RowKey from, RowKey to) {
-        return bulk == null ? new Walk(from, to) : bulk.range(from, to);
-    }
-
-    private TreeMap<RowKey, Version> treeFor(RowKey key) {
-        int number = treeOf(key);
-        @Nullable TreeMap<RowKey, Version>[] space = spaces[number / TREES];
-        if (space == null) {
-            space = trees();
-            spaces[number / TREES] = space;
-        }
-        TreeMap<RowKey, Version> tree = space[number % TREES];
-        if (tree == null) {
-            tree = new TreeMap<>();
-            space[number % TREES] = tree;
-        }
-        return tree;
-    }
-
-    private @Nullable TreeMap<RowKey, Version> tree(int number) {
-        @Nullable TreeMap<RowKey, Version>[] space = spaces[number / TREES];
-        return space == null ? null : space[number % TREES];
-    }
-
-    /// The number of a key's tree; the numbers are in the order of keys. It is derived from the space and the
-    /// next two bytes, which are a slot or as small as one. Keys with larger bytes there are in the last tree.
-    private static int treeOf(RowKey key) {
-        int slot = (int) (key.prefix() >>> 40) & 0xffff;
-        return key.space() * TREES + Math.min(slot >>> SLOT_BITS_IN_TREE, TREES - 1);
-    }
-
-    /// Iterates over the rows of a range, tree by tree.
-    private final class Walk implements Iterator<Version> {
-        private final RowKey from;
-        private final RowKey to;
-        private final int firstTree;
-        private final int lastTree;
-        private int tree;
-        private Iterator<Version> rows;
-
-        Walk(RowKey from, RowKey to) {
-            this.from = from;
-            this.to = to;
-            firstTree = treeOf(from);
-            tree = firstTree;
-            lastTree = treeOf(to);
-            rows = rowsOf(tree);
-        }
-
-        @Override
-        public boolean hasNext() {
-            while (!rows.hasNext() && tree < lastTree) {
-                tree = spaces[(tree + 1) / TREES] == null ? endOfSpace(tree + 1) : tree + 1;
-                rows = rowsOf(tree);
+        if (bulk != null) return bulk.range(from, to);
+        Iterator<RowKey> inOrder = keys.range(from, to);
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return inOrder.hasNext();
             }
-            return rows.hasNext();
-        }
 
-        @Override
-        public Version next() {
-            if (!hasNext()) throw new NoSuchElementException();
-            return rows.next();
-        }
-
-        private int endOfSpace(int number) {
-            return Math.min(lastTree, (number / TREES + 1) * TREES - 1);
-        }
-
-        private Iterator<Version> rowsOf(int number) {
-            NavigableMap<RowKey, Version> all = tree(number);
-            if (all == null) return List.<Version>of().iterator();
-            // Only the trees at the ends of the range have rows beyond it.
-            if (number == firstTree && number == lastTree) {
-                all = all.subMap(from, true, to, false);
-            } else if (number == firstTree) {
-                all = all.tailMap(from, true);
-            } else if (number == lastTree) {
-                all = all.headMap(to, false);
+            @Override
+            public Version next() {
+                return Objects.requireNonNull(table.get(inOrder.next()));
             }
-            return all.values().iterator();
-        }
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot create arrays of a generic type
-    private static @Nullable TreeMap<RowKey, Version>[][] spaces() {
-        return new TreeMap[SPACES][];
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private static @Nullable TreeMap<RowKey, Version>[] trees() {
-        return new TreeMap[TREES];
+        };
     }
 }

@@ -1,0 +1,50 @@
+package io.quorate.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class KeyOrderTest {
+    /// Zero looks like padding, and the others differ in their sign.
+    private static final byte[] BYTES = {0, 1, 127, -128, -1};
+
+    @Test
+    void keysAreInTheOrderOfTheirBytesAndTheLastOfEqualOnesStays() {
+        for (int seed = 0; seed < 500; seed++) {
+            var random = new SplittableRandom(seed);
+            byte[][] keys = new byte[random.nextInt(200)][];
+            var expected = new TreeMap<byte[], Integer>(Arrays::compareUnsigned);
+            for (int i = 0; i < keys.length; i++) {
+                keys[i] = like(i == 0 ? new byte[0] : keys[random.nextInt(i)], random);
+                expected.put(keys[i], i);
+            }
+            assertThat(KeyOrder.lastOfEach(keys))
+                    .as("seed %d", seed)
+                    .containsExactly(expected.values().stream()
+                            .mapToInt(Integer::intValue)
+                            .toArray());
+        }
+    }
+
+    @Test
+    void longKeysThatEachBeginWithTheNextNeedNoDeepStack() {
+        byte[][] keys = new byte[3_000][];
+        int[] expected = new int[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = new byte[5 * (keys.length - i)];
+            expected[i] = keys.length - 1 - i;
+        }
+        assertThat(KeyOrder.lastOfEach(keys)).containsExactly(expected);
+    }
+
+    /// The same key, a shorter or a longer one, perhaps with another byte somewhere.
+    private static byte[] like(byte[] other, SplittableRandom random) {
+        byte[] key = Arrays.copyOf(other, Math.max(0, other.length + random.nextInt(-3, 7) * random.nextInt(2)));
+        if (key.length > 0 && random.nextBoolean())
+            key[random.nextInt(key.length)] = BYTES[random.nextInt(BYTES.length)];
+        return key;
+    }
+}
