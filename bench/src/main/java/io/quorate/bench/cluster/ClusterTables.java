@@ -59,6 +59,8 @@ record ClusterTables(List<ClusterOutcome> outcomes) {
                 .map(outcome -> outcome.row().name())
                 .toList()));
         for (ClusterOutcome.Loaded outcome : outcomes) {
+            Series own = outcome.series().get(Contender.QUORATE);
+            if (own != null && outcome.isMissed()) out.append(Figures.threads(outcome.name(), own));
             outcome.series()
                     .forEach((contender, series) ->
                             out.append(Figures.errors(outcome.row().name(), contender.title(), series.errors())));

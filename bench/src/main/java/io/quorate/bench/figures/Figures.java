@@ -2,7 +2,10 @@ package io.quorate.bench.figures;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Formats figures for tables. Three digits are as precise as the measurements.
 public final class Figures {
@@ -49,6 +52,24 @@ public final class Figures {
     /// Notes the errors of a server in a row; empty if there are none.
     public static String errors(String row, String server, SortedMap<String, Long> errors) {
         return errors.isEmpty() ? "" : "ERRORS in " + row + ", " + server + ": " + errors + "\n";
+    }
+
+    /// A line with the processor time of a server's threads, as the mean of all windows, the largest first.
+    /// Threads with less than a hundredth are left out. Empty if no thread was measured.
+    public static String threads(String row, Series series) {
+        Map<String, Double> means = new TreeMap<>();
+        for (Sample sample : series.samples()) {
+            sample.threads()
+                    .forEach((name, time) ->
+                            means.merge(name, time / series.samples().size(), Double::sum));
+        }
+        double least = series.median(Sample::cpuSecondsPerMillion) / 100;
+        String list = means.entrySet().stream()
+                .filter(thread -> thread.getValue() >= least)
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(thread -> thread.getKey() + figure(" %.1f", thread.getValue()))
+                .collect(Collectors.joining(", "));
+        return list.isEmpty() ? "" : "CPU s/M by thread in " + row + ": " + list + ".\n";
     }
 
     /// The text, or a dash if it is empty.

@@ -42,7 +42,7 @@ record SingleNodeTable(String redis, String quorate, List<SingleNodeOutcome> out
         return met && !hasErrors(outcome) ? Verdict.MET : Verdict.MISSED;
     }
 
-    /// The table, followed by warnings and errors.
+    /// The table, followed by warnings, errors, and the time by thread of each row that misses a target.
     String print(boolean markdown) {
         var table = new FigureTable(
                 "row",
@@ -68,6 +68,10 @@ record SingleNodeTable(String redis, String quorate, List<SingleNodeOutcome> out
                     .append(".\n");
         }
         for (SingleNodeOutcome outcome : outcomes) {
+            if (verdict(outcome) == Verdict.MISSED && outcome instanceof SingleNodeOutcome.Loaded loaded) {
+                Series own = loaded.series().get(Side.QUORATE);
+                if (own != null) out.append(Figures.threads(outcome.row().name(), own));
+            }
             for (Side side : Side.values()) {
                 out.append(Figures.errors(outcome.row().name(), name(side), outcome.errors(side)));
             }

@@ -47,6 +47,15 @@ class SingleNodeTableTest {
     }
 
     @Test
+    void aRowThatMissesItsAimShowsTheTimeOfItsThreads() {
+        var threads = new TreeMap<>(Map.of("JIT", 0.01, "kernel", 3.0, "shard", 4.0));
+        Sample quorate = new Sample(1_000, 1, 1, 1, 7, 0.8, 0.1, new TreeMap<>(), threads);
+        assertThat(print(of(GET, sample(2_000, 1, 7), quorate)))
+                .contains("CPU s/M by thread in GET 64: shard 4.0, kernel 3.0.");
+        assertThat(print(of(GET, sample(1_000, 1, 7), quorate))).doesNotContain("by thread");
+    }
+
+    @Test
     void theMedianDecidesNotTheBestWindow() {
         var outcome = new SingleNodeOutcome.Loaded(
                 GET,
