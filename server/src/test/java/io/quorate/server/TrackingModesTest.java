@@ -1,0 +1,53 @@
+package io.quorate.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Which changes a client is told about under the options of `CLIENT TRACKING`.
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TrackingModesTest {
+    private static final String TOLD = ">2 $10 invalidate *1 $1 ";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"OPTIN, YES, a", "OPTOUT, NO, b"})
+    void cachingCountsForTheNextCommandOnly(String mode, String caching, String told) throws Exception {
+        try (var node = RunningNode.start(folder);
+                var reader = new LineClient(node.port());
+                var writer = new LineClient(node.port())) {
+            writer.ask("MSET a 1 b 1", "+OK");
+            reader.ask("HELLO 3", "modules");
+            reader.ask("CLIENT TRACKING ON " + mode, "+OK");
+            reader.ask("CLIENT CACHING " + caching, "+OK");
+            reader.ask("EXISTS a", ":1");
+            reader.ask("EXISTS b", ":1");
+            writer.ask("MSET a 2 b 2", "+OK");
+            assertThat(reader.ask("PING", 7)).isEqualTo(TOLD + told + " +PONG");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NOLOOP", "BCAST NOLOOP"})
+    void withNoLoopAClientIsToldOfTheWritesOfOthersOnly(String mode) throws Exception {
+        try (var node = RunningNode.start(folder);
+                var reader = new LineClient(node.port());
+                var writer = new LineClient(node.port())) {
+            writer.ask("MSET a 1 b 1", "+OK");
+            reader.ask("HELLO 3", "modules");
+            reader.ask("CLIENT TRACKING ON " + mode, "+OK");
+            reader.ask("EXISTS a b", ":2");
+            assertThat(reader.ask("SET a 2", 1)).isEqualTo("+OK");
+            writer.ask("SET b 2", "+OK");
+            // With BCAST the message may come before the reply or behind it.
+            assertThat(reader.ask("PING", 7)).isIn(TOLD + "b +PONG", "+PONG " + TOLD + "b");
+        }
+    }
+}
