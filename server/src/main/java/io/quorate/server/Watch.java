@@ -2,7 +2,9 @@ package io.quorate.server;
 
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.memory.HeapShrinker;
 import io.quorate.storage.StoreEstimates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Checks the disk and the memory once a second, on its own thread, and raises an alarm before the disk is full.
+/// Shrinks the heap when the row cache needs the memory.
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
 final class Watch implements AutoCloseable {
     /// The alarm ends at this multiple of its threshold, so that it does not change with every write.
@@ -37,6 +40,8 @@ final class Watch implements AutoCloseable {
 
     void start() {
         thread.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
+        var shrinker = HeapShrinker.of(MemoryPlan.ofThisProcess().spare(configuration.get()));
+        thread.scheduleWithFixedDelay(shrinker::look, 1, 1, TimeUnit.SECONDS);
     }
 
     /// The figures, at most a second old. Any thread may call.

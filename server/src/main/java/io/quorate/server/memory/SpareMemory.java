@@ -12,6 +12,13 @@ import java.nio.file.Path;
 public record SpareMemory(Path proc, long residentBytesMax, long cacheBytesMin) {
     /// Share of the machine's memory (1/8) that is left to the page cache and to other programs.
     private static final int FREE_SHARE = 8;
+    /// The cache stops growing with about so much to spare.
+    private static final long SHORT_BYTES = 32L << 20;
+
+    /// True if there is too little memory for the cache to grow.
+    public boolean isShort() {
+        return bytes(cacheBytesMin, 0) < SHORT_BYTES;
+    }
 
     /// @param cacheBytes memory that the cache has
     /// @param expectedBytes memory that the rest of the node may soon take beyond what it has

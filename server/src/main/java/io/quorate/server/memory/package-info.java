@@ -1,7 +1,7 @@
 /// The memory of the row cache, outside the heap.
 ///
 /// [NativeBlocks] gives the cache its blocks, [Mappings] gets them from the kernel, and [SpareMemory] says how much the
-/// cache may take. May use `core`.
+/// cache may take. [HeapShrinker] frees memory for it. May use `core`.
 @NullMarked
 package io.quorate.server.memory;
 
