@@ -3,6 +3,7 @@ package io.quorate.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,35 @@ class TrackingModesTest {
             reader.ask("EXISTS b", ":1");
             writer.ask("MSET a 2 b 2", "+OK");
             assertThat(reader.ask("PING", 7)).isEqualTo(TOLD + told + " +PONG");
+        }
+    }
+
+    @Test
+    void whatWasReadStaysRememberedWhenTheOptionsChange() throws Exception {
+        try (var node = RunningNode.start(folder);
+                var reader = new LineClient(node.port());
+                var writer = new LineClient(node.port())) {
+            reader.ask("HELLO 3", "modules");
+            reader.ask("CLIENT TRACKING ON", "+OK");
+            reader.ask("EXISTS a", ":0");
+            reader.ask("CLIENT TRACKING ON NOLOOP", "+OK");
+            writer.ask("SET a 2", "+OK");
+            assertThat(reader.ask("PING", 7)).isEqualTo(TOLD + "a +PONG");
+        }
+    }
+
+    /// The first request waits for its time-out, while the others arrive.
+    @ParameterizedTest
+    @CsvSource({"CLIENT TRACKING OFF, CLIENT TRACKING ON", "CLIENT TRACKING ON OPTIN, CLIENT CACHING YES"})
+    void aReadBehindARequestThatWaitsIsTracked(String before, String behind) throws Exception {
+        try (var node = RunningNode.start(folder);
+                var reader = new LineClient(node.port());
+                var writer = new LineClient(node.port())) {
+            reader.ask("HELLO 3", "modules");
+            reader.ask(before, "+OK");
+            reader.ask("BLPOP none 0.01\r\n" + behind + "\r\nEXISTS a", ":0");
+            writer.ask("SET a 2", "+OK");
+            assertThat(reader.ask("PING", 1)).isEqualTo(">2");
         }
     }
 

@@ -277,6 +277,11 @@ public final class Connection implements Caller {
         return waitsFor != null;
     }
 
+    /// True if a request waits or has not begun: the next one may then run with other settings than the present ones.
+    public boolean isBehind() {
+        return isBusy() || !incoming.isEmpty();
+    }
+
     /// True if a request of another node was sent back. The requests behind it are refused, too: it will be
     /// sent again, and they must not overtake it.
     boolean isBroken() {

@@ -74,8 +74,10 @@ public final class TrackedKeys {
         return !trackers.isEmpty();
     }
 
+    /// Begins to track, or changes how. The client still holds the values that it has read, so they stay remembered.
     void begin(Tracker tracker, Tracker.Mode mode) {
-        end(tracker);
+        Tracker.Mode former = tracker.mode();
+        if (former != null) forgetPrefixes(tracker, former);
         tracker.become(mode);
         trackers.add(tracker);
         for (byte[] prefix : mode.prefixes()) {
@@ -88,15 +90,19 @@ public final class TrackedKeys {
         Tracker.Mode mode = tracker.mode();
         if (mode == null) return;
         trackers.remove(tracker);
+        forgetPrefixes(tracker, mode);
+        tracker.become(null);
+        if (!trackers.isEmpty()) return;
+        byKey.clear();
+        toldEarly.clear();
+    }
+
+    private void forgetPrefixes(Tracker tracker, Tracker.Mode mode) {
         for (byte[] prefix : mode.prefixes()) {
             var place = new RowKey(prefix);
             Set<Tracker> its = byPrefix.get(place);
             if (its != null && its.remove(tracker) && its.isEmpty()) byPrefix.remove(place);
         }
-        tracker.become(null);
-        if (!trackers.isEmpty()) return;
-        byKey.clear();
-        toldEarly.clear();
     }
 
     // ---- Reads and writes ----

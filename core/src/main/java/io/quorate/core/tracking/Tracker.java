@@ -130,8 +130,8 @@ public final class Tracker {
 
     void become(@Nullable Mode now) {
         mode = now;
-        isNextChosen = false;
         if (now != null) return;
+        isNextChosen = false;
         era++;
         repeated.clear();
         own.clear();

@@ -84,7 +84,8 @@ public final class Tracking {
         if (streams != null) streams.want(keys.isWanted());
     }
 
-    /// Passes a request of a client to the shard, and takes note of the keys that it reads.
+    /// Passes a request of a client to the shard, and takes note of the keys that it reads. If earlier requests may
+    /// change how the client tracks, the caller waits until the connection is not [behind][Connection#isBehind()].
     public void receive(Shard shard, Connection connection, Tracker tracker, byte[][] request) {
         requests.receive(shard, connection, tracker, request);
     }

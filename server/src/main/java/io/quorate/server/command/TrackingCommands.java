@@ -178,7 +178,7 @@ final class TrackingCommands {
     private static Reply cache(Execution execution) {
         Tracker tracker = cacheOf(execution).tracker();
         Tracker.Mode mode = tracker.mode();
-        if (mode == null || mode.choice() == Choice.ALL) {
+        if (mode == null) {
             throw new Refusal("ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
                     + " OPTOUT mode enabled");
         }

@@ -80,6 +80,7 @@ final class Intake {
         return !isStopped
                 && !hasQuit
                 && !paused.isThere()
+                && nearCache.mayGoOn()
                 && window.hasRoom(connection.unansweredCount(), outlet.waitingBytes(), clients.limits())
                 && memory.mayRead();
     }

@@ -20,6 +20,8 @@ public final class NearCache implements Tracker.Inbox {
     private final ClientConnection client;
     private final Tracker tracker = new Tracker(this);
     private boolean isRedirectionBroken;
+    /// True once the client has sent `CLIENT TRACKING`, which may not have run yet.
+    private boolean hasAsked;
 
     NearCache(Clients clients, Shard shard, Connection connection, ClientConnection client) {
         this.clients = clients;
@@ -60,9 +62,20 @@ public final class NearCache implements Tracker.Inbox {
 
     // ---- Requests ----
 
+    /// True if the next request may be passed on. Its reads are noted at that moment, so the requests before it must
+    /// have run: they may switch tracking on, choose the next read, or end a transaction.
+    boolean mayGoOn() {
+        return !hasAsked || !connection.isBehind();
+    }
+
     /// Passes a request of the client to the shard.
     void carryOut(byte[][] request) {
+        if (request.length > 2 && is(request[0], "client") && is(request[1], "tracking")) hasAsked = true;
         tracking().receive(shard, connection, tracker, request);
+    }
+
+    private static boolean is(byte[] word, String name) {
+        return word.length == name.length() && name.equalsIgnoreCase(new String(word, StandardCharsets.ISO_8859_1));
     }
 
     // ---- Messages ----
