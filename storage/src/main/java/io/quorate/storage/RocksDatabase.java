@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.HyperClockCache;
 import org.rocksdb.InfoLogLevel;
@@ -35,7 +38,7 @@ final class RocksDatabase implements AutoCloseable {
     private static final double FILTER_BITS_PER_ROW = 10;
     /// Files in level 0 at which writes stop until compaction catches up. A read may have to search each of them.
     private static final int LEVEL_0_FILES_MAX = 24;
-    /// Bytes in level 0 at which it is compacted, in 4 to 8 files. Each compaction rewrites the whole next level, so
+    /// Bytes in level 0 at which it is compacted, in 4 to 12 files. Each compaction rewrites the whole next level, so
     /// it should bring many rows.
     private static final long LEVEL_0_BYTES = 256L << 20;
     /// Lets the block cache adapt to the size of its blocks.
@@ -213,12 +216,12 @@ final class RocksDatabase implements AutoCloseable {
                 // evicted, no read could be answered on the shard's thread.
                 .setCacheIndexAndFilterBlocks(false)
                 .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash);
-        return new Options()
+        return withInsertHints()
                 .setCreateIfMissing(true)
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(config.writeBufferBytes())
                 .setMaxWriteBufferNumber(config.writeBufferCount())
-                .setLevel0FileNumCompactionTrigger(Math.clamp(LEVEL_0_BYTES / config.writeBufferBytes(), 4, 8))
+                .setLevel0FileNumCompactionTrigger(Math.clamp(LEVEL_0_BYTES / config.writeBufferBytes(), 4, 12))
                 .setMaxBackgroundJobs(config.backgroundJobCount())
                 // Levels 0 and 1 are rewritten soon, so compressing them would not pay.
                 .setCompressionPerLevel(List.of(
@@ -252,6 +255,18 @@ final class RocksDatabase implements AutoCloseable {
                 .setKeepLogFileNum(2)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
+    }
+
+    /// Options with which a write buffer searches the place of a row from the last row with the same first byte, and
+    /// not from the top. The rows of a batch are sorted. The Java API has no setter for this option.
+    private static Options withInsertHints() {
+        var hints = new Properties();
+        hints.setProperty("memtable_insert_with_hint_prefix_extractor", "fixed:1");
+        try (var database = new DBOptions();
+                ColumnFamilyOptions family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints)) {
+            if (family == null) throw new IllegalStateException("RocksDB refuses the options " + hints);
+            return new Options(database, family);
+        }
     }
 
     private static SortedMap<Integer, AppliedRow> readApplied(RocksDB db) throws RocksDBException {

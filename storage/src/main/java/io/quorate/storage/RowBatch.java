@@ -1,12 +1,13 @@
 package io.quorate.storage;
 
+import io.quorate.core.store.ChangedRow;
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes write sets as one RocksDB write batch, sorted by row and with only the last change of each row.
 ///
@@ -32,8 +33,61 @@ final class RowBatch {
     /// @param run the run that holds the partition's rows
     record Part(int partition, Run run, OrderedStore.Batch batch) {}
 
-    /// Changes to the rows of one run.
-    private record Changes(Run run, List<WriteSet.Change> inOrder) {}
+    /// A range delete, if there is one, and the changes to rows up to the next one. The delete covers earlier changes
+    /// but not later ones.
+    private static final class Step {
+        private final byte[] prefix;
+        private final WriteSet.Change.@Nullable DeleteRange range;
+        private final List<ChangedRow> rows = new ArrayList<>();
+        /// Indexes of the last change of each row, sorted by key.
+        private int[] order = {};
+
+        Step(Run run, WriteSet.Change.@Nullable DeleteRange range) {
+            prefix = run.prefix();
+            this.range = range;
+        }
+
+        int count() {
+            return order.length + (range == null ? 0 : 1);
+        }
+
+        long bytes() {
+            long bytes = count();
+            if (range != null)
+                bytes += sized(range.from().bytes().length) + sized(range.to().bytes().length);
+            for (int index : order) {
+                ChangedRow row = rows.get(index);
+                bytes += sized(row.keyLength()) + (row.isDeleted() ? 0 : ByteSink.sizedBytes(row.valueLength()));
+            }
+            return bytes;
+        }
+
+        private long sized(int keyLength) {
+            return ByteSink.sizedBytes(prefix.length + keyLength);
+        }
+
+        void put(ByteSink sink) {
+            if (range != null) {
+                sink.putByte(DELETE_RANGE);
+                putKey(range.from().bytes(), 0, range.from().bytes().length, sink);
+                putKey(range.to().bytes(), 0, range.to().bytes().length, sink);
+            }
+            for (int index : order) {
+                ChangedRow row = rows.get(index);
+                sink.putByte(row.isDeleted() ? DELETE : PUT);
+                putKey(row.keyBytes(), row.keyFrom(), row.keyLength(), sink);
+                if (row.isDeleted()) continue;
+                sink.putVarint(row.valueLength());
+                sink.putBytes(row.valueBytes(), row.valueFrom(), row.valueLength());
+            }
+        }
+
+        private void putKey(byte[] array, int from, int length, ByteSink sink) {
+            sink.putVarint(prefix.length + length);
+            sink.putBytes(prefix);
+            sink.putBytes(array, from, length);
+        }
+    }
 
     private RowBatch() {}
 
@@ -42,96 +96,37 @@ final class RowBatch {
     /// The size is computed first: RocksDB needs an array of exactly that size, and growing or copying one would
     /// put a second large value on the heap.
     static byte[] encode(List<Part> parts) {
-        List<Changes> all = new ArrayList<>(parts.size() + 1);
-        List<WriteSet.Change> marks = new ArrayList<>(parts.size());
-        parts.stream()
-                .sorted(Comparator.comparingInt(part -> part.run().number()))
-                .forEach(part -> {
-                    all.add(new Changes(part.run(), inOrder(part.batch().writeSets())));
-                    var row = new AppliedRow(part.batch().mark(), part.run());
-                    marks.add(new WriteSet.Change.Put(AppliedRow.key(part.partition()), row.encode()));
-                });
-        all.add(new Changes(Run.PLAIN, marks));
+        List<Step> steps = stepsOf(parts);
         long bytes = Long.BYTES + Integer.BYTES;
         int count = 0;
-        for (Changes changes : all) {
-            int prefix = changes.run().prefix().length;
-            for (WriteSet.Change change : changes.inOrder()) bytes += bytesOf(prefix, change);
-            count += changes.inOrder().size();
+        for (Step step : steps) {
+            step.order = KeyOrder.lastOfEach(step.rows);
+            bytes += step.bytes();
+            count += step.count();
         }
         if (bytes > ByteSink.BYTES_MAX) throw new IllegalStateException(bytes + " bytes in one batch of rows");
         var sink = new ByteSink((int) bytes);
         sink.putLong(0);
         sink.putInt(Integer.reverseBytes(count));
-        for (Changes changes : all) {
-            byte[] prefix = changes.run().prefix();
-            for (WriteSet.Change change : changes.inOrder()) put(prefix, change, sink);
-        }
+        for (Step step : steps) step.put(sink);
         return sink.size() == sink.array().length ? sink.array() : sink.toByteArray();
     }
 
-    private static List<WriteSet.Change> inOrder(List<WriteSet> writeSets) {
-        List<WriteSet.Change> changes = new ArrayList<>(writeSets.size() + 1);
-        List<WriteSet.Change.OfRow> run = new ArrayList<>(writeSets.size());
-        for (WriteSet writeSet : writeSets) {
-            for (WriteSet.Change change : writeSet.changes()) {
-                switch (change) {
-                    case WriteSet.Change.OfRow row -> run.add(row);
-                    case WriteSet.Change.DeleteRange range -> {
-                        // Keeps the order: the range delete covers earlier changes but not later ones.
-                        addRun(run, changes);
-                        run.clear();
-                        changes.add(range);
-                    }
-                }
-            }
+    private static List<Step> stepsOf(List<Part> parts) {
+        List<Part> byRun = new ArrayList<>(parts);
+        byRun.sort(Comparator.comparingInt(part -> part.run().number()));
+        List<Step> steps = new ArrayList<>(parts.size() + 1);
+        var marks = new Step(Run.PLAIN, null);
+        for (Part part : byRun) {
+            steps.add(new Step(part.run(), null));
+            part.batch()
+                    .writeSets()
+                    .forEachChange(
+                            row -> steps.getLast().rows.add(row), range -> steps.add(new Step(part.run(), range)));
+            byte[] mark = new AppliedRow(part.batch().mark(), part.run()).encode();
+            marks.rows.add(ChangedRow.of(new WriteSet.Change.Put(AppliedRow.key(part.partition()), mark)));
         }
-        addRun(run, changes);
-        return changes;
-    }
-
-    /// Adds the last change of each row, sorted by key.
-    private static void addRun(List<WriteSet.Change.OfRow> run, List<WriteSet.Change> changes) {
-        byte[][] keys = new byte[run.size()][];
-        for (int i = 0; i < keys.length; i++) keys[i] = run.get(i).key().bytes();
-        for (int index : KeyOrder.lastOfEach(keys)) changes.add(run.get(index));
-    }
-
-    private static long bytesOf(int prefix, WriteSet.Change change) {
-        return 1
-                + switch (change) {
-                    case WriteSet.Change.Put put -> sized(prefix, put.key()) + ByteSink.sizedBytes(put.value().length);
-                    case WriteSet.Change.Delete delete -> sized(prefix, delete.key());
-                    case WriteSet.Change.DeleteRange range -> sized(prefix, range.from()) + sized(prefix, range.to());
-                };
-    }
-
-    private static long sized(int prefix, RowKey key) {
-        return ByteSink.sizedBytes(prefix + key.bytes().length);
-    }
-
-    private static void putSized(byte[] prefix, RowKey key, ByteSink sink) {
-        sink.putVarint(prefix.length + key.bytes().length);
-        sink.putBytes(prefix);
-        sink.putBytes(key.bytes());
-    }
-
-    private static void put(byte[] prefix, WriteSet.Change change, ByteSink sink) {
-        switch (change) {
-            case WriteSet.Change.Put put -> {
-                sink.putByte(PUT);
-                putSized(prefix, put.key(), sink);
-                sink.putSized(put.value());
-            }
-            case WriteSet.Change.Delete delete -> {
-                sink.putByte(DELETE);
-                putSized(prefix, delete.key(), sink);
-            }
-            case WriteSet.Change.DeleteRange range -> {
-                sink.putByte(DELETE_RANGE);
-                putSized(prefix, range.from(), sink);
-                putSized(prefix, range.to(), sink);
-            }
-        }
+        steps.add(marks);
+        return steps;
     }
 }

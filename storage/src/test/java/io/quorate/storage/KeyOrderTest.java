@@ -2,7 +2,11 @@ package io.quorate.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.store.ChangedRow;
+import io.quorate.core.store.OrderedStore;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -21,7 +25,7 @@ class KeyOrderTest {
                 keys[i] = like(i == 0 ? new byte[0] : keys[random.nextInt(i)], random);
                 expected.put(keys[i], i);
             }
-            assertThat(KeyOrder.lastOfEach(keys))
+            assertThat(KeyOrder.lastOfEach(rows(keys)))
                     .as("seed %d", seed)
                     .containsExactly(expected.values().stream()
                             .mapToInt(Integer::intValue)
@@ -37,7 +41,20 @@ class KeyOrderTest {
             keys[i] = new byte[5 * (keys.length - i)];
             expected[i] = keys.length - 1 - i;
         }
-        assertThat(KeyOrder.lastOfEach(keys)).containsExactly(expected);
+        assertThat(KeyOrder.lastOfEach(rows(keys))).containsExactly(expected);
+    }
+
+    /// Rows whose keys lie between other bytes.
+    private static List<ChangedRow> rows(byte[][] keys) {
+        List<ChangedRow> rows = new ArrayList<>();
+        for (byte[] key : keys) {
+            int from = rows.size() % 3;
+            byte[] array = new byte[from + key.length + Integer.BYTES];
+            Arrays.fill(array, (byte) rows.size());
+            System.arraycopy(key, 0, array, from, key.length);
+            rows.add(new ChangedRow(array, from, key.length, OrderedStore.ABSENT, 0, 0));
+        }
+        return rows;
     }
 
     /// The same key, a shorter or a longer one, perhaps with another byte somewhere.

@@ -16,6 +16,7 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
+import io.quorate.core.store.Records;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Table;
@@ -102,7 +103,7 @@ public final class Adoption {
         while (queue.isEmpty() && records.hasNext()) {
             LogRecord record = records.next();
             WriteSet writeSet = WriteSet.decode(new ByteSource(record.payload()));
-            queue.add(record.lsn(), writeSet, writeSet.bytes());
+            queue.addLast(Records.ofOne(record.lsn(), writeSet));
             queue.moveTo(batch, Shard.ONLY_PARTITION, Long.MAX_VALUE, (_, _) -> NO_OUTLINE);
         }
         if (batch.isEmpty()) store.flush(then);

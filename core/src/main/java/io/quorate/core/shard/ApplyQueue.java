@@ -1,15 +1,25 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.WriteSet;
+import io.quorate.core.store.Records;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A partition's records on their way from the log to the store, in order.
 final class ApplyQueue {
-    /// Repeats the number of changes: their list has left the processor's cache by the time that it is needed.
-    private record Entry(long offset, WriteSet writeSet, long bytes, int changeCount) {}
+    /// The records with `from <= index < to`; at least one.
+    private static final class Span {
+        private final Records records;
+        private int from;
+        private int to;
+
+        Span(Records records) {
+            this.records = records;
+            to = records.count();
+            from = to - 1;
+        }
+    }
 
     /// Describes a partition's log for the store to keep beside the rows: see [OrderedStore.Applied#outline()].
     @FunctionalInterface
@@ -19,7 +29,7 @@ final class ApplyQueue {
         byte[] at(long offset, long time);
     }
 
-    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private final ArrayDeque<Span> spans = new ArrayDeque<>();
     private OrderedStore.Applied mark;
 
     /// @param mark the store's mark for the partition
@@ -27,9 +37,11 @@ final class ApplyQueue {
         this.mark = mark;
     }
 
-    /// @param bytes size of the write set's keys and values
-    void add(long offset, WriteSet writeSet, long bytes) {
-        entries.add(new Entry(offset, writeSet, bytes, writeSet.changes().size()));
+    /// Adds the newest record of a layer.
+    void addLast(Records records) {
+        Span last = spans.peekLast();
+        if (last != null && last.records.equals(records) && last.to == records.count() - 1) last.to++;
+        else spans.add(new Span(records));
     }
 
     /// Offset up to which records were taken for the store.
@@ -38,23 +50,23 @@ final class ApplyQueue {
     }
 
     boolean isEmpty() {
-        return entries.isEmpty();
+        return spans.isEmpty();
     }
 
     /// True if there is a record at or below an offset.
     boolean hasUpTo(long offset) {
-        Entry first = entries.peek();
-        return first != null && first.offset() <= offset;
+        Span first = spans.peek();
+        return first != null && first.records.lsn(first.from) <= offset;
     }
 
     /// Drops the records above an offset.
     ///
-    /// @return the write sets of these records
-    List<WriteSet> cutAfter(long offset) {
-        List<WriteSet> cut = new ArrayList<>();
-        for (Entry last; (last = entries.peekLast()) != null && last.offset() > offset; ) {
-            entries.removeLast();
-            cut.add(last.writeSet());
+    /// @return the figures of these records
+    List<Records.Summary> cutAfter(long offset) {
+        List<Records.Summary> cut = new ArrayList<>();
+        for (Span last; (last = spans.peekLast()) != null && last.records.lsn(last.to - 1) > offset; ) {
+            cut.add(last.records.summary(--last.to));
+            if (last.to == last.from) spans.removeLast();
         }
         return cut;
     }
@@ -63,7 +75,7 @@ final class ApplyQueue {
     ///
     /// @param applied the mark of the new rows
     void goOnFrom(OrderedStore.Applied applied) {
-        entries.clear();
+        spans.clear();
         mark = applied;
     }
 
@@ -76,15 +88,19 @@ final class ApplyQueue {
         long keyCount = mark.keyCount();
         long expiringCount = mark.expiringCount();
         long time = mark.time();
-        for (Entry first; (first = entries.peek()) != null && first.offset() <= settledOffset; ) {
-            if (!batch.hasRoomFor(first.bytes())) break;
-            entries.remove();
-            WriteSet writeSet = first.writeSet();
-            batch.add(partition, writeSet, first.bytes(), first.changeCount());
-            lsn = first.offset();
-            keyCount += writeSet.keyCountChange();
-            expiringCount += writeSet.expiringCountChange();
-            time = Math.max(time, writeSet.time());
+        for (Span first; (first = spans.peek()) != null; spans.remove()) {
+            int from = first.from;
+            for (; first.from < first.to && first.records.lsn(first.from) <= settledOffset; first.from++) {
+                Records.Summary record = first.records.summary(first.from);
+                if (!batch.hasRoomFor(record.bytes())) break;
+                batch.count(record);
+                lsn = first.records.lsn(first.from);
+                keyCount += record.keyCountChange();
+                expiringCount += record.expiringCountChange();
+                time = Math.max(time, record.time());
+            }
+            if (first.from > from) batch.add(partition, first.records.writeSets(from, first.from));
+            if (first.from < first.to) break;
         }
         if (lsn == mark.lsn()) return;
         mark = new OrderedStore.Applied(lsn, keyCount, expiringCount, time, outline.at(lsn, time));

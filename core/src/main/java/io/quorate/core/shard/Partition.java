@@ -206,7 +206,7 @@ final class Partition {
     /// Adds a record of the log to the newest state.
     void becomeNewest(long offset, WriteSet writeSet) {
         int repeatedCount = rows.write(offset, writeSet);
-        feed.add(this, offset, writeSet, repeatedCount);
+        feed.add(this, writeSet, repeatedCount);
         for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
     }
 

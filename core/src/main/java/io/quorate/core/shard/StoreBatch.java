@@ -1,7 +1,8 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.WriteSet;
+import io.quorate.core.store.Records;
+import io.quorate.core.store.WriteSets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,11 +16,11 @@ import java.util.TreeMap;
 final class StoreBatch {
     /// Most changes in one batch: the store's memory for one batch stays within a few megabytes.
     static final int CHANGES_MAX = 65_536;
-    /// Most bytes of keys and values in one batch, for the same reason. A larger record gets a batch of its
+    /// Most bytes of records in one batch, for the same reason. A larger record gets a batch of its
     /// own.
     static final long BYTES_MAX = 16L << 20;
 
-    private final SortedMap<Integer, List<WriteSet>> writeSets = new TreeMap<>();
+    private final SortedMap<Integer, List<WriteSets>> writeSets = new TreeMap<>();
     private final SortedMap<Integer, OrderedStore.Batch> batches = new TreeMap<>();
     private long changeCount;
     private long bytes;
@@ -28,16 +29,21 @@ final class StoreBatch {
         return changeCount < CHANGES_MAX && (bytes == 0 || bytes + moreBytes <= BYTES_MAX);
     }
 
-    /// @param itsBytes size of the write set's keys and values
-    void add(int partition, WriteSet writeSet, long itsBytes, int itsChangeCount) {
-        writeSets.computeIfAbsent(partition, _ -> new ArrayList<>()).add(writeSet);
-        changeCount += itsChangeCount;
-        bytes += itsBytes;
+    /// Takes the room for a record.
+    void count(Records.Summary record) {
+        changeCount += record.changeCount();
+        bytes += record.bytes();
+    }
+
+    /// Adds records that were counted.
+    void add(int partition, WriteSets counted) {
+        writeSets.computeIfAbsent(partition, _ -> new ArrayList<>()).add(counted);
     }
 
     /// Sets the mark that a partition's data reaches with this batch.
     void reaches(int partition, OrderedStore.Applied mark) {
-        batches.put(partition, new OrderedStore.Batch(writeSets.getOrDefault(partition, List.of()), mark));
+        WriteSets all = WriteSets.joined(List.copyOf(writeSets.getOrDefault(partition, List.of())));
+        batches.put(partition, new OrderedStore.Batch(all, mark));
     }
 
     boolean isEmpty() {

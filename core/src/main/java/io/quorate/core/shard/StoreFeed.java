@@ -1,6 +1,7 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.Records;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -33,8 +34,8 @@ final class StoreFeed {
 
     /// Longest time that a settled record waits for others, unless there are enough for a batch.
     private static final long DELAY_NANOS = 200_000_000;
-    /// Most changes that make a batch worthwhile. Larger batches cost the store less, but every pause of the
-    /// garbage collector copies the records that wait: about a millisecond for each thousand.
+    /// Most changes that make a batch worthwhile. Larger batches cost the store less, but reads search the records
+    /// that wait.
     private static final int WORTHWHILE_CHANGES_MAX = 8_192;
 
     private static final int WORTHWHILE_CHANGES_MIN = 256;
@@ -98,23 +99,23 @@ final class StoreFeed {
         this.listener = listener;
     }
 
-    /// Queues a record that is being written to a partition's log.
+    /// Queues the newest record of a partition's rows, which is being written to its log.
     ///
     /// @param repeatedCount number of its rows that a recent record has written, too
-    void add(Partition partition, long offset, WriteSet writeSet, int repeatedCount) {
+    void add(Partition partition, WriteSet writeSet, int repeatedCount) {
         if (waiting.isEmpty()) waitingSinceNanos = env.monotonicNanos();
         if (partition.unapplied().isEmpty()) waiting.add(partition);
-        long bytes = writeSet.bytes();
-        partition.unapplied().add(offset, writeSet, bytes);
+        Records records = partition.rows().newestRecords();
+        partition.unapplied().addLast(records);
         waitingChanges += writeSet.changes().size();
-        waitingBytes += bytes;
+        waitingBytes += records.bytes(records.count() - 1);
         unsyncedWeight += writeSet.changes().size() + (REPEATED_WEIGHT - 1L) * repeatedCount;
     }
 
     /// Drops a partition's queued records above an offset.
     void cutAfter(Partition partition, long offset) {
-        for (WriteSet cut : partition.unapplied().cutAfter(offset)) {
-            waitingChanges -= cut.changes().size();
+        for (Records.Summary cut : partition.unapplied().cutAfter(offset)) {
+            waitingChanges -= cut.changeCount();
             waitingBytes -= cut.bytes();
         }
         if (partition.unapplied().isEmpty()) waiting.remove(partition);

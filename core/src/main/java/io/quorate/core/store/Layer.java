@@ -9,14 +9,16 @@ import org.jspecify.annotations.Nullable;
 /// The newest change to each row by a run of successive records. A layer is dropped as a
 /// whole, so rows are never removed from it one by one.
 ///
-/// Rows lie in a hash table, and their order is kept apart. A record that would fill a layer has a layer of its own,
-/// with a [Bulk] instead of both.
+/// The records are encoded. A hash table finds their rows, and the order of the rows is kept apart. A large record has
+/// a layer of its own, with a [Bulk] instead of both.
 final class Layer {
     /// Changes after which a layer is full. The store applies a few layers in one batch.
     static final int CHANGES_MAX = 8_192;
     /// Memory after which a layer is full, bytes.
     static final long BYTES_MAX = 1L << 20;
 
+    /// Memory that a change takes beside the bytes of its key and value, with room for a key that is put in order.
+    private static final int CHANGE_BYTES = 160;
     /// Words of the filter: 4 bits for each change. A power of two.
     private static final int HASH_WORDS = CHANGES_MAX * 4 / Long.SIZE;
 
@@ -32,11 +34,9 @@ final class Layer {
         }
     }
 
-    private final VersionTable table = new VersionTable();
-    private final OrderedKeys keys = new OrderedKeys();
-
-    /// A record with its sequence number.
-    record Recorded(long lsn, WriteSet writeSet) {}
+    private final Records records;
+    private final ChangeTable table;
+    private final OrderedKeys keys;
 
     /// A bit for the hash of each row in the table. For most rows that are not there, the bit is 0. The bits of many
     /// layers stay in the processor's cache; their tables would not.
@@ -45,31 +45,48 @@ final class Layer {
     /// Used instead of the table by the layer of one large record; null otherwise.
     private final @Nullable Bulk bulk;
 
+    /// The deleted ranges that no later range contains.
     private final List<Range> ranges = new ArrayList<>();
-    /// The records in order, needed when the last ones are cut.
-    private final List<Recorded> records = new ArrayList<>();
+    /// All deleted ranges, in the order of their records.
+    private final List<Range> allRanges = new ArrayList<>();
 
     private int changeCount;
     private long bytes;
-    private long lastLsn;
 
     /// A layer for records of usual size.
     Layer() {
-        this(null);
+        this(new Records(), 0, null);
     }
 
-    private Layer(@Nullable Bulk bulk) {
+    private Layer(Records records, int expectedRowCount, @Nullable Bulk bulk) {
+        this.records = records;
         this.bulk = bulk;
+        table = new ChangeTable(records, expectedRowCount);
+        keys = new OrderedKeys(records);
     }
 
-    /// A layer for one large record.
-    static Layer forLargeRecord() {
-        return new Layer(new Bulk());
+    /// A layer for records of usual size, with room for as many records as this layer has.
+    Layer next() {
+        return new Layer(records.next(), table.count(), null);
+    }
+
+    /// A full layer with one large record.
+    static Layer ofLarge(long lsn, WriteSet writeSet) {
+        var bulk = new Bulk();
+        var layer = new Layer(Records.ofOne(lsn, writeSet), 0, bulk);
+        for (WriteSet.Change change : writeSet.changes()) {
+            switch (change) {
+                case WriteSet.Change.OfRow row -> bulk.put(new Version(row.key(), row.newValue(), lsn));
+                case WriteSet.Change.DeleteRange range -> layer.deleteRange(range, lsn);
+            }
+        }
+        layer.count(writeSet, writeSet.bytes());
+        return layer;
     }
 
     /// True if the next record belongs into a new layer.
     boolean isFull() {
-        return changeCount >= CHANGES_MAX || bytes >= BYTES_MAX;
+        return bulk != null || changeCount >= CHANGES_MAX || bytes >= BYTES_MAX;
     }
 
     /// Approximate memory of the records, bytes.
@@ -77,62 +94,78 @@ final class Layer {
         return bytes;
     }
 
-    /// Sequence number of the newest record.
+    /// Sequence number of the newest record. The layer must have one.
     long lastLsn() {
-        return lastLsn;
+        return records.lsn(records.count() - 1);
     }
 
-    /// The records in order.
-    List<Recorded> records() {
+    Records records() {
         return records;
     }
 
-    /// Adds a record whose changes were already put in.
+    /// Adds a record of usual size.
     ///
-    /// @param size memory of its changes, bytes
-    void add(long lsn, WriteSet writeSet, long size) {
-        records.add(new Recorded(lsn, writeSet));
-        lastLsn = lsn;
-        changeCount += writeSet.changes().size();
-        bytes += size;
+    /// @param size [WriteSet#bytes()]
+    /// @return number of its changes to rows that the layer has already
+    int add(long lsn, WriteSet writeSet, long size) {
+        records.begin(lsn, writeSet);
+        int repeatedCount = 0;
+        for (WriteSet.Change change : writeSet.changes()) {
+            int place = records.put(change);
+            switch (change) {
+                case WriteSet.Change.OfRow row -> {
+                    int hash = row.key().hashCode();
+                    hashes[wordOf(hash)] |= 1L << hash;
+                    if (table.put(row.key(), place)) repeatedCount++;
+                    else keys.add(row.key(), place);
+                }
+                case WriteSet.Change.DeleteRange range -> deleteRange(range, lsn);
+            }
+        }
+        count(writeSet, size);
+        return repeatedCount;
     }
 
-    /// @return true if it replaces a version in the table
-    boolean put(Version version) {
-        if (bulk != null) {
-            bulk.put(version);
-            return false;
-        }
-        int hash = version.key.hashCode();
-        hashes[wordOf(hash)] |= 1L << hash;
-        if (table.put(version)) return true;
-        keys.add(version.key);
-        return false;
+    private void count(WriteSet writeSet, long size) {
+        changeCount += Math.max(1, writeSet.changes().size());
+        bytes += size + (long) CHANGE_BYTES * writeSet.changes().size();
     }
 
     /// Hides the rows of a range, also those of older layers and of the store. Their memory is freed with the
     /// layer.
-    void deleteRange(RowKey from, RowKey to, long lsn) {
-        var range = new Range(from, to, lsn);
+    private void deleteRange(WriteSet.Change.DeleteRange change, long lsn) {
+        var range = new Range(change.from(), change.to(), lsn);
         ranges.removeIf(range::contains);
         ranges.add(range);
+        allRanges.add(range);
     }
 
     /// The version of a row if a record of this layer has written or deleted the row; otherwise null.
     @Nullable
     Version get(RowKey key) {
-        Version version = written(key);
-        if (ranges.isEmpty()) return version;
-        long deletedAt = deletedAt(key);
+        return newerOf(written(key, Long.MAX_VALUE), key, ranges.isEmpty() ? 0 : deletedAt(key));
+    }
+
+    /// As [#get], but without the records after `lsn`.
+    @Nullable
+    Version getAsOf(RowKey key, long lsn) {
+        if (lastLsn() <= lsn) return get(key);
+        long deletedAt = 0;
+        for (Range range : allRanges) if (range.lsn() <= lsn && range.covers(key)) deletedAt = range.lsn();
+        return newerOf(written(key, lsn), key, deletedAt);
+    }
+
+    /// @param deletedAt sequence number of a record that deletes a range with the row; 0 if there is none
+    private static @Nullable Version newerOf(@Nullable Version version, RowKey key, long deletedAt) {
         // A record deletes ranges before it writes rows, so a row with the same number is newer than the
         // deletion.
         if (deletedAt == 0 || version != null && version.lsn >= deletedAt) return version;
         return new Version(key, OrderedStore.ABSENT, deletedAt);
     }
 
-    private @Nullable Version written(RowKey key) {
-        if (bulk != null) return bulk.get(key);
-        return mayHave(key) ? table.get(key) : null;
+    private @Nullable Version written(RowKey key, long lsn) {
+        if (bulk != null) return lastLsn() <= lsn ? bulk.get(key) : null;
+        return mayHave(key) ? table.get(key, lsn) : null;
     }
 
     private boolean mayHave(RowKey key) {
@@ -142,25 +175,6 @@ final class Layer {
 
     private static int wordOf(int hash) {
         return hash >>> 6 & HASH_WORDS - 1;
-    }
-
-    /// As [#get], but without the records after `lsn`. Searches the records themselves, because the table has
-    /// only the last change to each row.
-    @Nullable
-    Version getAsOf(RowKey key, long lsn) {
-        for (Recorded record : records.reversed()) {
-            if (record.lsn() > lsn) continue;
-            // A record deletes ranges before it writes rows.
-            for (WriteSet.Change change : record.writeSet().changes().reversed()) {
-                if (change instanceof WriteSet.Change.OfRow row) {
-                    if (row.key().equals(key)) return new Version(key, row.newValue(), record.lsn());
-                } else if (change instanceof WriteSet.Change.DeleteRange range
-                        && new Range(range.from(), range.to(), record.lsn()).covers(key)) {
-                    return new Version(key, OrderedStore.ABSENT, record.lsn());
-                }
-            }
-        }
-        return null;
     }
 
     /// Number of deleted ranges. A range within another one may be left out.
@@ -189,7 +203,7 @@ final class Layer {
 
             @Override
             public Version next() {
-                return Objects.requireNonNull(table.get(inOrder.next()));
+                return Objects.requireNonNull(table.get(inOrder.next(), Long.MAX_VALUE));
             }
         };
     }

@@ -1,19 +1,18 @@
 package io.quorate.core.store;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Keys of rows that can be read in order. The keys of a space are put in order only when that space is read: most
-/// never are.
+/// Keys of rows that can be read in order. The keys of a space are decoded and put in order only when that space is
+/// read: most never are.
 ///
-/// They lie in many small trees rather than in one large tree: within a space they are spread over the slots, and a
-/// search in a tree of a few rows is short (docs/internals/decisions/0005-rows-in-memory.md).
+/// Ordered keys lie in many small trees rather than in one large tree: within a space they are spread over the slots,
+/// and a search in a tree of a few rows is short (docs/internals/decisions/0005-rows-in-memory.md).
 final class OrderedKeys {
     /// Trees in a space, each for a run of 16 slots.
     private static final int TREES = 1_024;
@@ -21,18 +20,22 @@ final class OrderedKeys {
     private static final int SLOT_BITS_IN_TREE = 4;
 
     private static final int SPACES = 256;
+    private static final int FIRST_PLACES = 16;
 
     /// The keys of one space.
     private static final class Space {
-        /// Keys that are not in the trees yet.
-        private final List<RowKey> added = new ArrayList<>();
+        /// Places of the changes whose keys are not in the trees yet.
+        private int[] added = new int[FIRST_PLACES];
+
+        private int addedCount;
         /// Trees by number; each is created for its first key. Empty until the space is read.
         private @Nullable TreeSet<RowKey>[] trees = trees(0);
 
-        private void order() {
-            if (added.isEmpty()) return;
+        private void order(Records records) {
+            if (addedCount == 0) return;
             if (trees.length == 0) trees = trees(TREES);
-            for (RowKey key : added) {
+            for (int i = 0; i < addedCount; i++) {
+                RowKey key = records.key(added[i]);
                 int number = treeOf(key) % TREES;
                 TreeSet<RowKey> tree = trees[number];
                 if (tree == null) {
@@ -41,20 +44,28 @@ final class OrderedKeys {
                 }
                 tree.add(key);
             }
-            added.clear();
+            addedCount = 0;
         }
     }
 
     /// Each is created for its first key.
     private final @Nullable Space[] spaces = new Space[SPACES];
 
-    void add(RowKey key) {
+    private final Records records;
+
+    OrderedKeys(Records records) {
+        this.records = records;
+    }
+
+    /// @param place the place of a change to the row
+    void add(RowKey key, int place) {
         Space space = spaces[key.space()];
         if (space == null) {
             space = new Space();
             spaces[key.space()] = space;
         }
-        space.added.add(key);
+        if (space.addedCount == space.added.length) space.added = Arrays.copyOf(space.added, 2 * space.addedCount);
+        space.added[space.addedCount++] = place;
     }
 
     /// The keys with `from <= key < to`, in order. No key may be added while they are read.
@@ -111,7 +122,7 @@ final class OrderedKeys {
             // A range that ends where a space begins does not read that space.
             boolean isBehind = number == lastTree && to.bytes().length == 1;
             if (space == null || isBehind) return Collections.emptyIterator();
-            space.order();
+            space.order(records);
             NavigableSet<RowKey> all = space.trees[number % TREES];
             if (all == null) return Collections.emptyIterator();
             // Only the trees at the ends of the range have keys beyond it.

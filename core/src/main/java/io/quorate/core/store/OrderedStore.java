@@ -74,7 +74,11 @@ public interface OrderedStore {
     ///
     /// @param writeSets in order
     /// @param mark the partition's mark afterwards
-    record Batch(List<WriteSet> writeSets, Applied mark) {}
+    record Batch(WriteSets writeSets, Applied mark) {
+        public Batch(List<WriteSet> writeSets, Applied mark) {
+            this(WriteSets.of(writeSets), mark);
+        }
+    }
 
     /// The rows of a partition as they were when it was opened.
     interface View {

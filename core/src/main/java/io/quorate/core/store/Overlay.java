@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// So the oldest layer may hold records that the store has already; its versions are never older than those of
 /// the store.
 final class Overlay {
-    /// Memory that a change takes beside the bytes of its key and value.
-    private static final int CHANGE_BYTES = 160;
-
     /// Newest first.
     private final Deque<Layer> layers = new ArrayDeque<>();
 
@@ -41,12 +38,10 @@ final class Overlay {
 
     /// The version of a row after the record `lsn`, which may be a deletion; null if no record up to there has
     /// written the row.
-    ///
-    /// If that record lies within a layer, the cost grows with the layer's number of changes.
     @Nullable
     Version getAsOf(RowKey key, long lsn) {
         for (Layer layer : layers) {
-            Version version = layer.lastLsn() <= lsn ? layer.get(key) : layer.getAsOf(key, lsn);
+            Version version = layer.getAsOf(key, lsn);
             if (version != null) return version;
         }
         return null;
@@ -95,27 +90,37 @@ final class Overlay {
         isSealed = true;
     }
 
-    /// The layer for the changes of the next record. [#added] has to be called after they were put in.
-    Layer topFor(WriteSet writeSet) {
+    /// Adds a record.
+    ///
+    /// @return number of its rows that a recent record has written, too
+    int write(long lsn, WriteSet writeSet) {
+        long size = writeSet.bytes();
+        if (hasManyChanges(writeSet) || size > Records.ENCODED_BYTES_MAX) {
+            Layer own = Layer.ofLarge(lsn, writeSet);
+            layers.push(own);
+            memory.overlayGrew(own.bytes());
+            return 0;
+        }
         Layer top = layers.peek();
-        boolean isLarge = isLarge(writeSet);
-        if (top != null && !top.isFull() && !isSealed && !isLarge) return top;
-        isSealed = false;
-        var next = isLarge ? Layer.forLargeRecord() : new Layer();
-        layers.push(next);
-        return next;
+        if (top == null || top.isFull() || isSealed) {
+            top = top == null ? new Layer() : top.next();
+            layers.push(top);
+            isSealed = false;
+        }
+        long before = top.bytes();
+        int repeatedCount = top.add(lsn, writeSet, size);
+        memory.overlayGrew(top.bytes() - before);
+        return repeatedCount;
     }
 
-    /// True if a record would fill a layer.
-    static boolean isLarge(WriteSet writeSet) {
+    /// True if the changes of a record would fill a layer.
+    static boolean hasManyChanges(WriteSet writeSet) {
         return writeSet.changes().size() >= Layer.CHANGES_MAX;
     }
 
-    /// Adds a record whose changes were already put into the top layer.
-    void added(Layer top, long lsn, WriteSet writeSet) {
-        long size = writeSet.bytes() + (long) CHANGE_BYTES * writeSet.changes().size();
-        top.add(lsn, writeSet, size);
-        memory.overlayGrew(size);
+    /// The newest layer. The overlay must not be empty.
+    Layer top() {
+        return layers.getFirst();
     }
 
     /// Drops the layers whose records the store has: all without a record above a sequence number.
@@ -147,24 +152,11 @@ final class Overlay {
         for (Layer newest; (newest = layers.peek()) != null && newest.lastLsn() > lsn; ) {
             layers.pop();
             memory.overlayGrew(-newest.bytes());
-            for (Layer.Recorded record : newest.records().reversed()) {
-                if (record.lsn() > lsn) cut.add(record.writeSet());
-            }
-            for (Layer.Recorded record : newest.records()) {
-                if (record.lsn() <= lsn) write(record.lsn(), record.writeSet());
-            }
+            Records records = newest.records();
+            int keptCount = records.count();
+            while (keptCount > 0 && records.lsn(keptCount - 1) > lsn) cut.add(records.writeSet(--keptCount));
+            for (int i = 0; i < keptCount; i++) write(records.lsn(i), records.writeSet(i));
         }
         return cut;
-    }
-
-    private void write(long lsn, WriteSet writeSet) {
-        Layer top = topFor(writeSet);
-        for (WriteSet.Change change : writeSet.changes()) {
-            switch (change) {
-                case WriteSet.Change.OfRow row -> top.put(new Version(row.key(), row.newValue(), lsn));
-                case WriteSet.Change.DeleteRange range -> top.deleteRange(range.from(), range.to(), lsn);
-            }
-        }
-        added(top, lsn, writeSet);
     }
 }

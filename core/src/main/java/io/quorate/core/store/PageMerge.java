@@ -67,7 +67,7 @@ final class PageMerge {
     private void add(Version version) {
         seenCount++;
         if (version.isAbsent()) return;
-        byte[] kept = scan.kept(version.key.bytes(), version.value);
-        if (kept != null) rows.add(new Page.Row(version.key, kept, version.value.length));
+        byte[] kept = scan.kept(version.key.bytes(), version.value());
+        if (kept != null) rows.add(new Page.Row(version.key, kept, version.value().length));
     }
 }

@@ -109,11 +109,16 @@ final class RowCache {
     }
 
     /// The version of a row, with a copy of its value; null if the row is not cached.
+    ///
+    /// The sequence number of a row that is older than 2^29 records is too high, but never above `newestLsn`.
+    /// A read then waits for more records than it needs, which is safe.
+    ///
+    /// @param newestLsn sequence number of the partition's newest record
     @Nullable
-    Version get(int partition, RowKey key) {
+    Version get(int partition, RowKey key, long newestLsn) {
         if (find(hash(partition, key), key) == RowIndex.NONE) return null;
         row.markUsed(true);
-        Version version = row.version(key);
+        Version version = row.version(key, newestLsn);
         copied(version);
         return version;
     }
@@ -294,8 +299,8 @@ final class RowCache {
     }
 
     private void copied(Version version) {
-        largestBytes = Math.max(largestBytes, version.value.length);
-        copiedBytes += version.value.length;
+        largestBytes = Math.max(largestBytes, version.value().length);
+        copiedBytes += version.value().length;
         if (copiedBytes > COPIED_BYTES_MAX) fit();
     }
 

@@ -116,7 +116,7 @@ abstract sealed class RowTransaction permits Transaction {
         Version version = version(row);
         if (version == null) return null;
         if (rules.hold(Rule.READ_WAITS_FOR_WHAT_IT_SAW)) seenLsn = Math.max(seenLsn, version.lsn);
-        return version.value;
+        return version.value();
     }
 
     /// The version of a row without the transaction's own writes; null if the row is not in memory.

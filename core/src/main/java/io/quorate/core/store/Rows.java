@@ -84,7 +84,7 @@ public final class Rows {
     /// The newest version of a row; null if it is not in memory.
     @Nullable
     Version find(RowKey key) {
-        Version cached = cache.get(partition, key);
+        Version cached = cache.get(partition, key, newestLsn);
         if (cached != null) return cached;
         Version pending = overlay.get(key);
         if (pending != null) return pending;
@@ -132,30 +132,30 @@ public final class Rows {
         newestLsn = Math.max(newestLsn, lsn);
         keyCount += writeSet.keyCountChange();
         expiringCount += writeSet.expiringCountChange();
-        Layer top = overlay.topFor(writeSet);
-        boolean isLarge = Overlay.isLarge(writeSet);
+        boolean isLarge = Overlay.hasManyChanges(writeSet);
         boolean isSweeping = writeSet.changes().size() > CACHED_DELETIONS_MAX;
         boolean hasWrittenRows = false;
-        int repeatedCount = 0;
         for (WriteSet.Change change : writeSet.changes()) {
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     var version = new Version(row.key(), row.newValue(), lsn);
-                    if (top.put(version)) repeatedCount++;
                     // The rows of a large record would evict the rows that are in use.
                     if (isLarge || isSweeping && version.isAbsent()) cache.remove(partition, version.key);
                     else cache.put(partition, version);
                     hasWrittenRows = true;
                 }
-                case WriteSet.Change.DeleteRange range -> {
+                case WriteSet.Change.DeleteRange _ -> {
                     if (hasWrittenRows) throw new IllegalStateException("record " + lsn + " deletes a range too late");
-                    top.deleteRange(range.from(), range.to(), lsn);
                     cache.clear(); // nearly every row is in the range
                 }
             }
         }
-        overlay.added(top, lsn, writeSet);
-        return repeatedCount;
+        return overlay.write(lsn, writeSet);
+    }
+
+    /// The records of the newest layer. Its last record is from the last call of [#write].
+    public Records newestRecords() {
+        return overlay.top().records();
     }
 
     /// Removes the records above a sequence number: the reign that wrote them is over, and another leader may
@@ -210,7 +210,7 @@ public final class Rows {
     /// The version of a fetched row, or a newer version if there is one in memory.
     Version newest(RowKey key, byte[] fetched) {
         if (rules.hold(Rule.FETCH_YIELDS_TO_WRITE)) {
-            Version cached = cache.get(partition, key);
+            Version cached = cache.get(partition, key, newestLsn);
             if (cached != null) return cached;
             Version pending = overlay.get(key);
             if (pending != null) return pending;

@@ -114,7 +114,7 @@ public final class Transaction extends RowTransaction {
             if (written(key.head()) != null) continue;
             Version version = version(key.head());
             if (version != null) {
-                bytes += version.value.length;
+                bytes += version.value().length;
                 // The command may read only some of these; what it reads is counted separately.
                 if (bytes > 2 * readBytesMax()) throw TooLargeException.read(readBytesMax());
                 continue;

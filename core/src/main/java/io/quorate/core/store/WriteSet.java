@@ -5,6 +5,7 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The changes of one command or transaction, in order. They take effect together or not at all. The entries of
 /// a partition's log are write sets.
@@ -55,7 +56,7 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
     private static final int ENCODED_OVERHEAD_BYTES = 64;
 
     private static final int PUT = 0;
-    private static final int DELETE = 1;
+    static final int DELETE = 1;
     private static final int DELETE_RANGE = 2;
 
     /// Size of the changed keys and values, bytes.
@@ -74,27 +75,61 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
 
     /// Writes the set to the end of a sink.
     public void encode(ByteSink sink) {
+        encodeHead(sink);
+        for (Change change : changes) encode(change, sink);
+    }
+
+    /// Writes the part in front of the changes.
+    void encodeHead(ByteSink sink) {
         sink.putLong(time);
         sink.putSignedVarint(keyCountChange);
         sink.putSignedVarint(expiringCountChange);
         sink.putVarint(changes.size());
-        for (Change change : changes) {
-            switch (change) {
-                case Change.Put put -> {
-                    sink.putByte(PUT);
-                    sink.putSized(put.key().bytes());
-                    sink.putSized(put.value());
-                }
-                case Change.Delete delete -> {
-                    sink.putByte(DELETE);
-                    sink.putSized(delete.key().bytes());
-                }
-                case Change.DeleteRange range -> {
-                    sink.putByte(DELETE_RANGE);
-                    sink.putSized(range.from().bytes());
-                    sink.putSized(range.to().bytes());
-                }
+    }
+
+    static void encode(Change change, ByteSink sink) {
+        switch (change) {
+            case Change.Put put -> {
+                sink.putByte(PUT);
+                sink.putSized(put.key().bytes());
+                sink.putSized(put.value());
             }
+            case Change.Delete delete -> {
+                sink.putByte(DELETE);
+                sink.putSized(delete.key().bytes());
+            }
+            case Change.DeleteRange range -> {
+                sink.putByte(DELETE_RANGE);
+                sink.putSized(range.from().bytes());
+                sink.putSized(range.to().bytes());
+            }
+        }
+    }
+
+    /// Reads an encoded set that this node has made, without a copy of a row.
+    ///
+    /// @param array the array of `source`
+    static void forEachChange(
+            byte[] array, ByteSource source, Consumer<ChangedRow> rows, Consumer<Change.DeleteRange> ranges) {
+        source.skip(Long.BYTES);
+        long _ = source.getVarint();
+        long _ = source.getVarint();
+        for (int left = source.getCount(2); left > 0; left--) {
+            int kind = source.getByte();
+            if (kind == DELETE_RANGE) {
+                ranges.accept(new Change.DeleteRange(rowKey(source), rowKey(source)));
+                continue;
+            }
+            int keyLength = source.getCount(1);
+            int keyFrom = source.position();
+            source.skip(keyLength);
+            if (kind == DELETE) {
+                rows.accept(new ChangedRow(array, keyFrom, keyLength, OrderedStore.ABSENT, 0, 0));
+                continue;
+            }
+            int valueLength = source.getCount(1);
+            rows.accept(new ChangedRow(array, keyFrom, keyLength, array, source.position(), valueLength));
+            source.skip(valueLength);
         }
     }
 

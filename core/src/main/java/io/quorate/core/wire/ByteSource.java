@@ -103,6 +103,11 @@ public final class ByteSource {
         return bytes;
     }
 
+    public void skip(int length) {
+        need(length);
+        position += length;
+    }
+
     /// Reads the next bytes as a separate source, without copying them.
     public ByteSource slice(int length) {
         need(length);

@@ -84,7 +84,7 @@ public final class MemoryStore implements OrderedStore {
 
     @Override
     public void apply(SortedMap<Integer, Batch> batches, Consumer<Outcome> then) {
-        batches.values().forEach(batch -> batch.writeSets().forEach(this::apply));
+        batches.values().forEach(batch -> batch.writeSets().toList().forEach(this::apply));
         then.accept(new Outcome.Done());
     }
 

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.Records;
 import io.quorate.core.store.WriteSet;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ class FlushTest {
     void recordsBehindASnapshotAreAddedToItsCounts() {
         var queue = new ApplyQueue(new OrderedStore.Applied(1, 100, 50, 7));
         queue.goOnFrom(new OrderedStore.Applied(20, 3, 2, 70));
-        queue.add(21, new WriteSet(80, 1, -1, List.of()), 0);
+        queue.addLast(Records.ofOne(21, new WriteSet(80, 1, -1, List.of())));
         var batch = new StoreBatch();
         queue.moveTo(batch, 4, 21, (_, _) -> new byte[0]);
         assertThat(batch.batches().values())

@@ -173,7 +173,7 @@ public final class HandStore implements OrderedStore {
                 "apply",
                 then,
                 () -> batches.forEach((partition, batch) -> {
-                    for (WriteSet writeSet : batch.writeSets()) {
+                    for (WriteSet writeSet : batch.writeSets().toList()) {
                         for (WriteSet.Change change : writeSet.changes()) change(rows(partition), change);
                     }
                     marks.put(partition, batch.mark());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 class OverlayTest {
     private static final byte[] VALUE = {1, 2, 3};
-    private static final WriteSet NOTHING = new WriteSet(0, 0, 0, List.of());
 
     private final RowMemory memory = new RowMemory(0);
     private final Overlay overlay = new Overlay(memory);
@@ -36,7 +35,7 @@ class OverlayTest {
                     write(real, lsn, deletes ? new WriteSet.Change.Delete(key) : new WriteSet.Change.Put(key, VALUE));
                     model.put(key, deletes ? -lsn : lsn);
                 }
-                if (random.nextInt(10) == 0) beginLayer(real);
+                if (random.nextInt(10) == 0) real.seal();
             }
             for (int i = 0; i < 60; i++) {
                 Version version = real.get(key(i));
@@ -60,10 +59,45 @@ class OverlayTest {
     }
 
     @Test
+    void eachEarlierStateOfARowIsFound() {
+        for (long seed = 0; seed < 100; seed++) {
+            var random = new Random(seed);
+            var real = new Overlay(new RowMemory(0));
+            List<long[]> states = new ArrayList<>(); // after each record: signed lsn by row, 0 if never written
+            long[] state = new long[8];
+            for (long lsn = 1; lsn <= 100; lsn++) {
+                List<WriteSet.Change> changes = new ArrayList<>();
+                if (random.nextInt(15) == 0) {
+                    changes.add(new WriteSet.Change.DeleteRange(startOfHeads(), endOfData()));
+                    Arrays.fill(state, -lsn);
+                }
+                for (int left = random.nextInt(4); left > 0; left--) {
+                    int row = random.nextInt(state.length);
+                    boolean deletes = random.nextInt(4) == 0;
+                    byte[] value = random.nextInt(100) == 0 ? new byte[Records.ENCODED_BYTES_MAX] : VALUE;
+                    changes.add(
+                            deletes ? new WriteSet.Change.Delete(key(row)) : new WriteSet.Change.Put(key(row), value));
+                    state[row] = deletes ? -lsn : lsn;
+                }
+                write(real, lsn, changes.toArray(WriteSet.Change[]::new));
+                states.add(state.clone());
+                if (random.nextInt(30) == 0) real.seal();
+            }
+            for (int lsn = 1; lsn <= states.size(); lsn++) {
+                for (int row = 0; row < state.length; row++) {
+                    Version version = real.getAsOf(key(row), lsn);
+                    state[row] = version == null ? 0 : signedLsn(version);
+                }
+                assertThat(state).as("seed %d, record %d", seed, lsn).isEqualTo(states.get(lsn - 1));
+            }
+        }
+    }
+
+    @Test
     void aLayerIsDroppedOnceItIsApplied() {
         write(overlay, 1, new WriteSet.Change.Put(key(1), VALUE));
         write(overlay, 2, new WriteSet.Change.Put(key(2), VALUE));
-        beginLayer(overlay);
+        overlay.seal();
         write(overlay, 3, new WriteSet.Change.Put(key(3), VALUE));
 
         overlay.dropThrough(1);
@@ -93,7 +127,7 @@ class OverlayTest {
         for (long lsn = 1; lsn <= 100; lsn++) {
             write(overlay, lsn, new WriteSet.Change.DeleteRange(startOfHeads(), endOfData()));
         }
-        assertThat(overlay.topFor(NOTHING).rangeCount()).isEqualTo(1);
+        assertThat(overlay.top().rangeCount()).isEqualTo(1);
     }
 
     @Test
@@ -134,6 +168,22 @@ class OverlayTest {
         assertThat(memory.overlayBytes()).isZero();
     }
 
+    @Test
+    void aLargeValueIsNotCopied() {
+        byte[] large = new byte[Records.ENCODED_BYTES_MAX];
+        write(overlay, 1, new WriteSet.Change.Put(key(1), large));
+        write(overlay, 2, new WriteSet.Change.Put(key(2), VALUE));
+        assertThat(overlay.get(key(1))).extracting(Version::value).isSameAs(large);
+        assertThat(overlay.get(key(2))).extracting(version -> version.lsn).isEqualTo(2L);
+    }
+
+    @Test
+    void recordsWithoutChangesFillLayers() {
+        for (long lsn = 1; lsn < 40_000; lsn++) write(overlay, lsn);
+        write(overlay, 40_000, new WriteSet.Change.Put(key(1), VALUE));
+        assertThat(lsns(overlay.range(startOfHeads(), endOfData()))).containsExactly(40_000L);
+    }
+
     /// Writes a run of rows in one record.
     private void put(TreeMap<RowKey, Long> model, long lsn, int first, int count) {
         List<WriteSet.Change> changes = new ArrayList<>(count);
@@ -145,22 +195,7 @@ class OverlayTest {
     }
 
     private static void write(Overlay to, long lsn, WriteSet.Change... changes) {
-        var writeSet = new WriteSet(0, 0, 0, List.of(changes));
-        Layer top = to.topFor(writeSet);
-        for (WriteSet.Change change : changes) {
-            switch (change) {
-                case WriteSet.Change.OfRow row -> top.put(new Version(row.key(), row.newValue(), lsn));
-                case WriteSet.Change.DeleteRange range -> top.deleteRange(range.from(), range.to(), lsn);
-            }
-        }
-        to.added(top, lsn, writeSet);
-    }
-
-    /// Fills the top layer, so that the next record begins a new one.
-    private static void beginLayer(Overlay of) {
-        Layer top = of.topFor(NOTHING);
-        var deletion = new WriteSet.Change.Delete(key(0));
-        top.add(top.lastLsn(), new WriteSet(0, 0, 0, Collections.nCopies(Layer.CHANGES_MAX, deletion)), 0);
+        to.write(lsn, new WriteSet(0, 0, 0, List.of(changes)));
     }
 
     private static List<Long> lsns(Iterator<Version> versions) {

@@ -3,12 +3,17 @@ package io.quorate.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RowCacheTest {
+    private static final long NEWEST = 1_000_000;
+
     /// Counts its blocks, and spoils them before and after their use.
     private static final class Blocks implements CacheBlocks {
         private long bytes;
@@ -65,7 +70,7 @@ class RowCacheTest {
                     newest.put(version.key, version);
                 }
                 default -> {
-                    Version found = cache.get(0, key(number));
+                    Version found = cache.get(0, key(number), NEWEST);
                     if (found != null) {
                         Version expected = newest.get(key(number));
                         assertThat(found).usingRecursiveComparison().isEqualTo(expected);
@@ -92,7 +97,7 @@ class RowCacheTest {
         cache.put(0, version(-1, 10, 1));
         for (int i = 0; i < 10_000; i++) {
             cache.put(0, version(i, 10, 1));
-            assertThat(cache.get(0, key(-1))).isNotNull();
+            assertThat(cache.get(0, key(-1), NEWEST)).isNotNull();
         }
     }
 
@@ -115,15 +120,15 @@ class RowCacheTest {
         cache.put(0, version(1, 10, 1));
         cache.put(0, version(2, 10, 1));
         cache.put(0, version(1, 19_000, 2));
-        assertThat(cache.get(0, key(1))).isNull();
-        assertThat(cache.get(0, key(2))).isNotNull();
+        assertThat(cache.get(0, key(1), NEWEST)).isNull();
+        assertThat(cache.get(0, key(2), NEWEST)).isNotNull();
     }
 
     @Test
     void aCacheIsFullOfSmallRowsBeforeItsIndexIs() {
         var cache = new RowCache(1 << 20, CacheBlocks.HEAP);
-        int rowBytes = 88; // header 16, key 5, value 64, padded to a multiple of 4
-        for (int i = 0; i < 50_000; i++) cache.put(0, version(i, 64, 1));
+        int rowBytes = 88; // header 10, key 5, value 70, padded to a multiple of 4
+        for (int i = 0; i < 50_000; i++) cache.put(0, version(i, 70, 1));
         assertThat((long) cache.count() * rowBytes).isGreaterThan(950_000);
     }
 
@@ -132,7 +137,56 @@ class RowCacheTest {
         var cache = new RowCache(1 << 20, CacheBlocks.HEAP);
         for (int partition = 0; partition < 1_000; partition++) cache.put(partition, version(1, 10, partition));
         for (int partition = 0; partition < 1_000; partition++) {
-            assertThat(cache.get(partition, key(1))).usingRecursiveComparison().isEqualTo(version(1, 10, partition));
+            assertThat(cache.get(partition, key(1), NEWEST))
+                    .usingRecursiveComparison()
+                    .isEqualTo(version(1, 10, partition));
+        }
+    }
+
+    @Test
+    void keysAndValuesOfAllLengthsAreKeptApart() {
+        var cache = new RowCache(10_000_000, CacheBlocks.HEAP);
+        List<Version> all = new ArrayList<>();
+        for (int keyLength : new int[] {0, 1, 7, 8, 9, 16, 17, 243, 244, 245, 254, 255, 256, 4_000}) {
+            for (int valueLength : new int[] {-1, 0, 1, 254, 255, 256, 70_000}) {
+                byte[] name = new byte[keyLength];
+                Arrays.fill(name, (byte) valueLength);
+                byte[] value = valueLength < 0
+                        ? OrderedStore.ABSENT
+                        : version(0, valueLength, keyLength).value();
+                Key key = Key.of(all.size() / 2 % RowKey.DATABASES_MAX, name);
+                all.add(new Version(key.head(), value, all.size()));
+                all.add(new Version(key.element(keyLength, name), value, all.size()));
+            }
+        }
+        all.forEach(version -> cache.put(0, version));
+        for (Version version : all) {
+            Version found = cache.get(0, version.key, NEWEST);
+            assertThat(found).usingRecursiveComparison().isEqualTo(version);
+            assertThat(found).extracting(Version::isAbsent).isEqualTo(version.isAbsent());
+        }
+    }
+
+    @Test
+    void aStringOf100BytesUnderAKeyOf16Takes128() {
+        var cache = new RowCache(1 << 20, CacheBlocks.HEAP);
+        cache.put(
+                0,
+                new Version(
+                        Key.of(new byte[16]).head(), Head.string(new byte[100]).row(), 1));
+        assertThat(cache.bytes()).isEqualTo(128);
+    }
+
+    @Test
+    void theSequenceNumberOfAnOldRowIsNeverTooLowNorBeyondTheNewest() {
+        long period = 1L << CachedRow.LSN_BITS;
+        var cache = new RowCache(1 << 20, CacheBlocks.HEAP);
+        for (long lsn : new long[] {0, 1, period - 1, period, 5 * period + 7, Long.MAX_VALUE / 2}) {
+            cache.put(0, version(1, 10, lsn));
+            for (long age : new long[] {0, 1, period - 1, period, 3 * period + 2}) {
+                long found = Objects.requireNonNull(cache.get(0, key(1), lsn + age)).lsn;
+                assertThat(found).isBetween(lsn, age < period ? lsn : lsn + age);
+            }
         }
     }
 
@@ -198,6 +252,6 @@ class RowCacheTest {
         assertThat(cache.bytes()).isZero();
         cache.put(0, version(7, 10, 2));
         for (int i = 0; i < 10_000; i++)
-            assertThat(cache.get(0, key(i)) != null).isEqualTo(i == 7);
+            assertThat(cache.get(0, key(i), NEWEST) != null).isEqualTo(i == 7);
     }
 }

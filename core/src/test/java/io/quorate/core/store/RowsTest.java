@@ -172,7 +172,7 @@ class RowsTest {
             String what = "seed " + seed + ", record " + lsn + ", row " + version.key;
             byte[] expected = newest.get(version.key);
             assertThat(version.isAbsent()).as(what).isEqualTo(expected == null);
-            if (expected != null) assertThat(version.value).as(what).isEqualTo(expected);
+            if (expected != null) assertThat(version.value()).as(what).isEqualTo(expected);
             long writer = Math.max(clearedLsn, writers.getOrDefault(version.key, 0L));
             if (version.lsn != writer) assertThat(writer).as(what).isLessThanOrEqualTo(rows.appliedLsn());
         }

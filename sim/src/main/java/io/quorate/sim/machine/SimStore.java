@@ -237,7 +237,7 @@ public final class SimStore implements OrderedStore {
                 then,
                 () -> batches.forEach((partition, batch) -> {
                     var its = rows.computeIfAbsent(partition, _ -> new TreeMap<>());
-                    for (WriteSet writeSet : batch.writeSets()) {
+                    for (WriteSet writeSet : batch.writeSets().toList()) {
                         burials.writes(its, writeSet);
                         writeSet.changes().forEach(each -> change(its, each));
                     }
