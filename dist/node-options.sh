@@ -76,8 +76,8 @@ node_options() {
             exit 1
         fi
     fi
-    # A collection takes as long as there are writes on their way to the store, whatever the size of the young
-    # generation. So on a large machine a larger one makes them rarer. On a small one the row cache needs the memory.
+    # On a large machine a larger young generation makes collections rarer. On a small one the row cache needs the
+    # memory.
     young=$((heap / 6))
     if [ $young -lt 48 ]; then young=48; fi
     if [ $young -gt 160 ]; then young=160; fi
@@ -105,12 +105,24 @@ node_options() {
         -Xmn* | -XX:NewSize=* | -XX:MaxNewSize=* | -XX:NewRatio=*) sizes=${sizes%-Xmn*} ;;
         esac
     done
+    # A small node gets survivor spaces of twice the usual size. Writes on their way to the store then die young, and
+    # the old generation stays small. The JVM reports a smaller heap for it, but the limits of requests stay the same.
+    case $sizes in
+    *-Xmn*)
+        if [ $young -lt 160 ]; then
+            sizes="$sizes -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90 -XX:MaxTenuringThreshold=2"
+            sizes="$sizes -Dquorate.unreported-heap-bytes=$((young * 1048576 / 10))"
+        fi
+        ;;
+    esac
     # A node must exit when the heap is exhausted, instead of continuing in a broken state. Netty's leak
     # detection is off, because it takes 3 % of the processor time; the tests track every buffer instead.
     jvm="$jvm $collector $sizes -Dquorate.memory=${memory}m -XX:+ExitOnOutOfMemoryError"
     jvm="$jvm -Dio.netty.leakDetection.level=disabled"
     # Less inlining takes a third of the time that a new node compiles, and makes it no slower.
     jvm="$jvm -XX:FreqInlineSize=200"
+    # Memory that RocksDB has freed goes back to the system, where the row cache can take it.
+    if [ -r /proc/self/status ]; then jvm="$jvm -XX:TrimNativeHeapInterval=10000"; fi
     # Large pages take a fifth off the processor time. The JVM prints a warning where the system has none for it, and
     # ZGC needs other ones.
     pages=/sys/kernel/mm/transparent_hugepage/enabled

@@ -22,6 +22,8 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     private static final long MIB = 1L << 20;
     /// System property with the memory that the start script found and sized the heap by.
     private static final String MEMORY = "quorate.memory";
+    /// System property with the bytes by which the start script has enlarged the spare survivor space.
+    private static final String UNREPORTED_HEAP = "quorate.unreported-heap-bytes";
     /// Maximum size of the young generation: at most two fifths of the heap, up to this limit.
     private static final long YOUNG_BYTES_MAX = 160 * MIB;
     /// The JVM's code and threads, socket buffers, and RocksDB without its caches.
@@ -39,7 +41,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     ///
     /// @throws ConfigurationException if the memory is given, but not as a size
     public static MemoryPlan ofThisProcess() {
-        long heap = Runtime.getRuntime().maxMemory();
+        long heap = Runtime.getRuntime().maxMemory() + Long.getLong(UNREPORTED_HEAP, 0);
         String memory = System.getProperty(MEMORY);
         if (memory == null) return new MemoryPlan(heap * 5 / 2, heap);
         try {
@@ -178,7 +180,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         values.put(Keys.PROTO_MAX_BULK_LEN, largest);
         values.put(Keys.REQUEST_BYTES_MAX, largest + largest / 2);
         // A block holds one wanted row and many others, so a small node does better with the row cache.
-        long blocks = Math.max(memoryBytes / 32, (memoryBytes - 1024 * MIB) / 6);
+        long blocks = Math.max(memoryBytes / 64, (memoryBytes - 1024 * MIB) / 6);
         values.put(Keys.STORE_BLOCK_CACHE_BYTES, Math.min(blocks, (memoryBytes - heapBytes - FIXED_BYTES) / 3));
         values.put(Keys.STORE_WRITE_BUFFER_BYTES, Math.min(memoryBytes / 48, 64 * MIB));
         return values;

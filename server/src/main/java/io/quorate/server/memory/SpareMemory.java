@@ -7,13 +7,18 @@ import java.nio.file.Path;
 /// The memory that the row cache may still take: what neither the rest of the node nor other programs use now.
 ///
 /// @param proc `/proc`, or a folder like it
-/// @param residentBytesMax most memory of this process
+/// @param residentBytesMax most memory of this process, without its mapped files: the kernel can drop those
 /// @param cacheBytesMin memory that the cache has in any case. Without `/proc` it has no more.
 public record SpareMemory(Path proc, long residentBytesMax, long cacheBytesMin) {
     /// Share of the machine's memory (1/8) that is left to the page cache and to other programs.
     private static final int FREE_SHARE = 8;
     /// The cache stops growing with about so much to spare.
     private static final long SHORT_BYTES = 32L << 20;
+
+    /// Resident memory without mapped files, and with them: some sandboxes report only the latter.
+    private static final String OWN = "RssAnon:";
+
+    private static final String RESIDENT = "VmRSS:";
 
     /// True if there is too little memory for the cache to grow.
     public boolean isShort() {
@@ -28,7 +33,7 @@ public record SpareMemory(Path proc, long residentBytesMax, long cacheBytesMin) 
         try {
             var process = MemoryFigures.read(proc.resolve("self/status"));
             var machine = MemoryFigures.read(proc.resolve("meminfo"));
-            long inNode = residentBytesMax - process.bytes("VmRSS:");
+            long inNode = residentBytesMax - process.bytes(process.text().contains(OWN) ? OWN : RESIDENT);
             long inMachine = machine.bytes("MemAvailable:") - machine.bytes("MemTotal:") / FREE_SHARE;
             return Math.max(owed, Math.min(inNode, inMachine) - expectedBytes);
         } catch (IOException unknown) {

@@ -20,7 +20,7 @@ class SpareMemoryTest {
             throws IOException {
         Files.writeString(
                 Files.createDirectory(proc.resolve("self")).resolve("status"),
-                "Name:\tjava\nVmHWM:\t 9 kB\nVmRSS:\t  " + residentMib * 1024 + " kB\nRssAnon:\t 1 kB\n");
+                "Name:\tjava\nVmHWM:\t 9 kB\nVmRSS:\t 1 kB\nRssAnon:\t  " + residentMib * 1024 + " kB\n");
         Files.writeString(
                 proc.resolve("meminfo"),
                 "MemTotal:        8192000 kB\nMemFree: 1 kB\nMemAvailable:   " + availableMib * 1024 + " kB\n");
