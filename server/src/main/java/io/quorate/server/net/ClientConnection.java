@@ -40,6 +40,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             "quit",
             "reset");
 
+    /// Largest buffer of input that waits for the reading of other sockets. It does not count as the client's memory.
+    private static final int WAITING_INPUT_BYTES_MAX = 4 * 1024;
+
     private final Clients clients;
     private final Shard shard;
     private final Connection connection;
@@ -54,6 +57,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private @Nullable ChannelHandlerContext context;
     /// True if the socket is read.
     private boolean isReading = true;
+
+    /// True if input waits for [#takeInput()].
+    private boolean isInputWaiting;
 
     private boolean isListedForFlush;
     /// The last reply, to be sent after all others; null if there is none, or if the connection is not ending.
@@ -93,6 +99,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        takeInput();
         intake.stop();
         clients.subscriptions().forget(subscriber);
         clients.monitors().end(this);
@@ -114,7 +121,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             bytes.release();
             return;
         }
+        boolean mayWait = intake.isEmpty() && bytes.capacity() <= WAITING_INPUT_BYTES_MAX;
         intake.add(bytes);
+        isInputWaiting = mayWait && clients.takeAfterReading(this);
+        if (!isInputWaiting) readOn();
+    }
+
+    /// Takes the input that waits for the reading of other sockets, if there is any.
+    void takeInput() {
+        if (!isInputWaiting) return;
+        isInputWaiting = false;
         readOn();
     }
 
@@ -305,6 +321,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// disconnected.
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        takeInput();
         if (event instanceof ChannelInputShutdownEvent) inputIsOver();
     }
 
@@ -368,6 +385,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        takeInput();
         if (Transport.isLost(cause)) { // the client has disconnected without closing
             ctx.close();
         } else if (cause instanceof RuntimeException bug) {

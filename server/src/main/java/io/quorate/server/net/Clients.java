@@ -39,6 +39,9 @@ public final class Clients {
     private final Consumer<Throwable> bugs;
     private final Pause pause;
     private final Input input = new Input();
+    private final DirectSend directSend = new DirectSend();
+    /// Clients whose input waits until all ready sockets are read.
+    private final List<ClientConnection> toTake = new ArrayList<>();
 
     private final Map<Long, ClientConnection> byId = new LinkedHashMap<>();
     /// Clients with replies to write at the end of this turn, and the spare list that replaces it meanwhile.
@@ -61,6 +64,7 @@ public final class Clients {
     /// @param bugs receives exceptions thrown by requests: the node must then stop
     public Clients(EventLoop loop, Configuration configuration, Traffic traffic, Consumer<Throwable> bugs) {
         this.loop = loop;
+        if (loop instanceof ReadingLoop reading) reading.afterReading(this::takeAll);
         tracking = new Tracking(loop::execute, Rules.ALL);
         this.configuration = configuration;
         this.limits = ClientLimits.of(configuration);
@@ -197,6 +201,10 @@ public final class Clients {
         return input;
     }
 
+    DirectSend directSend() {
+        return directSend;
+    }
+
     long second() {
         return second;
     }
@@ -246,6 +254,19 @@ public final class Clients {
     }
 
     // ---- The end of a turn ----
+
+    /// Has a client's input taken once all ready sockets are read. Requests then run one after the other, with no
+    /// system call in between that would push their code out of the processor's caches.
+    ///
+    /// @return false if the input has to be taken now
+    boolean takeAfterReading(ClientConnection client) {
+        return loop instanceof ReadingLoop && toTake.add(client);
+    }
+
+    private void takeAll() {
+        for (int i = 0; i < toTake.size(); i++) guarded(toTake.get(i)::takeInput);
+        toTake.clear();
+    }
 
     /// Writes a client's replies at the end of this turn, together with those of all others.
     void flushAtEndOfTurn(ClientConnection client) {

@@ -22,9 +22,23 @@ final class ClosingLoops extends MultiThreadIoEventLoopGroup {
         return new ClosingLoop(this, executor, handlers);
     }
 
-    private static final class ClosingLoop extends SingleThreadIoEventLoop {
+    private static final class ClosingLoop extends SingleThreadIoEventLoop implements ReadingLoop {
+        private volatile Runnable afterReading = () -> {};
+
         ClosingLoop(IoEventLoopGroup parent, Executor executor, IoHandlerFactory handlers) {
             super(parent, executor, handlers);
+        }
+
+        @Override
+        public void afterReading(Runnable action) {
+            afterReading = action;
+        }
+
+        @Override
+        protected int runIo() {
+            int count = super.runIo();
+            afterReading.run();
+            return count;
         }
 
         @Override

@@ -21,8 +21,6 @@ final class Outlet {
     /// Long for a client that reads its replies, and short for one that waits.
     static final long STUCK_MILLIS = 100;
 
-    private static final int WRITE_BYTES_AT_LEAST = 256;
-
     private final Clients clients;
     private final ReplyEncoder encoder = new ReplyEncoder();
     private final ReplySwitch replySwitch = new ReplySwitch();
@@ -142,11 +140,21 @@ final class Outlet {
         } else if (left != null) {
             leftOver = null;
             write(ctx, left);
+        } else if (encoder.unreadBytes() <= DirectSend.BYTES_MAX) {
+            writeDirectly(ctx);
         } else {
-            int size = Math.clamp(encoder.waitingBytes(), WRITE_BYTES_AT_LEAST, WRITE_BYTES);
-            ByteBuf out = ctx.alloc().directBuffer(size);
+            ByteBuf out = ctx.alloc().directBuffer((int) Math.min(encoder.unreadBytes(), WRITE_BYTES));
             if (encode(out, WRITE_BYTES)) write(ctx, out);
         }
+    }
+
+    private void writeDirectly(ChannelHandlerContext ctx) {
+        ByteBuf out = clients.directSend().buffer();
+        if (!encode(out, WRITE_BYTES)) return;
+        clients.directSend().send(ctx.channel());
+        clients.traffic().wrote(out.readerIndex());
+        if (out.isReadable())
+            write(ctx, ctx.alloc().directBuffer(out.readableBytes()).writeBytes(out));
     }
 
     private void write(ChannelHandlerContext ctx, ByteBuf out) {
