@@ -201,8 +201,10 @@ public final class Election {
     private void standWithConsent(long nowNanos) {
         boolean isWanted = consents.size() >= majority() || !rules.hold(Rule.PRE_VOTE_BEFORE_EPOCH);
         if (!isWanted) return;
-        isLeaderGone = false;
+        // Two voters often split the first vote after their leader has ended, so that vote has a short time-out. Later
+        // votes have the usual time-out: on a slow network a short one would split them all.
         bePatient(nowNanos);
+        isLeaderGone = false;
         candidate.stand(Math.max(replica.promised(), newestHeard) + 1);
     }
 

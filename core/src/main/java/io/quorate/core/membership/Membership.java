@@ -115,6 +115,12 @@ public final class Membership {
         return peer != null && peer.sight() == Sight.SUSPECT && peer.hasEnded();
     }
 
+    /// The newest known start number of a node; 0 if the node is not a peer.
+    public long startOf(NodeId node) {
+        Peer peer = peers.get(node);
+        return peer == null ? 0 : peer.incarnation().start();
+    }
+
     /// The verdicts on all peers, in the order of nodes.
     public List<Verdict> verdicts() {
         long now = env.monotonicNanos();

@@ -60,6 +60,9 @@ final class ControlPlane {
     /// True if a leader elsewhere has reported to be ready to hand over, and no decision was made since.
     private boolean isDecisionDue;
 
+    /// True if this process led `system` at the end of the last turn.
+    private boolean wasServing;
+
     private boolean hasBegun;
     /// Nodes that are to leave and do not answer, each with the time since when.
     private final Map<NodeId, Long> silentSince = new TreeMap<>();
@@ -188,6 +191,9 @@ final class ControlPlane {
     void turnEnded() {
         if (leaving.removeIf(partition -> !isLeaving(partition))) report();
         marks.turnEnded();
+        // A new controller decides at once: the former one may have led other partitions, too.
+        isDecisionDue |= system.isServing() && !wasServing;
+        wasServing = system.isServing();
         if (!isDecisionDue || !system.isSettled()) return;
         isDecisionDue = false;
         decide();

@@ -182,10 +182,12 @@ public final class Node {
 
     /// True if a process is known to have ended, because a later one of the same node has started.
     public boolean hasEnded(ProcessId process) {
-        return membership()
-                .verdict(process.node())
-                .filter(verdict -> verdict.incarnation().start() > process.start())
-                .isPresent();
+        return membership().startOf(process.node()) > process.start();
+    }
+
+    /// True if the port of a process refuses connections, and the process is suspected.
+    public boolean seemsEnded(ProcessId process) {
+        return membership().hasEnded(process.node()) && membership().startOf(process.node()) == process.start();
     }
 
     /// How far this node's clock is off, milliseconds, positive if it is ahead; empty if it is right. While it is off,

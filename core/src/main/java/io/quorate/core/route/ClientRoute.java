@@ -328,6 +328,7 @@ final class ClientRoute implements Route {
             return node + " has not answered for " + config.answerWithin().toSeconds() + " s";
         }
         if (!isLedAnew(pending)) return null;
+        if (router.seemsEnded(session.link().name().target())) return node + " has gone";
         if (pending.overNanos == 0) pending.overNanos = nowNanos;
         boolean isLost = nowNanos - pending.overNanos > config.reignOverAfter().toNanos();
         return isLost ? node + " leads no more and has not answered" : null;

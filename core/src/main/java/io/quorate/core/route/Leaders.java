@@ -24,6 +24,12 @@ public interface Leaders {
         return false;
     }
 
+    /// True if the port of a process refuses connections, and the process is suspected. Behind a firewall it may still
+    /// run.
+    default boolean seemsEnded(ProcessId process) {
+        return false;
+    }
+
     /// True if a node and this one hear each other: then a missing answer means that the node is busy, not lost.
     default boolean isInTouch(NodeId node) {
         return false;

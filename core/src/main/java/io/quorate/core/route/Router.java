@@ -156,6 +156,11 @@ public final class Router implements Elsewhere, Passenger {
         return !process.equals(self) && (leaders.isLost(process.node()) || leaders.hasEnded(process));
     }
 
+    /// See [Leaders#seemsEnded].
+    boolean seemsEnded(ProcessId process) {
+        return leaders.seemsEnded(process);
+    }
+
     /// The display name of a node.
     String name(NodeId node) {
         return leaders.name(node);
@@ -192,7 +197,8 @@ public final class Router implements Elsewhere, Passenger {
         // A restarted node may believe that it still leads: its former process takes no requests.
         boolean isFormerSelf = target.node().equals(self.node()) && !target.equals(self);
         if (isFormerSelf && rules.hold(Rule.FORMER_SELF_IS_NOT_ASKED)) return null;
-        if (leaders.hasEnded(target)) return null; // a request that is not sent is certainly not carried out
+        // A request that is not sent is certainly not carried out.
+        if (leaders.hasEnded(target) || seemsEnded(target)) return null;
         Link known = links.get(target.node());
         if (known != null) {
             long start = known.name().target().start();

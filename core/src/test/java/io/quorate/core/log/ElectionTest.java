@@ -127,6 +127,22 @@ class ElectionTest {
     }
 
     @Test
+    void theFirstVoteAfterTheEndOfALeaderIsRepeatedSoon() {
+        election.receive(TWO, new Message.Fence(1, new ProcessId(TWO, 1)), 0);
+        election.receive(TWO, new Message.Append(1, Position.START, List.of(), 0), 0);
+        election.ended(TWO, 0);
+        for (int round = 1; round <= 2; round++) {
+            long now = (round - 1) * HEARTBEAT;
+            election.tick(now);
+            election.receive(THREE, new Message.PreVoted(round, round, round), now);
+            assertThat(replica.promised()).isEqualTo(round + 1);
+        }
+        sent.clear();
+        election.tick(HEARTBEAT + TIMEOUT - 1);
+        assertThat(said(Message.PreVote.class)).isEmpty();
+    }
+
+    @Test
     void theNumberIsAboveAllThatOthersHavePromised() {
         election.receive(THREE, new Message.Refused(3, 6), 0);
         election.receive(THREE, new Message.Refused(2, 5), 0);

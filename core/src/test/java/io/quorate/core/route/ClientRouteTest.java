@@ -3,6 +3,8 @@ package io.quorate.core.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Route;
@@ -254,6 +256,18 @@ class ClientRouteTest {
         assertThat(hand.heard)
                 .containsExactly(
                         "UNCERTAIN the write may or may not be applied: node 2 leads no more and has not answered");
+    }
+
+    @Test
+    void aLeaderThatSeemsToHaveEndedIsGivenUpAsSoonAsItHasASuccessor() {
+        hand.ask(A, "SET a 1");
+        hand.refusing.add(new ProcessId(new NodeId(2), 1));
+        hand.ask(A, "SET a 2").advance(AGAIN.multipliedBy(2));
+        assertThat(hand.news()).containsExactly("SET a 1 to 2");
+        assertThat(hand.heard).isEmpty();
+        hand.lead(A, 2, 3).advance(AGAIN.multipliedBy(2));
+        assertThat(hand.heard).containsExactly("UNCERTAIN the write may or may not be applied: node 2 has gone");
+        assertThat(hand.news()).containsExactly("end", "SET a 2 to 3");
     }
 
     @Test

@@ -69,6 +69,8 @@ final class HandRoute implements Router.Env, Leaders {
     private final Map<LinkName, Long> answered = new HashMap<>();
     /// Processes that are known to have ended.
     final Set<ProcessId> ended = new HashSet<>();
+    /// Suspected processes whose ports refuse connections.
+    final Set<ProcessId> refusing = new HashSet<>();
     /// Number of repeated messages.
     int repeatedCount;
     /// Messages that are only signs of life or acknowledgements.
@@ -230,6 +232,11 @@ final class HandRoute implements Router.Env, Leaders {
     @Override
     public Optional<Leadership> of(int partition) {
         return Optional.ofNullable(leaders.get(partition));
+    }
+
+    @Override
+    public boolean seemsEnded(ProcessId process) {
+        return refusing.contains(process);
     }
 
     @Override

@@ -27,6 +27,11 @@ record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node node) impl
     }
 
     @Override
+    public boolean seemsEnded(ProcessId process) {
+        return node.seemsEnded(process);
+    }
+
+    @Override
     public boolean isInTouch(NodeId other) {
         return node.isInTouch(other);
     }

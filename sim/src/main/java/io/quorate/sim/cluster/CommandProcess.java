@@ -57,6 +57,9 @@ final class CommandProcess implements AssignedProcess, ReplicatedPartition.Surro
             RouteConfig route,
             Rules rules) {}
 
+    /// Time for which the router believes that a node's process has ended, rightly or not.
+    private static final long BELIEVED_NANOS = 200_000_000;
+
     private final SimNodeEnv env;
     private final Settings settings;
     private final Surroundings around;
@@ -66,6 +69,9 @@ final class CommandProcess implements AssignedProcess, ReplicatedPartition.Surro
     private final Tracking tracking;
     /// The newest leadership of each partition that this process knows.
     private final SortedMap<Integer, Leaders.Leadership> leaders = new TreeMap<>();
+    /// When the process of each node was last said to have ended.
+    private final SortedMap<NodeId, Long> saidToHaveEnded = new TreeMap<>();
+
     private final List<ReplicatedPartition> partitions = new ArrayList<>();
     private final List<WitnessedReplica> witnessed = new ArrayList<>();
 
@@ -203,6 +209,17 @@ final class CommandProcess implements AssignedProcess, ReplicatedPartition.Surro
         public Optional<String> directAddress(ProcessId process) {
             return Optional.empty();
         }
+
+        @Override
+        public boolean seemsEnded(ProcessId process) {
+            Long said = saidToHaveEnded.get(process.node());
+            return said != null && env.monotonicNanos() - said < BELIEVED_NANOS;
+        }
+    }
+
+    @Override
+    public void ended(ProcessId process) {
+        saidToHaveEnded.put(process.node(), env.monotonicNanos());
     }
 
     @Override
