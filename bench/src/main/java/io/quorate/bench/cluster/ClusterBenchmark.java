@@ -1,9 +1,11 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Machine;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
+import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -171,12 +173,12 @@ public final class ClusterBenchmark {
                 samples.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(sample);
                 progress.printf(
                         Locale.ROOT,
-                        "%s, %s: %s/s, p50 %s p99 %s us, CPU %.1f s/M; generator %.2f, others %.2f cores%s%n",
+                        "%s, %s: %s/s, p50 %s p99 %s ms, CPU %.1f s/M; generator %.2f, others %.2f cores%s%n",
                         row.name(),
                         each.getKey().title(),
                         Figures.rate(sample.perSecond()),
-                        Figures.micros(sample.p50Micros()),
-                        Figures.micros(sample.p99Micros()),
+                        Figures.millis(sample.p50Micros()),
+                        Figures.millis(sample.p99Micros()),
                         sample.cpuSecondsPerMillion(),
                         sample.generatorShare(),
                         sample.othersCores(),
@@ -188,8 +190,11 @@ public final class ClusterBenchmark {
         return new ClusterOutcome.Loaded(row, series);
     }
 
-    private List<Store> allBut(Store measured) {
-        return running.values().stream().filter(each -> !each.equals(measured)).toList();
+    private List<ServerProcess> allBut(Store measured) {
+        return running.values().stream()
+                .filter(each -> !each.equals(measured))
+                .flatMap(each -> each.servers().stream())
+                .toList();
     }
 
     /// Prepares and warms up a store for an operation that it has not run before.

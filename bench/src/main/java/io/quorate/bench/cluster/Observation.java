@@ -1,5 +1,6 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.Waiters;
 import io.quorate.bench.peer.SentBytes;
@@ -48,7 +49,7 @@ enum Observation {
             long before = residentBytes(store);
             try (Waiters waiters = Waiters.connect(nodes, WAITING_COUNT)) {
                 sleep(SETTLED);
-                Calm.await(List.of(store));
+                Calm.await(store.servers());
                 double idleBeside = percent(store, () -> sleep(IDLE_WINDOW));
                 double busyBeside = percent(store, () -> pushes(store));
                 double kilobytes = (residentBytes(store) - before) / 1e3 / WAITING_COUNT;
@@ -106,7 +107,7 @@ enum Observation {
             Spent without = spent(store);
             Optional<String> refusal = store.prepare(Load.Operation.WRITE_W2);
             if (refusal.isPresent()) throw new IOException(refusal.get());
-            Calm.await(List.of(store));
+            Calm.await(store.servers());
             sleep(SETTLED);
             Spent with = spent(store);
             return List.of(

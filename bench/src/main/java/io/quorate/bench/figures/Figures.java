@@ -23,6 +23,11 @@ public final class Figures {
         return micros < 1e3 || Double.isNaN(micros) ? figure("%.0f", micros) : threeDigits(micros / 1e3) + "m";
     }
 
+    /// A duration in microseconds as milliseconds: `0.05`, `1.24`, `101`.
+    public static String millis(double micros) {
+        return threeDigits(micros / 1e3);
+    }
+
     /// A number with three digits: `9.50`, `45.0`, `101`.
     static String threeDigits(double number) {
         return figure(number < 9.995 ? "%.2f" : number < 99.95 ? "%.1f" : "%.0f", number);

@@ -1,5 +1,6 @@
 package io.quorate.bench.single;
 
+import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Gauge;
 import io.quorate.bench.figures.Machine;
@@ -220,6 +221,9 @@ public final class SingleNodeBenchmark {
         for (int repeat = 0; repeat < options.repeats(); repeat++) {
             for (Map.Entry<Side, ServerProcess> entry : servers.entrySet()) {
                 ServerProcess server = entry.getValue();
+                Calm.await(servers.values().stream()
+                        .filter(other -> !other.equals(server))
+                        .toList());
                 Sample sample = row instanceof SingleNodeRow.CrossCheck
                         ? crossCheck(server, load)
                         : window(server, row, load, repeat);
@@ -227,11 +231,11 @@ public final class SingleNodeBenchmark {
                         .add(sample);
                 progress.printf(
                         Locale.ROOT,
-                        "%s, %s: %s/s, p99 %s us; generator %.2f, others %.2f cores%s%n",
+                        "%s, %s: %s/s, p99 %s ms; generator %.2f, others %.2f cores%s%n",
                         row.name(),
                         server.name(),
                         Figures.rate(sample.perSecond()),
-                        Figures.micros(sample.p99Micros()),
+                        Figures.millis(sample.p99Micros()),
                         sample.generatorShare(),
                         sample.othersCores(),
                         sample.errors().isEmpty() ? "" : "; ERRORS " + sample.errors());

@@ -1,6 +1,5 @@
-package io.quorate.bench.cluster;
+package io.quorate.bench.figures;
 
-import io.quorate.bench.figures.Sample;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +7,7 @@ import java.util.Collection;
 
 /// Waits until stores have done the work that their last load has left, such as compaction. Otherwise it would take
 /// processor time from the store that is measured next.
-final class Calm {
+public final class Calm {
     /// Time between two looks.
     private static final Duration STEP = Duration.ofMillis(500);
     /// A store may work for ever: then its neighbour is measured beside it, and the report says so.
@@ -18,20 +17,20 @@ final class Calm {
 
     private Calm() {}
 
-    /// @param stores those that are not measured
-    static void await(Collection<Store> stores) throws IOException {
-        Duration before = cpuTime(stores);
-        for (int step = 0; step < STEPS_MAX && !stores.isEmpty(); step++) {
+    /// @param servers those that are not measured
+    public static void await(Collection<ServerProcess> servers) throws IOException {
+        Duration before = cpuTime(servers);
+        for (int step = 0; step < STEPS_MAX && !servers.isEmpty(); step++) {
             sleep();
-            Duration now = cpuTime(stores);
+            Duration now = cpuTime(servers);
             if (Sample.seconds(now.minus(before)) <= CORES_MAX * Sample.seconds(STEP)) return;
             before = now;
         }
     }
 
-    private static Duration cpuTime(Collection<Store> stores) throws IOException {
+    private static Duration cpuTime(Collection<ServerProcess> servers) throws IOException {
         Duration sum = Duration.ZERO;
-        for (Store store : stores) for (ServerProcess server : store.servers()) sum = sum.plus(server.cpuTime());
+        for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
         return sum;
     }
 
