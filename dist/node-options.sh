@@ -119,8 +119,8 @@ node_options() {
     # detection is off, because it takes 3 % of the processor time; the tests track every buffer instead.
     jvm="$jvm $collector $sizes -Dquorate.memory=${memory}m -XX:+ExitOnOutOfMemoryError"
     jvm="$jvm -Dio.netty.leakDetection.level=disabled"
-    # Less inlining takes a third of the time that a new node compiles, and makes it no slower.
-    jvm="$jvm -XX:FreqInlineSize=200"
+    # Less inlining saves most of the time that a new node compiles, and makes it no slower.
+    jvm="$jvm -XX:FreqInlineSize=120 -XX:InlineSmallCode=800"
     # Memory that RocksDB has freed goes back to the system, where the row cache can take it.
     if [ -r /proc/self/status ]; then jvm="$jvm -XX:TrimNativeHeapInterval=10000"; fi
     # Large pages take a fifth off the processor time. The JVM prints a warning where the system has none for it, and

@@ -67,6 +67,16 @@ class NodeOptionsTest {
     }
 
     @Test
+    void onlyASmallNodeWithOurOwnSizesHasLargerSurvivorSpaces() throws Exception {
+        assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "1g")).output())
+                .contains("-XX:SurvivorRatio=3", "-Dquorate.unreported-heap-bytes=7130316");
+        assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "8g")).output()).doesNotContain("Survivor", "unreported");
+        assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "1g", "QUORATE_JAVA_OPTS", "-Xmn20m"))
+                        .output())
+                .doesNotContain("Survivor", "unreported");
+    }
+
+    @Test
     void theLeastLimitOfAllGroupsHolds() throws Exception {
         String group = "d=$(mktemp -d); mkdir -p $d/a/b; echo 536870912 >$d/a/memory.max; echo max >$d/a/b/memory.max;"
                 + " memory=4096; limit_memory $d /a/b memory.max; echo $memory; rm -r $d";

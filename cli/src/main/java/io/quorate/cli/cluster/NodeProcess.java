@@ -113,7 +113,8 @@ public final class NodeProcess {
         var flags =
                 new ArrayList<>(List.of("-Xmx" + heap, "-Xmn80m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
         flags.add("-Dio.netty.leakDetection.level=disabled");
-        flags.add("-XX:FreqInlineSize=200"); // this and the next one as in dist/node-options.sh
+        // Inlining and large pages as in dist/node-options.sh.
+        flags.addAll(List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800"));
         if (hasLargePages()) flags.add("-XX:+UseTransparentHugePages");
         for (String given : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
             if (!given.startsWith("-agent") && !given.startsWith("-javaagent")) flags.add(given);
