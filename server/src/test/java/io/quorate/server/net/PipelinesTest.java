@@ -83,6 +83,37 @@ class PipelinesTest {
         }
     }
 
+    /// The socket takes a part of one reply, and later ones have to wait behind the rest.
+    @Test
+    void smallRepliesStayInOrderWhenTheSocketFillsUp() throws Exception {
+        start();
+        var expected = new StringBuilder();
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), node.port());
+                var other = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
+            socket.setTcpNoDelay(true);
+            for (int i = 0; i < 1_500; i++) {
+                String text = (i + ".").repeat(1_400);
+                socket.getOutputStream().write(bytes("ECHO " + text + "\r\n"));
+                expected.append("$" + text.length() + "\r\n" + text + "\r\n");
+                other.getOutputStream().write(bytes("PING\r\n")); // so each request has a turn of its own
+                assertThat(other.getInputStream().readNBytes(7)).isEqualTo(bytes("+PONG\r\n"));
+            }
+            socket.shutdownOutput();
+            assertThat(socket.getInputStream().readAllBytes()).isEqualTo(bytes(expected.toString()));
+        }
+    }
+
+    @Test
+    void aRequestThatArrivesWithTheEndOfItsConnectionIsCarriedOut() throws Exception {
+        start();
+        for (int i = 0; i < 50; i++) {
+            try (var socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
+                socket.getOutputStream().write(bytes("RPUSH list element\r\n"));
+            }
+            assertThat(node.talk("BLPOP list 30\r\nQUIT\r\n")).contains("element");
+        }
+    }
+
     @Test
     void manyOfThemAreAnsweredInBoundedMemory() throws Exception {
         start("limits.clients-bytes=4mb", "limits.output-pause-bytes=2mb");
