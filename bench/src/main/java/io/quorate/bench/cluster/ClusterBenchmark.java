@@ -134,7 +134,15 @@ public final class ClusterBenchmark {
                 switch (row) {
                     case ClusterRow.Loaded loaded -> load(loaded, started(its, settings, progress), progress);
                     case ClusterRow.Observed observed -> observe(observed, its, settings, progress);
+                    case ClusterRow.Grown grown -> grow(grown, settings, progress);
                 });
+    }
+
+    private ClusterOutcome grow(ClusterRow.Grown row, Settings settings, PrintStream progress) throws IOException {
+        keepOnly(List.of());
+        NavigableMap<Contender, List<Figure>> figures = new TreeMap<>();
+        figures.put(Contender.QUORATE, Growth.measure(options, settings, progress));
+        return new ClusterOutcome.Observed(row.name(), figures);
     }
 
     private Map<Contender, Store> started(List<Contender> contenders, Settings settings, PrintStream progress)

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// A measurement and the stores to compare in it. [Rows] lists all.
+/// A measurement and the stores to compare in it. [ClusterRows] lists all.
 sealed interface ClusterRow {
     /// The name in tables and for the option `--only`.
     String name();
@@ -33,6 +33,14 @@ sealed interface ClusterRow {
         @Override
         public Set<Contender> contenders() {
             return new LinkedHashSet<>(stores);
+        }
+    }
+
+    /// The measurement of [Growth], which starts clusters of its own.
+    record Grown(String name) implements ClusterRow {
+        @Override
+        public Set<Contender> contenders() {
+            return Set.of(QUORATE);
         }
     }
 

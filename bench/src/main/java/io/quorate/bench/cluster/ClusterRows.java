@@ -71,7 +71,8 @@ final class ClusterRows {
             new ClusterRow.Observed("leaderless equal keys", Observation.EQUAL_KEYS, List.of(QUORATE)),
             new ClusterRow.Observed("waiting clients", Observation.WAITING, List.of(QUORATE)),
             new ClusterRow.Observed(
-                    "failover", Observation.FAILOVER, List.of(QUORATE, ETCD, REDIS_CLUSTER_WITH_REPLICAS)));
+                    "failover", Observation.FAILOVER, List.of(QUORATE, ETCD, REDIS_CLUSTER_WITH_REPLICAS)),
+            new ClusterRow.Grown("growth"));
 
     private ClusterRows() {}
 

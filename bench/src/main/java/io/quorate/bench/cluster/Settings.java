@@ -23,6 +23,12 @@ record Settings(
         Path folder,
         Optional<JavaClients> builtClients,
         Optional<CassandraHome> builtCassandra) {
+    /// The same settings for another cluster of Quorate.
+    Settings withCluster(int otherNodes, int otherIdleTables) {
+        return new Settings(
+                launcher, otherNodes, otherIdleTables, keys, valueBytes, folder, builtClients, builtCassandra);
+    }
+
     /// @throws IOException if the clients were not built
     JavaClients javaClients() throws IOException {
         return builtClients.orElseThrow(() -> new IOException("the Java clients are not built"));
