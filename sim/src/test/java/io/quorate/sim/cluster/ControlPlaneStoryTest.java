@@ -74,7 +74,9 @@ class ControlPlaneStoryTest {
         cluster.run(2 * SECOND);
         ReplicaLog log =
                 cluster.node(killed).running().find(0).orElseThrow().replica().log();
-        assertThat(log.synced()).isPositive().isEqualTo(log.end().offset());
+        long end = log.end().offset();
+        cluster.run(SECOND / 200); // a new write may be in the middle of its sync
+        assertThat(log.synced()).isPositive().isGreaterThanOrEqualTo(end);
     }
 
     @Test
