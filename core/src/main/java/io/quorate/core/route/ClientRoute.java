@@ -156,6 +156,10 @@ final class ClientRoute implements Route {
         if (leads == null) return false;
         long now = router.nowNanos();
         if (leads.epoch() <= pending.refusedEpoch && now < pending.againNanos) return false;
+        if (router.seemsEnded(leads.process())) { // if it were sent, a write would be uncertain
+            pending.refusal = notWritten(router.name(leads.process().node()) + " has gone");
+            return false;
+        }
         Link link = router.linkTo(leads.process());
         if (link == null || !link.hasRoom(pending.bytes)) return false;
         Session session = null;
@@ -238,7 +242,7 @@ final class ClientRoute implements Route {
                 session.answered(pending, true);
                 finish(pending, Reply.error("UNCERTAIN the write may or may not be applied: " + why));
             } else {
-                pending.refusal = Reply.error("TRYAGAIN nothing was written: " + why);
+                pending.refusal = notWritten(why);
                 if (isLedAnew(pending) && ++pending.lostCount < LOST_MAX) {
                     pending.untilNanos = router.nowNanos() + config.patience().toNanos();
                 }
@@ -247,6 +251,10 @@ final class ClientRoute implements Route {
         }
         askAgain(session, again);
         drain();
+    }
+
+    private static Reply notWritten(String why) {
+        return Reply.error("TRYAGAIN nothing was written: " + why);
     }
 
     /// True if the partition has a newer epoch than the one for which a request was sent.

@@ -197,8 +197,7 @@ public final class Router implements Elsewhere, Passenger {
         // A restarted node may believe that it still leads: its former process takes no requests.
         boolean isFormerSelf = target.node().equals(self.node()) && !target.equals(self);
         if (isFormerSelf && rules.hold(Rule.FORMER_SELF_IS_NOT_ASKED)) return null;
-        // A request that is not sent is certainly not carried out.
-        if (leaders.hasEnded(target) || seemsEnded(target)) return null;
+        if (leaders.hasEnded(target)) return null; // a request that is not sent is certainly not carried out
         Link known = links.get(target.node());
         if (known != null) {
             long start = known.name().target().start();

@@ -271,6 +271,14 @@ class ClientRouteTest {
     }
 
     @Test
+    void aWriteForALeaderThatSeemsToHaveEndedIsRefusedIfNoSuccessorComes() {
+        hand.refusing.add(new ProcessId(new NodeId(2), 1));
+        hand.ask(A, "SET a 1").advance(RouteConfig.DEFAULT.patience().plusSeconds(1));
+        assertThat(hand.news()).isEmpty();
+        assertThat(hand.heard).containsExactly("TRYAGAIN nothing was written: node 2 has gone");
+    }
+
+    @Test
     void eachLeaderWhoseReignIsOverHasAMomentToAnswerARead() {
         Duration moment = RouteConfig.DEFAULT.reignOverAfter();
         hand.ask(A, "GET a").lead(A, 2, 3).advance(moment.plus(AGAIN.multipliedBy(2)));
