@@ -29,6 +29,14 @@ class SpareMemoryTest {
     }
 
     @Test
+    void allResidentMemoryCountsIfMappedFilesAreNotReportedApart(@TempDir Path proc) throws IOException {
+        Files.writeString(Files.createDirectory(proc.resolve("self")).resolve("status"), "VmRSS:\t 716800 kB\n");
+        Files.writeString(proc.resolve("meminfo"), "MemTotal: 8192000 kB\nMemAvailable: 5120000 kB\n");
+        long spare = new SpareMemory(proc, 1_000 * MIB, 40 * MIB).bytes(500 * MIB, 0);
+        assertThat(spare).isEqualTo(300 * MIB);
+    }
+
+    @Test
     void aFailedReadTakesNothingFromTheCache(@TempDir Path proc) throws IOException {
         Files.createFile(proc.resolve("meminfo"));
         assertThat(new SpareMemory(proc, 1_000 * MIB, 40 * MIB).bytes(500 * MIB, 10 * MIB))
