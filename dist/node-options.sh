@@ -119,7 +119,7 @@ node_options() {
     # detection is off, because it takes 3 % of the processor time; the tests track every buffer instead.
     jvm="$jvm $collector $sizes -Dquorate.memory=${memory}m -XX:+ExitOnOutOfMemoryError"
     jvm="$jvm -Dio.netty.leakDetection.level=disabled"
-    # Less inlining saves most of the time that a new node compiles, and makes it no slower.
+    # Less inlining shortens the time that a new node compiles, and makes the node no slower.
     jvm="$jvm -XX:FreqInlineSize=120 -XX:InlineSmallCode=800"
     # Memory that RocksDB has freed goes back to the system, where the row cache can take it.
     if [ -r /proc/self/status ]; then jvm="$jvm -XX:TrimNativeHeapInterval=10000"; fi

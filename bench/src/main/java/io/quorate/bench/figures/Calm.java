@@ -17,7 +17,7 @@ public final class Calm {
 
     private Calm() {}
 
-    /// @param servers those that are not measured
+    /// @param servers the servers that are not measured
     public static void await(Collection<ServerProcess> servers) throws IOException {
         Duration before = cpuTime(servers);
         for (int step = 0; step < STEPS_MAX && !servers.isEmpty(); step++) {

@@ -191,7 +191,7 @@ final class ControlPlane {
     void turnEnded() {
         if (leaving.removeIf(partition -> !isLeaving(partition))) report();
         marks.turnEnded();
-        // A new controller decides at once: the former one may have led other partitions, too.
+        // A new controller decides at once: the former controller's node may have led other partitions.
         isDecisionDue |= system.isServing() && !wasServing;
         wasServing = system.isServing();
         if (!isDecisionDue || !system.isSettled()) return;

@@ -20,7 +20,7 @@ final class ChangeTable {
     private int count;
     /// Places of the changes that replaced another change, ascending.
     private int[] replacing = {};
-    /// For each of these, the content of the slot before it.
+    /// Former content of the slot, for each place in [#replacing].
     private long[] replaced = {};
 
     private int replacedCount;

@@ -27,7 +27,7 @@ public final class Records {
     private final ByteSink encoded;
     private final @Nullable WriteSet large;
     private long[] lsns;
-    /// Where each record begins in the array.
+    /// Offset of each record in the array.
     private int[] starts;
 
     private int count;
@@ -39,17 +39,17 @@ public final class Records {
         this.large = large;
     }
 
-    /// No records yet.
+    /// An empty array.
     Records() {
         this(FIRST_BYTES, FIRST_RECORDS, null);
     }
 
-    /// No records yet, and room for a few more than are here.
+    /// An empty array, with room for an eighth more records than this array has.
     Records next() {
         return new Records(FIRST_BYTES + encoded.size() + encoded.size() / 8, FIRST_RECORDS + count + count / 8, null);
     }
 
-    /// One record, which is kept and not copied.
+    /// A single record that is not encoded. The write set is kept, not copied.
     public static Records ofOne(long lsn, WriteSet writeSet) {
         var records = new Records(0, 1, writeSet);
         records.lsns[records.count++] = lsn;

@@ -22,7 +22,7 @@ final class DirectSend {
 
     /// An empty buffer for the next call of [#send].
     ByteBuf buffer() {
-        // A long line may have made it grow, or a bug have released it.
+        // The buffer grows with a long line, and is released after a bug in the encoder.
         if (buffer.refCnt() == 0 || buffer.capacity() > 2 * Outlet.WRITE_BYTES) buffer = Unpooled.buffer(BYTES_MAX);
         return buffer.clear();
     }
