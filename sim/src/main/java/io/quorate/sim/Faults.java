@@ -12,6 +12,9 @@ import java.util.Map;
 
 /// The faults of a storm on a single node, one at a time.
 final class Faults {
+    /// Longest time from an answer until the log has noted that it is synced up to there, on a slow disk too.
+    private static final long NOTE_NANOS = 3_000_000_000L;
+
     private final Run run;
     private final SingleNode node;
     private final Workload workload;
@@ -142,13 +145,20 @@ final class Faults {
     /// Flips a synced bit while the node is down: recovery must refuse the log, or not need the bit.
     private void rot() throws DamagedLogException {
         // The log notes a second after the last write how far it is synced: rot before that may pass for a torn tail.
+        // On a slow store, requests are answered long after the clients have stopped.
         workload.setOpen(false);
-        runFor(5_000_000_000L);
+        runFor(2_000_000_000L);
+        long answerCount;
+        do {
+            answerCount = answers.answerCount();
+            runFor(NOTE_NANOS);
+        } while (answers.answerCount() > answerCount);
         boolean wasUp = node.isUp();
         crash("a bit rots", chance.oneIn(2));
+        boolean isNoted = wasUp && answers.answerCount() == answerCount;
         List<Map.Entry<String, Long>> places = node.disk().somewhereWritten();
         List<Runnable> repairs = new ArrayList<>();
-        if (wasUp && !places.isEmpty()) repairs.addAll(node.disk().flipBit(chance.oneOf(places)));
+        if (isNoted && !places.isEmpty()) repairs.addAll(node.disk().flipBit(chance.oneOf(places)));
         workload.setOpen(true);
         try {
             node.start();

@@ -16,6 +16,7 @@ final class LossWindow {
     /// Oldest first, and so ordered by `writtenLsn`.
     private final ArrayDeque<Answered> open = new ArrayDeque<>();
 
+    private long answerCount;
     private long brokenWatchCount;
 
     /// @param isBuffered true if the node answers before it syncs; otherwise no answer is ever lost
@@ -27,10 +28,16 @@ final class LossWindow {
     ///
     /// @param log the node's commit log
     void answered(Exchange exchange, Reply reply, CommitLog log) {
+        answerCount++;
         if (reply instanceof Reply.NullArray && log.syncedLsn() < log.appendedLsn()) brokenWatchCount++;
         if (!isBuffered) return;
         synced(log.syncedLsn());
         if (log.writtenLsn() > log.syncedLsn()) open.add(new Answered(log.writtenLsn(), exchange));
+    }
+
+    /// Number of answers that were given so far.
+    long answerCount() {
+        return answerCount;
     }
 
     /// Transactions that were refused because a watched key had changed, while some record was not synced.

@@ -31,6 +31,14 @@ class SimulationTest {
         }
     }
 
+    /// In this seed a slow store answers a write almost 5 s after the clients have stopped, just before a bit rots.
+    @Test
+    void aBitRotsOnlyAfterTheLogHadTimeToNoteTheLastAnsweredWrite() {
+        SeedResult result = Simulation.run(-3060690396174523343L);
+        assertThat(result.counts()).containsKey("a bit rots");
+        assertThat(result.violation()).isEmpty();
+    }
+
     @Test
     void freshSeedsFindNothingAndEveryRareEventHappensInSome() {
         var seeds = new SplittableRandom(System.nanoTime());
