@@ -36,6 +36,8 @@ public final class HeldReplies<R extends HeldReply> {
         ALL_SYNCED,
         CONFIRMED;
 
+        static final List<Awaited> ALL = List.of(values());
+
         static Awaited of(Ack ack, boolean isSynced) {
             return switch (ack) {
                 case LEADER -> isSynced ? LEADER_SYNCED : LEADER_WRITTEN;
@@ -115,13 +117,14 @@ public final class HeldReplies<R extends HeldReply> {
 
     /// True if no reply is held.
     public boolean isEmpty() {
-        return waiting.values().stream().allMatch(PriorityQueue::isEmpty);
+        for (PriorityQueue<R> queue : waiting.values()) if (!queue.isEmpty()) return false;
+        return true;
     }
 
     /// Sends the replies whose conditions are met. To be called after [Replica.Listener#reached()], and after a
     /// turn in which a reply was held.
     public void release() {
-        for (Awaited what : Awaited.values()) {
+        for (Awaited what : Awaited.ALL) {
             PriorityQueue<R> queue = waiting.get(what);
             Reign reign = replica.reign();
             if (queue == null || queue.isEmpty() || reign == null) continue;

@@ -12,14 +12,11 @@ import java.util.Optional;
 /// Invariant: `base <= flushed <= committed <= end`, `synced <= written <= end`. Entries above `base` are held in
 /// memory.
 public final class ReplicaLog {
-    /// An entry, and the LSN of its journal record.
-    private record Kept(Entry entry, long lsn) {}
-
     private final Journal journal;
     private final Rules rules;
     private final LossLedger ledger;
     /// Entries above `base`, without gaps.
-    private final List<Kept> kept = new ArrayList<>();
+    private final KeptEntries kept = new KeptEntries();
 
     /// The last entry that is no longer held in memory.
     private Position base = Position.START;
@@ -44,7 +41,7 @@ public final class ReplicaLog {
 
     /// End of the log: the position of its last entry.
     public Position end() {
-        return kept.isEmpty() ? base : kept.getLast().entry().position();
+        return kept.isEmpty() ? base : kept.position(kept.size() - 1);
     }
 
     /// The last entry that is not held in memory any more.
@@ -94,7 +91,7 @@ public final class ReplicaLog {
     ///
     /// @param offset offset of [#base()] or of a later entry
     public Position positionAt(long offset) {
-        return offset == base.offset() ? base : entry(offset).position();
+        return offset == base.offset() ? base : kept.position(indexOf(offset));
     }
 
     /// True if the log contains an entry, be it in memory or released.
@@ -112,7 +109,7 @@ public final class ReplicaLog {
     ///
     /// @throws ReplicaDamage if it is no longer in memory
     public Entry entry(long offset) {
-        return keptAt(offset).entry();
+        return kept.entry(indexOf(offset));
     }
 
     /// Entries from an offset on, as many as fit.
@@ -141,7 +138,8 @@ public final class ReplicaLog {
     }
 
     private void keep(Entry entry, long lsn) {
-        kept.add(new Kept(entry, lsn));
+        kept.add(entry, lsn);
+        kept.packUpTo(committed);
         history = history.with(entry.position());
         if (entry.kind() == Entry.Kind.REPLICA_SET) sets = sets.with(entry);
     }
@@ -181,10 +179,9 @@ public final class ReplicaLog {
         long bytes = 0;
         long offset = flushed;
         while (offset > base.offset()) {
-            Kept oldest = keptAt(offset);
-            bytes += oldest.entry().payload().length;
+            bytes += kept.payloadBytes(indexOf(offset));
             boolean isBehindView = offset > viewOffset && bytes <= viewBytesMax;
-            if (oldest.lsn() <= recentLsn && !isBehindView) break;
+            if (kept.lsn(indexOf(offset)) <= recentLsn && !isBehindView) break;
             offset--;
         }
         releaseUpTo(positionAt(offset));
@@ -192,15 +189,14 @@ public final class ReplicaLog {
     }
 
     private void releaseUpTo(Position newBase) {
-        int count = (int) Math.min(kept.size(), newBase.offset() - base.offset());
-        kept.subList(0, count).clear();
+        kept.removeUpTo(newBase.offset());
         base = newBase;
         history = history.truncated(base.offset());
     }
 
     /// LSN of the first entry above an offset; `next` if there is none.
     long lsnAbove(long offset, long next) {
-        return offset < end().offset() ? keptAt(offset + 1).lsn() : next;
+        return offset < end().offset() ? kept.lsn(indexOf(offset + 1)) : next;
     }
 
     /// Continues from a durable state that replaces the log up to an entry. If the log has that entry, later ones
@@ -274,7 +270,7 @@ public final class ReplicaLog {
     }
 
     private void forgetAfter(long offset) {
-        while (!kept.isEmpty() && kept.getLast().entry().offset() > offset) kept.removeLast();
+        kept.removeAbove(offset);
         history = history.cutAfter(offset);
         if (rules.hold(Rule.CUT_SET_GIVES_WAY)) sets = sets.cutAfter(offset);
     }
@@ -307,15 +303,15 @@ public final class ReplicaLog {
 
     private long reached(long from, long lsn) {
         long offset = Math.max(from, base.offset());
-        while (offset < end().offset() && keptAt(offset + 1).lsn() <= lsn) offset++;
+        while (offset < end().offset() && kept.lsn(indexOf(offset + 1)) <= lsn) offset++;
         return offset;
     }
 
-    private Kept keptAt(long offset) {
+    private int indexOf(long offset) {
         if (offset <= base.offset()) {
             throw new ReplicaDamage("L5: entry " + offset + " was released: the log continues from " + base);
         }
-        return kept.get((int) (offset - base.offset() - 1));
+        return (int) (offset - base.offset() - 1);
     }
 
     // ---- Recovery ----
@@ -363,10 +359,9 @@ public final class ReplicaLog {
     private void recover(JournalRecord.Checkpoint checkpoint) {
         Position newBase = checkpoint.base();
         Position newEnd = checkpoint.end();
-        kept.removeIf(
-                one -> one.entry().offset() <= newBase.offset() || one.entry().offset() > newEnd.offset());
-        long first =
-                kept.isEmpty() ? newEnd.offset() + 1 : kept.getFirst().entry().offset();
+        kept.removeUpTo(newBase.offset());
+        kept.removeAbove(newEnd.offset());
+        long first = kept.isEmpty() ? newEnd.offset() + 1 : kept.position(0).offset();
         history = checkpoint.history();
         sets = checkpoint.sets();
         isAdrift = first != newBase.offset() + 1;
@@ -397,9 +392,9 @@ public final class ReplicaLog {
     @Override
     public String toString() {
         var text = new StringBuilder("log [");
-        for (Kept one : kept) {
-            text.append(one.entry());
-            long unsynced = one.lsn() - journal.syncedLsn();
+        for (int i = 0; i < kept.size(); i++) {
+            text.append(kept.entry(i));
+            long unsynced = kept.lsn(i) - journal.syncedLsn();
             if (unsynced > 0) text.append('+').append(unsynced);
             text.append(' ');
         }
