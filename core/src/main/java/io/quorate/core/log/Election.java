@@ -188,6 +188,8 @@ public final class Election {
     private void consent(NodeId from, Message.PreVote ask, long nowNanos) {
         if (isLeading() || nowNanos - heardNanos < config.timeoutNanos()) return;
         peers.send(from, new Message.PreVoted(ask.epoch(), ask.round(), replica.promised()));
+        // Two voters that ask each other at once would split the vote: the one with the higher number gives way.
+        if (from.compareTo(self) < 0) consents.clear();
     }
 
     private void consented(NodeId from, Message.PreVoted answer, long nowNanos) {
@@ -201,8 +203,8 @@ public final class Election {
     private void standWithConsent(long nowNanos) {
         boolean isWanted = consents.size() >= majority() || !rules.hold(Rule.PRE_VOTE_BEFORE_EPOCH);
         if (!isWanted) return;
-        // Two voters often split the first vote after their leader has ended, so that vote has a short time-out. Later
-        // votes have the usual time-out: on a slow network a short one would split them all.
+        // The first vote after a leader's end is the most likely to split, so it has a short time-out. Later votes
+        // have the usual time-out: on a slow network a short one would split them all.
         bePatient(nowNanos);
         isLeaderGone = false;
         candidate.stand(Math.max(replica.promised(), newestHeard) + 1);

@@ -105,6 +105,21 @@ class VoteStoryTest implements RuleStories {
     }
 
     @Test
+    void twoVotersThatAskEachOtherAtOnceDoNotSplitTheVote() {
+        cluster.elect(1);
+        cluster.isolate(1);
+        cluster.losePatience(2);
+        cluster.losePatience(3);
+        cluster.deliver(2, 3, Message.PreVote.class);
+        cluster.deliver(3, 2, Message.PreVote.class);
+        cluster.deliver(2, 3, Message.PreVoted.class);
+        cluster.deliver(3, 2, Message.PreVoted.class);
+        cluster.settle();
+        assertThat(two.served).containsExactly(2L);
+        assertThat(three.election().leader()).contains(new NodeId(2));
+    }
+
+    @Test
     void whoeverIsElectedFetchesWhatItsLogLacks() {
         cluster.elect(1);
         cluster.isolate(3);

@@ -92,6 +92,13 @@ final class NodeCluster {
         machine(number).isUp = false;
     }
 
+    /// Ends a process while its machine runs, so that the other nodes are told at once.
+    void kill(int number) {
+        crash(number);
+        ProcessId ended = machine(number).setup.newcomer().process();
+        for (Machine other : machines.values()) other.schedule(FRAME_NANOS, () -> other.node.ended(ended));
+    }
+
     /// Starts the next process of a node, after a power failure.
     void restart(int number) {
         Machine former = machine(number);

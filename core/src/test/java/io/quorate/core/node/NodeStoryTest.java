@@ -129,6 +129,20 @@ class NodeStoryTest {
         assertThat(leaders(other)).doesNotContain(id(former));
     }
 
+    /// All nodes tick at the same moments, as on one machine: the two others often ask for votes together.
+    @Test
+    void aKilledControllerIsReplacedInOneVote() {
+        runUntilServing();
+        for (int kill = 0; kill < 20; kill++) {
+            int former = controller(1);
+            cluster.kill(former);
+            cluster.run(Duration.ofMillis(150));
+            assertThat(cluster.isServing()).as("after kill %d", kill).isTrue();
+            cluster.restart(former);
+            cluster.run(Duration.ofSeconds(2));
+        }
+    }
+
     @Test
     void aRestartedNodeIntroducesItsNewProcessAndKeepsItsCopies() {
         runUntilServing();
