@@ -19,11 +19,13 @@ record Vitals(long residentBytes, long machineBytes, long diskFreeBytes, Optiona
 
     /// Reads all figures. Blocks on the disk.
     static Vitals read(Path folder, Optional<StoreEstimates> store) throws IOException {
-        return new Vitals(
-                bytes(STATUS, "VmRSS:"),
-                bytes(MEMORY, "MemTotal:"),
-                Files.getFileStore(folder).getUsableSpace(),
-                store);
+        return new Vitals(bytes(STATUS, "VmRSS:"), bytes(MEMORY, "MemTotal:"), usableBytes(folder), store);
+    }
+
+    /// Asks the folder itself: to find its file store reads the table of all mounts.
+    private static long usableBytes(Path folder) throws IOException {
+        long bytes = folder.toFile().getUsableSpace();
+        return bytes > 0 ? bytes : Files.getFileStore(folder).getUsableSpace(); // 0 may stand for an error
     }
 
     private static long bytes(Path file, String label) {

@@ -20,6 +20,9 @@ final class ControlLoop {
         void send(NodeId to, ControlMessage message);
     }
 
+    /// A lull takes at most this part of the time for a takeover, the shortest wait while all nodes are heard.
+    private static final int LULL_PARTS = 10;
+
     private final NodeConfig config;
     private final Rules rules;
     private final SystemPartition system;
@@ -32,6 +35,8 @@ final class ControlLoop {
     private ReportBoard board = new ReportBoard();
     private final Learners learners = new Learners();
     private long epoch;
+    /// A decision looks at every partition, so a cluster in which nothing changes gets fewer.
+    private final Lull lull;
 
     /// @param levels the [io.quorate.core.identity.FeatureLevel] of the process that runs on a node now
     ControlLoop(
@@ -41,11 +46,13 @@ final class ControlLoop {
         this.rules = rules;
         this.system = system;
         this.messenger = messenger;
+        lull = new Lull(config.controller().takeOverNanos() / LULL_PARTS);
     }
 
     /// Learns of newer metadata, whoever leads `system`.
     void changed(Metadata before, Metadata after) {
         learners.changed(before, after);
+        lull.end();
     }
 
     /// Takes a leader's report on its partitions, and acknowledges it even if it was known before.
@@ -53,6 +60,7 @@ final class ControlLoop {
         if (!system.isServing() || system.epoch() != reported.epoch()) return;
         takeOffice(system.epoch());
         board.take(from, reported);
+        lull.end();
         messenger.send(from, new ControlMessage.Noted(reported.epoch(), reported.number()));
     }
 
@@ -73,6 +81,8 @@ final class ControlLoop {
             system.founding().ifPresent(system::append);
             return;
         }
+        boolean areAllHeard = suspected.isEmpty() && unheard.isEmpty();
+        if (controller != null && areAllHeard && lull.lasts(nowNanos)) return;
         if (controller == null) controller = new Controller(config.controller(), rules, nowNanos);
         Decisions decisions = controller.decide(
                 nowNanos, metadata, new Observations(suspected, ended, board.reportsBut(unheard, learners)));
@@ -82,6 +92,10 @@ final class ControlLoop {
         for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);
         Optional<ReplicaSet> voters = controller.nextVoters(ReplicaSet.of(system.voters()), metadata);
         voters.ifPresent(set -> system.changeVoters(set.nodes()));
+        boolean isNothingDue =
+                decisions.changes().isEmpty() && decisions.handOvers().isEmpty() && voters.isEmpty();
+        if (areAllHeard && isNothingDue) lull.begin(nowNanos);
+        else lull.end();
     }
 
     /// True if a change removes a node that still votes here. It must lose its vote first, or the voters might lose

@@ -160,8 +160,7 @@ final class ControlPlane {
 
     private void tick() {
         introduce();
-        retirees.tick();
-        retirees.dropEnded(system.metadata().placements());
+        retirees.tick(system.metadata().placements());
         dismiss();
         watchLeaving();
         skewMicros = membership.skewMicros(setup.config().quorum().skewMax().toMillis() * MICROS_PER_MILLI);

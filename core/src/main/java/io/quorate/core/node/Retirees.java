@@ -19,10 +19,14 @@ final class Retirees {
     /// @param isDone whether everything was dropped since then
     private record Retiree(long epoch, long heardCount, long sinceNanos, boolean isDone) {}
 
+    /// Time between two searches for copies of ended partitions, while the metadata stays the same.
+    private static final long SEARCH_NANOS = 1_000_000_000;
+
     private final NodeEnv env;
     private final Replicas replicas;
     private final LongPredicate hasMetadataUntil;
     private final SortedMap<PartitionId, Retiree> retirees = new TreeMap<>();
+    private final Lull searches = new Lull(SEARCH_NANOS);
 
     /// @param hasMetadataUntil whether this node's metadata contains every decision made before a moment of its
     ///     monotonic clock
@@ -43,8 +47,9 @@ final class Retirees {
     }
 
     /// Checks again: a leader that does not know the decision yet may have sent something.
-    void tick() {
+    void tick(Placements placements) {
         retirees.replaceAll(this::retire);
+        if (!searches.lasts(env.monotonicNanos())) dropEnded(placements);
     }
 
     private Retiree retire(PartitionId id, Retiree known) {
@@ -78,11 +83,13 @@ final class Retirees {
     /// No epoch is assigned in such a partition any more. The replica's next own epoch is newer than all others,
     /// and ends the reign if this node leads.
     void dropEnded(Placements placements) {
+        searches.begin(env.monotonicNanos());
         retirees.keySet().removeIf(placements::hasEnded);
         replicas.forEachReplica((hosted, code) -> {
             var id = PartitionId.of(code);
-            if (!isEmpty(hosted) && placements.hasEnded(id))
-                retire(hosted, id, hosted.replica().promised() + 1);
+            if (!placements.hasEnded(id) || isEmpty(hosted)) return;
+            retire(hosted, id, hosted.replica().promised() + 1);
+            searches.end();
         });
     }
 }
