@@ -18,11 +18,11 @@ import java.util.Optional;
 
 /// Measurements of a store other than its speed.
 enum Observation {
-    /// Processor time and memory without requests.
+    /// Processor time and memory without requests, a minute after the last one.
     IDLE {
         @Override
         List<Figure> of(Store store, int kills) throws IOException {
-            sleep(SETTLED);
+            sleep(IDLE_AFTER);
             Duration before = cpuTime(store);
             sleep(IDLE_WINDOW);
             Duration used = cpuTime(store).minus(before);
@@ -145,6 +145,7 @@ enum Observation {
     /// Time for a newly loaded store to finish compilation, writes to files and garbage collection.
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
+    private static final Duration IDLE_AFTER = Duration.ofMinutes(1);
     private static final Duration IDLE_WINDOW = Duration.ofSeconds(20);
 
     private static final int ANSWER_MILLIS = 10_000;
