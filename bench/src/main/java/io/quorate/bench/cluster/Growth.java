@@ -1,5 +1,6 @@
 package io.quorate.bench.cluster;
 
+import java.util.Optional;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
@@ -16,6 +17,11 @@ final class Growth {
     /// Most processor time of a write in a larger cluster, as a multiple of that in the usual cluster.
     private static final double FACTOR_MAX = 1.15;
 
+    /// Largest share of the compilers in the processor time of a window that counts.
+    private static final double COMPILING_SHARE_MAX = 0.05;
+
+    private static final int WINDOWS_PER_SAMPLE_MAX = 10;
+
     private static final Shape USUAL = new Shape(3, 0);
     private static final List<Shape> LARGER = List.of(new Shape(7, 0), new Shape(3, 15));
     private static final Load WRITES = new Load(Load.Operation.WRITE, 64, 1);
@@ -28,9 +34,14 @@ final class Growth {
         }
     }
 
-    /// Measures the processor time of a write in a cluster, in seconds per million.
+    /// Measures the processor time of a write in a cluster, in seconds per million; NaN if that failed.
     interface Cost {
         double of(Shape shape) throws IOException;
+    }
+
+    /// Measures one window.
+    interface Window {
+        Sample measure(int number) throws IOException;
     }
 
     private Growth() {}
@@ -56,14 +67,30 @@ final class Growth {
             // Each node compiles the same code for itself.
             Duration warmUp = options.warmUp().multipliedBy(shape.nodes());
             if (!warmUp.isZero()) store.measure(WRITES, Duration.ZERO, warmUp, 0);
-            List<Sample> samples = new ArrayList<>();
-            for (int repeat = 0; repeat < options.repeats(); repeat++) {
-                samples.add(store.measure(WRITES, Duration.ZERO, options.window(), repeat));
+            Optional<Series> series = steady(
+                    number -> store.measure(WRITES, Duration.ZERO, options.window(), number), options.repeats());
+            if (series.isEmpty()) {
+                progress.println(shape.text() + ": no figure, the machine was busy or the nodes still compiled");
+                return Double.NaN;
             }
-            var series = new Series(samples);
-            if (!series.errors().isEmpty()) throw new IOException(shape.text() + ": errors " + series.errors());
-            progress.print(Figures.threads(shape.text(), series));
-            return series.median(Sample::cpuSecondsPerMillion);
+            progress.print(Figures.threads(shape.text(), series.get()));
+            return series.get().median(Sample::cpuSecondsPerMillion);
         }
+    }
+
+    /// Windows in which the machine was quiet and the nodes had compiled their code. The clusters do not take turns,
+    /// so any other window would make one of them look worse than the others.
+    ///
+    /// @return empty if too few windows were steady
+    /// @throws IOException if a window has errors
+    static Optional<Series> steady(Window window, int count) throws IOException {
+        List<Sample> samples = new ArrayList<>();
+        for (int number = 0; number < count * WINDOWS_PER_SAMPLE_MAX && samples.size() < count; number++) {
+            Sample sample = window.measure(number);
+            if (!sample.errors().isEmpty()) throw new IOException("errors in the row growth: " + sample.errors());
+            double compiling = sample.threads().getOrDefault("JIT", 0.0) / sample.cpuSecondsPerMillion();
+            if (!sample.isDisturbed() && compiling <= COMPILING_SHARE_MAX) samples.add(sample);
+        }
+        return samples.size() < count ? Optional.empty() : Optional.of(new Series(samples));
     }
 }
