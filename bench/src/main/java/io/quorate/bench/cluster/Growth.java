@@ -1,6 +1,5 @@
 package io.quorate.bench.cluster;
 
-import java.util.Optional;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Measures how the processor time of a write grows with the number of nodes and of partitions. Three clusters of
 /// Quorate run one after the other.
@@ -67,8 +67,8 @@ final class Growth {
             // Each node compiles the same code for itself.
             Duration warmUp = options.warmUp().multipliedBy(shape.nodes());
             if (!warmUp.isZero()) store.measure(WRITES, Duration.ZERO, warmUp, 0);
-            Optional<Series> series = steady(
-                    number -> store.measure(WRITES, Duration.ZERO, options.window(), number), options.repeats());
+            Optional<Series> series =
+                    steady(number -> store.measure(WRITES, Duration.ZERO, options.window(), number), options.repeats());
             if (series.isEmpty()) {
                 progress.println(shape.text() + ": no figure, the machine was busy or the nodes still compiled");
                 return Double.NaN;

@@ -1,14 +1,14 @@
 package io.quorate.bench.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class GrowthTest {
