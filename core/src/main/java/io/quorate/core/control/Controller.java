@@ -57,6 +57,12 @@ public final class Controller {
         return new Round(nowNanos, metadata, seen).decisions();
     }
 
+    /// Takes the place of a decision that is left out, because all nodes are alive and nothing has changed since the
+    /// last one. A leader that served then has served until now.
+    public void skip(long nowNanos) {
+        reigns.observeSame(nowNanos);
+    }
+
     /// The next change to the voters on the log of `system`, based on what the last decision has seen. The aim is
     /// up to five nodes in different zones. It is an entry of that log itself, hence no [Change].
     ///

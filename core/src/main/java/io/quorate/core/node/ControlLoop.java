@@ -82,7 +82,10 @@ final class ControlLoop {
             return;
         }
         boolean areAllHeard = suspected.isEmpty() && unheard.isEmpty();
-        if (controller != null && areAllHeard && lull.lasts(nowNanos)) return;
+        if (controller != null && areAllHeard && lull.lasts(nowNanos)) {
+            controller.skip(nowNanos);
+            return;
+        }
         if (controller == null) controller = new Controller(config.controller(), rules, nowNanos);
         Decisions decisions = controller.decide(
                 nowNanos, metadata, new Observations(suspected, ended, board.reportsBut(unheard, learners)));

@@ -142,6 +142,17 @@ class ControllerTimesTest {
     }
 
     @Test
+    void aLeaderHasServedWhileDecisionsWereLeftOut() {
+        nextEpoch();
+        decide();
+        now += TAKE_OVER / 2;
+        controller.skip(now);
+        long lastServed = now++;
+        serves = false;
+        assertThat(nextEpoch() - lastServed).isEqualTo(TAKE_OVER);
+    }
+
+    @Test
     void timeWithoutALivingMajorityIsNotCounted() {
         nextEpoch();
         serves = false;

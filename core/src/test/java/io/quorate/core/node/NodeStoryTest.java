@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Complete nodes that form a cluster, fail, return, join and leave.
 class NodeStoryTest {
@@ -201,6 +203,17 @@ class NodeStoryTest {
         assertThat(replicas(cluster.metadata(1))).contains(id(4));
         assertCopiesAreWhereTheMetadataSay(4);
         assertThat(cluster.isServing()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 250, 500, 750})
+    void aControllerThatHadNothingToDoActsOnAChangeAtOnce(int laterMillis) {
+        runUntilServing();
+        cluster.join(4);
+        cluster.run(LONG.plusMillis(laterMillis));
+        cluster.node(4).members().ask(new Rearrangement.Add("n4"), _ -> {});
+        assertThat(cluster.runUntil(now -> now.metadata(1).isInvolved(id(4)), A_WHILE))
+                .isLessThanOrEqualTo(Duration.ofMillis(300));
     }
 
     @Test
