@@ -16,6 +16,8 @@ record Figure(String name, double value, String unit, double most) {
 
     /// The target as the table shows it.
     String aim() {
-        return name + " <= " + Figures.plain(most) + " " + unit + (isMet() ? " met" : " MISSED");
+        String verdict = isMet() ? "met" : "MISSED";
+        return name + " <= " + Figures.plain(most) + " " + unit + " "
+                + (Double.isNaN(value) ? "NOT MEASURED" : verdict);
     }
 }

@@ -55,7 +55,8 @@ final class Growth {
         double usual = cost.of(USUAL);
         List<Figure> figures = new ArrayList<>();
         for (Shape shape : LARGER) {
-            figures.add(new Figure("CPU of a write with " + shape.text(), cost.of(shape) / usual, "x", FACTOR_MAX));
+            double factor = Double.isNaN(usual) ? Double.NaN : cost.of(shape) / usual;
+            figures.add(new Figure("CPU of a write with " + shape.text(), factor, "x", FACTOR_MAX));
         }
         return figures;
     }

@@ -24,7 +24,8 @@ class GrowthTest {
     @Test
     void withoutAFigureForTheUsualClusterNoAimIsMet() throws IOException {
         assertThat(Growth.figures(shape -> shape.equals(new Growth.Shape(3, 0)) ? Double.NaN : 1))
-                .noneMatch(Figure::isMet);
+                .noneMatch(Figure::isMet)
+                .allMatch(figure -> figure.aim().endsWith("NOT MEASURED"));
     }
 
     @Test
