@@ -189,7 +189,7 @@ public final class Election {
         if (isLeading() || nowNanos - heardNanos < config.timeoutNanos()) return;
         peers.send(from, new Message.PreVoted(ask.epoch(), ask.round(), replica.promised()));
         // Two voters that ask each other at once would split the vote: the one with the higher number gives way.
-        if (from.compareTo(self) < 0) consents.clear();
+        if (from.compareTo(self) < 0 && rules.hold(Rule.HIGHER_VOTER_GIVES_WAY)) consents.clear();
     }
 
     private void consented(NodeId from, Message.PreVoted answer, long nowNanos) {

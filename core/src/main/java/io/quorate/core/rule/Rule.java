@@ -108,6 +108,8 @@ public enum Rule {
     VOTE_NAMES_PROCESS(Part.LOG, "a restarted candidate gets the votes of its former process"),
     /// Before a candidate stands for an epoch, a majority must miss its leader.
     PRE_VOTE_BEFORE_EPOCH(Part.LOG, "no pre-vote (a rejoining node unseats a healthy leader: a liveness check)"),
+    /// Of two voters that ask each other for consent at once, the one with the higher number gives way.
+    HIGHER_VOTER_GIVES_WAY(Part.LOG, "two voters that ask at once split the vote (a liveness check)"),
     /// If epochs are won by vote, a leader that hears no majority steps down.
     LEADER_HEARS_MAJORITY(Part.LOG, "a deaf leader goes on"),
     /// A snapshot contains the replica set that is in force at its last entry.

@@ -105,6 +105,7 @@ class VoteStoryTest implements RuleStories {
     }
 
     @Test
+    @Needs(Rule.HIGHER_VOTER_GIVES_WAY)
     void twoVotersThatAskEachOtherAtOnceDoNotSplitTheVote() {
         cluster.elect(1);
         cluster.isolate(1);

@@ -179,6 +179,7 @@ public final class ClusterSimulation {
         tests.put(Rule.GIVEN_UP_LEASE_IS_OVER, "LeaseStoryTest.aLeaseThatWasGivenUpProvesNothing");
         tests.put(Rule.VOTE_NAMES_PROCESS, "VoteStoryTest.aVoteForAProcessIsNoneForTheNextOneOnItsNode");
         tests.put(Rule.PRE_VOTE_BEFORE_EPOCH, "VoteStoryTest.aNodeThatReturnsDoesNotUnseatAHealthyLeader");
+        tests.put(Rule.HIGHER_VOTER_GIVES_WAY, "VoteStoryTest.twoVotersThatAskEachOtherAtOnceDoNotSplitTheVote");
         tests.put(Rule.LEADER_HEARS_MAJORITY, "VoteStoryTest.aDeafLeaderStepsDownAndAnotherOneIsFound");
         tests.put(Rule.SNAPSHOT_CARRIES_SETS, "VoteStoryTest.aSnapshotCarriesTheReplicaSet");
         tests.put(

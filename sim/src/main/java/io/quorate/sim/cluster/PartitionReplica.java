@@ -113,7 +113,13 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     private Election elect(Voting voting, Peers peers, Rules rules) {
         var vote = new Election(
-                self.node(), replica, peers, voting.config(), voting.random(), rules, surroundings.nowNanos());
+                self.node(),
+                replica,
+                peers,
+                voting.config(),
+                voting.random(),
+                voting.rules(rules),
+                surroundings.nowNanos());
         vote.setLearners(voting.everybody());
         return vote;
     }

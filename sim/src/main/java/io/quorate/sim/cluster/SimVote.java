@@ -28,6 +28,8 @@ final class SimVote {
     private final ElectionConfig config;
     /// Mean number of looks until the voters change.
     private final int whim;
+    /// See [Voting#givesWay()].
+    private final boolean givesWay;
 
     private boolean isCalm;
 
@@ -44,11 +46,13 @@ final class SimVote {
         config = new ElectionConfig(
                 Duration.ofMillis(timeoutMillis), Duration.ofMillis(chance.between(20, timeoutMillis / 3)));
         whim = (int) chance.between(5, 100);
+        // Not from the chance of the rest: known seeds keep their runs.
+        givesWay = new Chance(timeoutMillis).oneIn(2);
     }
 
     /// A node's part in the vote.
     Voting voting(List<NodeId> everybody) {
-        return new Voting(partition, founders, everybody, config, new SplittableRandom(chance.next()));
+        return new Voting(partition, founders, everybody, config, new SplittableRandom(chance.next()), givesWay);
     }
 
     void begin() {
