@@ -216,6 +216,20 @@ class NodeStoryTest {
                 .isLessThanOrEqualTo(Duration.ofMillis(300));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 250, 500, 750})
+    void aControllerThatHadNothingToDoReplacesASilentLeaderWithinASecond(int laterMillis) {
+        runUntilServing();
+        cluster.run(LONG.plusMillis(laterMillis));
+        int controller = controller(1);
+        NodeId silent = leaders(1).stream()
+                .filter(node -> !node.equals(id(controller)))
+                .findFirst()
+                .orElseThrow();
+        cluster.crash((int) silent.value());
+        assertThat(cluster.runUntil(NodeCluster::isServing, A_WHILE)).isLessThanOrEqualTo(Duration.ofSeconds(1));
+    }
+
     @Test
     void aNewControllerMovesReplicasToo() {
         runUntilServing();
