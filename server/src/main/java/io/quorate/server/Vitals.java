@@ -22,7 +22,7 @@ record Vitals(long residentBytes, long machineBytes, long diskFreeBytes, Optiona
         return new Vitals(bytes(STATUS, "VmRSS:"), bytes(MEMORY, "MemTotal:"), usableBytes(folder), store);
     }
 
-    /// Asks the folder itself: to find its file store reads the table of all mounts.
+    /// Free bytes on a folder's disk. `Files.getFileStore` is slow: it reads the table of all mounts.
     private static long usableBytes(Path folder) throws IOException {
         long bytes = folder.toFile().getUsableSpace();
         return bytes > 0 ? bytes : Files.getFileStore(folder).getUsableSpace(); // 0 may stand for an error

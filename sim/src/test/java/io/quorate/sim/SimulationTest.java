@@ -33,7 +33,7 @@ class SimulationTest {
 
     /// In this seed a slow store answers a write almost 5 s after the clients have stopped, just before a bit rots.
     @Test
-    void aBitRotsOnlyAfterTheLogHadTimeToNoteTheLastAnsweredWrite() {
+    void aLateAnswerBeforeTheFaultOfRotIsNotLost() {
         SeedResult result = Simulation.run(-3060690396174523343L);
         assertThat(result.counts()).containsKey("a bit rots");
         assertThat(result.violation()).isEmpty();

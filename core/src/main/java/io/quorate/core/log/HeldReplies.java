@@ -36,7 +36,7 @@ public final class HeldReplies<R extends HeldReply> {
         ALL_SYNCED,
         CONFIRMED;
 
-        static final List<Awaited> ALL = List.of(values());
+        static final List<Awaited> VALUES = List.of(values());
 
         static Awaited of(Ack ack, boolean isSynced) {
             return switch (ack) {
@@ -124,7 +124,7 @@ public final class HeldReplies<R extends HeldReply> {
     /// Sends the replies whose conditions are met. To be called after [Replica.Listener#reached()], and after a
     /// turn in which a reply was held.
     public void release() {
-        for (Awaited what : Awaited.ALL) {
+        for (Awaited what : Awaited.VALUES) {
             PriorityQueue<R> queue = waiting.get(what);
             Reign reign = replica.reign();
             if (queue == null || queue.isEmpty() || reign == null) continue;

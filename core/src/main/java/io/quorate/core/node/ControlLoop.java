@@ -20,7 +20,7 @@ final class ControlLoop {
         void send(NodeId to, ControlMessage message);
     }
 
-    /// A lull takes at most this part of the time for a takeover, the shortest wait while all nodes are heard.
+    /// Lulls that fit into the time limit of a takeover. With the default limit, a lull lasts a second.
     private static final int LULL_PARTS = 10;
 
     private final NodeConfig config;
