@@ -7,13 +7,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Parses scores: all that C's `strtod` accepts, without surrounding text or leading space.
 final class Scores {
-    private static final Pattern DECIMAL = Pattern.compile("[-+]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]+)?");
+    /// The quantifiers are possessive: otherwise the time to refuse many digits with a letter behind them would grow
+    /// with the square of their number.
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?([0-9]++\\.?+[0-9]*+|\\.[0-9]++)([eE][-+]?[0-9]++)?");
+
     private static final Pattern HEXADECIMAL =
-            Pattern.compile("[-+]?0[xX]([0-9a-fA-F]+\\.?[0-9a-fA-F]*|\\.[0-9a-fA-F]+)([pP][-+]?[0-9]+)?");
+            Pattern.compile("[-+]?0[xX]([0-9a-fA-F]++\\.?+[0-9a-fA-F]*+|\\.[0-9a-fA-F]++)([pP][-+]?[0-9]++)?");
     private static final Pattern INFINITE = Pattern.compile("[-+]?inf(inity)?", Pattern.CASE_INSENSITIVE);
 
     /// Whole numbers of so many digits are doubles without rounding.
     private static final int EXACT_DIGITS_MAX = 15;
+
+    /// Numbers of so many digits are in range, unless they have an exponent.
+    private static final int PLAIN_DIGITS_MAX = 300;
 
     private Scores() {}
 
@@ -26,10 +32,24 @@ final class Scores {
             return (double) Numbers.integer(bytes, 0, bytes.length);
         }
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (isPlain(bytes)) return Double.valueOf(text);
         Double value = parse(text);
         if (value == null || INFINITE.matcher(text).matches()) return value;
         boolean isOutOfRange = value.isInfinite() || value == 0 && hasOtherDigitThanZero(text);
         return isOutOfRange ? null : value;
+    }
+
+    /// True for digits with at most one point and a minus sign, such as a time in seconds.
+    private static boolean isPlain(byte[] bytes) {
+        if (bytes.length == 0 || bytes.length > PLAIN_DIGITS_MAX) return false;
+        boolean hasDigit = false;
+        boolean hasPoint = false;
+        for (int i = bytes[0] == '-' ? 1 : 0; i < bytes.length; i++) {
+            if (bytes[i] >= '0' && bytes[i] <= '9') hasDigit = true;
+            else if (bytes[i] == '.' && !hasPoint) hasPoint = true;
+            else return false;
+        }
+        return hasDigit;
     }
 
     /// Parses a score as the bound of a range, where Redis accepts any result of `strtod`: empty text is 0, and a
