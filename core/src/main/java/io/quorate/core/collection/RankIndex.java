@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 ///     buckets varint | narrow varint |
 /// ```
 ///
-/// So a change writes one bucket and one group beside the element. The last bucket and the last group extend to
-/// the end of the order. With 512 in each, 10 million elements have some 80 groups.
+/// So a change writes one bucket and one group beside the element; a new score writes two of each at most, as a rule.
+/// The last bucket and the last group extend to the end of the order. With 512 in each, 10 million elements have some
+/// 80 groups.
 ///
 /// Deleted rows slow down a seek for a while: the store has to skip their deletion marks up to the first living
 /// row. A queue, which loses its elements at the front, leaves a mark for nearly every element that it ever had.
@@ -71,6 +72,11 @@ final class RankIndex {
         /// of it.
         boolean surelyHas(byte[] order) {
             return count > 0 && Arrays.compareUnsigned(first, order) <= 0;
+        }
+
+        /// True if a place lies in the range, behind its first element.
+        boolean hasBehindFirst(byte[] order) {
+            return beginsBefore(order) && Arrays.compareUnsigned(order, upper) <= 0;
         }
 
         Span withMore(byte[] order) {
@@ -176,6 +182,24 @@ final class RankIndex {
             put(BUCKETS, grown);
             put(GROUPS, group);
         }
+    }
+
+    /// Counts an element at another place, if only counts change by that. Ranges with both places are not written.
+    ///
+    /// @return false if nothing was done, because a range would get another first element or too many
+    boolean tryMove(byte[] from, byte[] to) {
+        Span source = containing(BUCKETS, from);
+        if (!source.beginsBefore(from)) return false;
+        if (source.hasBehindFirst(to)) return true;
+        Span target = containing(BUCKETS, to);
+        if (!target.beginsBefore(to) || target.count() >= sizeMax) return false;
+        put(BUCKETS, source.withLess(source.first()));
+        put(BUCKETS, target.withMore(to));
+        Span group = containing(GROUPS, from);
+        if (group.hasBehindFirst(to)) return true;
+        put(GROUPS, group.withLess(group.first()));
+        put(GROUPS, containing(GROUPS, to).withMore(to));
+        return true;
     }
 
     private void part(Span bucket) {

@@ -138,10 +138,25 @@ public final class Ranking implements Ranked {
         double score = given + 0.0;
         Double former = score(member);
         if (former != null && former == score) return;
-        if (former != null) drop(new Scored(member, former));
         var scored = new Scored(member, score);
+        if (former != null) {
+            var before = new Scored(member, former);
+            if (tryMove(before, scored)) return;
+            drop(before);
+        }
         countAdded(scored);
         add(scored);
+    }
+
+    /// Gives a member of a large set another score, if that changes only counts of the ranks.
+    private boolean tryMove(Scored before, Scored after) {
+        if (few != null) return false;
+        byte[] order = before.order();
+        if (!index().tryMove(order, after.order())) return false;
+        head.change(0, 0);
+        rows().remove(ElementRows.join(RankIndex.ELEMENTS, order));
+        write(after);
+        return true;
     }
 
     private void countAdded(Scored scored) {

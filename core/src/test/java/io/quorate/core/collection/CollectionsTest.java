@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Random changes, each compared with a collection of the JDK.
@@ -167,6 +169,66 @@ class CollectionsTest {
                 return true;
             });
         }
+    }
+
+    /// A leaderboard: its members stay, and their scores change, by little or by much.
+    @ParameterizedTest
+    @CsvSource({"4,3", "4,1000", "16,3", "16,1000"})
+    void everyRankIsRightWhileScoresChange(int countedTogetherMax, int changeMax) {
+        var random = new SplittableRandom((long) countedTogetherMax + changeMax);
+        var shelf = new Shelf();
+        Map<String, Double> expected = new TreeMap<>();
+        int nameCount = 400;
+        for (int step = 0; step < 8 * nameCount; step++) {
+            String name = "name" + (step < nameCount ? step : random.nextInt(nameCount));
+            double score = expected.getOrDefault(name, (double) step) + random.nextInt(-changeMax, changeMax + 1);
+            expected.put(name, score);
+            shelf.run((transaction, head) -> {
+                var ranking = new Ranking(transaction, shelf.key(), head, countedTogetherMax);
+                ranking.put(bytes(name), score);
+                ranking.save();
+                return true;
+            });
+            if (step % nameCount != nameCount - 1) continue;
+            List<Scored> order = new ArrayList<>();
+            expected.forEach((member, its) -> order.add(new Scored(bytes(member), its)));
+            Collections.sort(order);
+            for (int place = 0; place < nameCount; place++) {
+                int rank = place;
+                shelf.run((transaction, head) -> {
+                    var ranking = new Ranking(transaction, shelf.key(), head, countedTogetherMax);
+                    Scored one = order.get(rank);
+                    assertThat(ranking.countBelow(Bound.before(one))).isEqualTo(rank);
+                    assertThat(ranking.score(one.member())).isEqualTo(one.score());
+                    assertThat(texts(ranking.range(rank, rank + 1))).isEqualTo(texts(List.of(one)));
+                    return true;
+                });
+            }
+        }
+    }
+
+    @Test
+    void aNewScoreWritesOnlyTheCountsThatChange() {
+        var shelf = new Shelf();
+        shelf.run((transaction, head) -> {
+            var ranking = new Ranking(transaction, shelf.key(), head);
+            for (int i = 0; i < 2_000; i++) ranking.put(bytes("name" + i), i);
+            ranking.save();
+            return true;
+        });
+        assertThat(rowsWritten(shelf, 11))
+                .as("head, member, old and new element")
+                .isEqualTo(4);
+        assertThat(rowsWritten(shelf, 3_000)).as("and two buckets").isEqualTo(6);
+    }
+
+    private static int rowsWritten(Shelf shelf, double score) {
+        return shelf.run((transaction, head) -> {
+            var ranking = new Ranking(transaction, shelf.key(), head);
+            ranking.put(bytes("name10"), score);
+            ranking.save();
+            return transaction.writeSet().changes().size();
+        });
     }
 
     /// Random names, some of them twice: from one to several hundred.
