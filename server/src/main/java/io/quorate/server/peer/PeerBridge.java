@@ -24,7 +24,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Connects the shard's thread to the other nodes, by a [PeerNetwork] with one of two arrangements.
 ///
@@ -37,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// All methods except [#open], [#port] and [#awaitEnd] are called on the shard's event loop, and so is the listener.
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
 public final class PeerBridge implements PeerSender {
-    private static final long STAND_IN_MILLIS = 50;
     private static final long SNAPSHOT_MILLIS = 200;
     private static final long SHUTDOWN_SECONDS_MAX = 1;
 
@@ -125,8 +123,13 @@ public final class PeerBridge implements PeerSender {
             network.start(self, relay);
             every(loop, SNAPSHOT_MILLIS, () -> links = network.links());
         });
-        every(own, STAND_IN_MILLIS, standIn::tick);
+        lookAfter(0);
         beats.ifPresent(its -> every(own, PeerNetwork.TICK_MILLIS, its::tick));
+    }
+
+    private void lookAfter(long nanos) {
+        if (own.isShuttingDown()) return;
+        own.schedule(() -> guarded(() -> lookAfter(standIn.tick())), nanos, TimeUnit.NANOSECONDS);
     }
 
     private void every(EventLoop thread, long millis, Runnable task) {
@@ -303,48 +306,6 @@ public final class PeerBridge implements PeerSender {
         boolean hasRoomWithout(int length) {
             long left = bytes.addAndGet(-length);
             return left <= BYTES_MAX && left + length > BYTES_MAX;
-        }
-    }
-
-    /// Sends heartbeats while the shard's thread is busy.
-    ///
-    /// A node whose shard's thread is stuck for very long is of no use: then the heartbeats stop, so that
-    /// other nodes take over its partitions.
-    static final class StandIn {
-        /// Heartbeats leave ten times a second: one that is this old is late.
-        static final long LATE_NANOS = 150_000_000;
-
-        /// Longer than any turn that a request within the limits may cause, and as long as clients wait for a
-        /// majority.
-        static final long STUCK_NANOS = 5_000_000_000L;
-
-        private final PeerSender network;
-        private final WallClock clock;
-        private volatile @Nullable Pulse pulse;
-        private long beatNanos;
-
-        StandIn(PeerSender network, WallClock clock) {
-            this.network = network;
-            this.clock = clock;
-        }
-
-        void beat(Pulse newest) {
-            pulse = newest;
-        }
-
-        void tick() {
-            tick(System.nanoTime(), TimeUnit.MILLISECONDS.toMicros(clock.millis()));
-        }
-
-        void tick(long nowNanos, long wallMicros) {
-            Pulse last = pulse;
-            if (last == null) return;
-            long silence = nowNanos - last.madeNanos();
-            boolean isDue = nowNanos - Math.max(beatNanos, last.madeNanos()) >= Pulse.INTERVAL_NANOS;
-            if (silence < LATE_NANOS || silence > STUCK_NANOS || !isDue) return;
-            beatNanos = nowNanos;
-            byte[] frame = last.frame(nowNanos, wallMicros);
-            for (NodeId peer : last.peers()) network.send(peer, frame, true);
         }
     }
 }

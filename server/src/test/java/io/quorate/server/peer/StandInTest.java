@@ -9,7 +9,6 @@ import io.quorate.core.membership.Row.Opinion;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.node.Pulse;
 import io.quorate.server.net.WallClock;
-import io.quorate.server.peer.PeerBridge.StandIn;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,13 +28,28 @@ class StandInTest {
             },
             new WallClock());
 
-    /// Simulates the time since time 0, when the shard's thread has last shown that it is alive.
-    private void passTime(long nanos) {
+    private void beat(long nowNanos) {
         var opinions = List.of(
                 new Opinion(ONE, new Incarnation(1, 0), Sight.HEARD),
                 new Opinion(OTHER, new Incarnation(1, 0), Sight.HEARD));
-        standIn.beat(new Pulse(new Row(SELF, new Incarnation(1, 0), 1, opinions), 0));
-        for (long now = 0; now <= nanos; now += TICK_NANOS) standIn.tick(now, 0);
+        standIn.beat(new Pulse(new Row(SELF, new Incarnation(1, 0), 1, opinions), nowNanos));
+    }
+
+    /// Simulates the time since time 0, when the shard's thread has last shown that it is alive.
+    private void passTime(long nanos) {
+        beat(0);
+        for (long now = 0; now <= nanos; ) now += standIn.tick(now, 0);
+    }
+
+    @Test
+    void theStandInSleepsUntilAHeartbeatCanBeLate() {
+        beat(0);
+        assertThat(standIn.tick(TICK_NANOS, 0)).isEqualTo(StandIn.LATE_NANOS - TICK_NANOS);
+        beat(2 * TICK_NANOS);
+        assertThat(standIn.tick(StandIn.LATE_NANOS, 0)).isEqualTo(2 * TICK_NANOS);
+        assertThat(beaten).isEmpty();
+        standIn.tick(StandIn.LATE_NANOS + 2 * TICK_NANOS, 0);
+        assertThat(beaten).containsExactly(ONE, OTHER);
     }
 
     @Test
