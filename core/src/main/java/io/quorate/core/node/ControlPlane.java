@@ -231,7 +231,8 @@ final class ControlPlane {
     private void report() {
         Optional<NodeId> controller = system.leader();
         if (controller.isEmpty()) return;
-        var reports = reporter.reports(env.monotonicNanos(), system.metadata().index(), ledHere());
+        var reports =
+                reporter.reports(env.monotonicNanos(), system.metadata().index(), replicas.activity(), this::ledHere);
         sender.next(controller.get(), system.epoch(), reports)
                 .ifPresent(reported -> messenger.send(controller.get(), reported));
     }

@@ -82,6 +82,7 @@ public final class Replicas {
     /// Partitions for which time matters, see [Hosted#isAtRest()].
     private final PartitionSet restless = new PartitionSet();
     private int tickCount;
+    private long activity;
 
     private Runnable turnEnded = () -> {};
     /// Components that send messages in the same frames.
@@ -391,8 +392,14 @@ public final class Replicas {
 
     /// Includes a partition in the current turn, because something was done to it from outside.
     public void touch(int partition) {
+        if (partition != PartitionId.SYSTEM.code()) activity++;
         touched.add(partition);
         endTurnSoon();
+    }
+
+    /// A number that grows whenever a partition other than `system` has input or a tick, so at least once a second.
+    long activity() {
+        return activity;
     }
 
     private void tick() {
@@ -401,7 +408,7 @@ public final class Replicas {
             Hosted its = find(number);
             if (its == null) continue;
             its.tick();
-            touched.add(number);
+            touch(number);
         }
         confirmations.tick();
         endTurnSoon();

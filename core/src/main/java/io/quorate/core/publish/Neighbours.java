@@ -67,7 +67,7 @@ final class Neighbours implements Passenger {
         this.wished = wished;
         this.carriage = carriage.apply(this);
         subscriptions.onChange(this::changed);
-        env.schedule(TICK_NANOS, this::tick);
+        env.scheduleTick(TICK_NANOS, this::tick);
     }
 
     private Neighbour of(NodeId node) {
@@ -192,7 +192,7 @@ final class Neighbours implements Passenger {
     }
 
     private void tick() {
-        env.schedule(TICK_NANOS, this::tick);
+        env.scheduleTick(TICK_NANOS, this::tick);
         Collection<NodeId> all = others.get();
         neighbours.keySet().retainAll(all);
         long now = env.monotonicNanos();

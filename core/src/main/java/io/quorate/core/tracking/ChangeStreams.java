@@ -82,7 +82,7 @@ final class ChangeStreams implements Passenger {
         this.others = others;
         this.keys = keys;
         this.carriage = carriage.apply(this);
-        env.schedule(TICK_NANOS, this::tick);
+        env.scheduleTick(TICK_NANOS, this::tick);
     }
 
     private void say(NodeId to, ChangeMessage message) {
@@ -199,7 +199,7 @@ final class ChangeStreams implements Passenger {
     // ---- What is due ----
 
     private void tick() {
-        env.schedule(TICK_NANOS, this::tick);
+        env.scheduleTick(TICK_NANOS, this::tick);
         if (++tickCount % TICKS_PER_BEAT == 0) keys.beat();
         Collection<NodeId> all = others.get();
         neighbours.keySet().retainAll(all);
