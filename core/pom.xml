@@ -15,6 +15,22 @@
 
   <build>
     <plugins>
+      <!-- Two test classes at a time: the core has no threads and no static state. Not set in a resource, which the
+           jar of tests would carry into other modules. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+            </configurationParameters>
+          </properties>
+        </configuration>
+      </plugin>
+
       <!-- Contract tests of the ports. `storage` runs them on real implementations, `sim` on simulated ones,
            from this jar. -->
       <plugin>
