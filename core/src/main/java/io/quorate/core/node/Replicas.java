@@ -397,7 +397,8 @@ public final class Replicas {
         endTurnSoon();
     }
 
-    /// A number that grows whenever a partition other than `system` has input or a tick, so at least once a second.
+    /// A number that grows whenever a partition other than `system` has input, a tick or a turn: at least once a
+    /// second.
     long activity() {
         return activity;
     }
@@ -458,6 +459,7 @@ public final class Replicas {
             Hosted its = find(number);
             if (its == null) continue; // forgotten since
             its.endTurn();
+            if (number != PartitionId.SYSTEM.code()) activity++;
             if (its.hasUntold()) untold.add(number);
             if (its.isAtRest()) restless.remove(number);
             else restless.add(number);

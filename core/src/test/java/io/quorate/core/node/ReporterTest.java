@@ -82,6 +82,16 @@ class ReporterTest {
         assertThat(reports(8)).isNotSameAs(second);
     }
 
+    /// A leader becomes ready to hand over at the end of a turn, and reports may be made between input and that end.
+    @Test
+    void theEndOfATurnMayChangeTheReports() {
+        lead(1);
+        leader.replicas.touch(partition.code());
+        Reporter.Reports withinTurn = reports();
+        HandNode.settle(leader, follower);
+        assertThat(reports()).isNotSameAs(withinTurn);
+    }
+
     @Test
     void timeAtRestDoesNotCountAsWaiting() {
         lead(1);
