@@ -26,6 +26,7 @@
     <module>mutants</module>
     <module>server</module>
     <module>bench</module>
+    <module>doctor</module>
     <module>cli</module>
     <module>examples/packages/java</module>
   </modules>
@@ -109,6 +110,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-bench</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-doctor</artifactId>
         <version>${project.version}</version>
       </dependency>
 

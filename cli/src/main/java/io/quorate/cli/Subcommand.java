@@ -16,6 +16,7 @@ enum Subcommand {
     CONFIG,
     RESTORE,
     IMPORT,
+    BATCH,
     SIM,
     CHAOS,
     BENCH,
@@ -44,6 +45,7 @@ enum Subcommand {
             case CONFIG -> new ConfigCommand();
             case RESTORE -> new RestoreCommand();
             case IMPORT -> new ImportCommand();
+            case BATCH -> new BatchCommand();
             case SIM -> new SimCommand();
             case CHAOS -> new ChaosCommand();
             case BENCH -> new BenchCommand();

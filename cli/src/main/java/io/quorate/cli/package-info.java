@@ -1,7 +1,7 @@
 /// The `quorate` command.
 ///
 /// Begin at [Main]. A [Subcommand] each, one class per command; `seeds` runs the simulator. May use `bench`,
-/// `chaos`, `core`, `dev`, `explore`, `migration`, `progress`, `seeds`, `server`, `status`, `storage` and
+/// `chaos`, `core`, `dev`, `doctor`, `explore`, `migration`, `progress`, `seeds`, `server`, `status`, `storage` and
 /// `terminal`. Used by nobody.
 @NullMarked
 package io.quorate.cli;

@@ -2,8 +2,10 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -79,6 +81,28 @@ class MainTest {
         Run wrong = run("strat");
         assertThat(wrong.status()).isEqualTo(2);
         assertThat(wrong.err()).contains("strat", "quorate --help").hasLineCount(1);
+    }
+
+    @Test
+    void theDoctorReportsOnALogAndDrawsIt(@TempDir Path folder) throws IOException {
+        String events = """
+                {"Event":"SparkListenerApplicationStart","App Name":"nightly","Timestamp":1000}
+                {"Event":"SparkListenerTaskEnd","Task Info":{"Launch Time":2000,"Finish Time":9000}}
+                {"Event":"SparkListenerApplicationEnd","Timestamp":9000}
+                """;
+        Path log = Files.writeString(folder.resolve("log"), events);
+        Path picture = folder.resolve("chart.svg");
+        Run report = run("batch", "doctor", log.toString(), "--svg", picture.toString());
+        assertThat(report.status()).isZero();
+        assertThat(report.out()).contains("nightly", "Serial share: 100 %");
+        assertThat(picture).content().contains("<svg", "nightly");
+        assertThat(run("batch", "doctor", "--svg", log.toString(), log.toString())
+                        .status())
+                .isEqualTo(2);
+        assertThat(log).hasContent(events);
+        Run failed = run("batch", "doctor", picture.toString());
+        assertThat(failed.status()).isEqualTo(1);
+        assertThat(failed.err()).contains("chart.svg, line 1: not an event log").hasLineCount(1);
     }
 
     @Test

@@ -1,0 +1,88 @@
+package io.quorate.cli;
+
+import io.quorate.doctor.analysis.Diagnosis;
+import io.quorate.doctor.analysis.Scalability;
+import io.quorate.doctor.eventlog.EventLogs;
+import io.quorate.doctor.report.SvgReport;
+import io.quorate.doctor.report.TextReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/// `quorate batch`: commands for jobs of Apache Spark.
+@Command(
+        name = "batch",
+        description = "Examines batch jobs of Apache Spark.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = BatchCommand.Doctor.class)
+final class BatchCommand implements Runnable {
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
+    @Override
+    public void run() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+    }
+
+    /// `quorate batch doctor`.
+    @Command(
+            name = "doctor",
+            description = {
+                "Says where the time of a Spark job goes, and what more cores would bring.",
+                "Reads the event log of any job: run it with spark.eventLog.enabled=true. Logs of the same job on three"
+                        + " or more numbers of cores also show when more cores begin to slow it down."
+            },
+            mixinStandardHelpOptions = true)
+    static final class Doctor implements Callable<Integer> {
+        @CommandLine.Spec
+        private CommandLine.Model.CommandSpec spec;
+
+        @Parameters(
+                paramLabel = "LOG",
+                arity = "1..*",
+                description = "An event log, compressed or not; a folder of logs; or a zip file of the history server.")
+        private List<Path> logs;
+
+        @Option(names = "--svg", paramLabel = "FILE", description = "Also write the charts to this .svg file.")
+        private @Nullable Path svg;
+
+        @Override
+        public Integer call() throws IOException {
+            // `--svg logs/*` must not overwrite the first log.
+            if (svg != null
+                    && Files.isRegularFile(svg)
+                    && !svg.toString().toLowerCase(Locale.ROOT).endsWith(".svg")) {
+                throw new ParameterException(spec.commandLine(), "--svg: " + svg + " exists, and is no .svg file");
+            }
+            PrintWriter err = spec.commandLine().getErr();
+            List<Diagnosis> diagnoses = new ArrayList<>();
+            for (Path log : logs) {
+                EventLogs.read(log, run -> diagnoses.add(Diagnosis.of(run)), why -> err.println("skipped " + why));
+            }
+            List<Scalability> fits = Scalability.of(diagnoses);
+            List<String> reports = new ArrayList<>();
+            for (Diagnosis diagnosis : diagnoses) reports.add(TextReport.of(diagnosis));
+            for (Scalability fit : fits) reports.add(TextReport.of(fit));
+            if (fits.isEmpty()) {
+                reports.add("Logs of one job on three or more numbers of cores show when more cores slow it down.\n");
+            }
+            PrintWriter out = spec.commandLine().getOut();
+            out.print(String.join("\n\n", reports));
+            out.flush();
+            if (svg != null) Files.writeString(svg, SvgReport.of(diagnoses, fits));
+            return 0;
+        }
+    }
+}
