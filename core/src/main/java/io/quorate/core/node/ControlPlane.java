@@ -231,8 +231,7 @@ final class ControlPlane {
     private void report() {
         Optional<NodeId> controller = system.leader();
         if (controller.isEmpty()) return;
-        var reports =
-                reporter.reports(env.monotonicNanos(), system.metadata().index(), replicas.activity(), this::ledHere);
+        var reports = reporter.reports(env.monotonicNanos(), system.metadata().index(), ledHere());
         sender.next(controller.get(), system.epoch(), reports)
                 .ifPresent(reported -> messenger.send(controller.get(), reported));
     }

@@ -82,7 +82,6 @@ public final class Replicas {
     /// Partitions for which time matters, see [Hosted#isAtRest()].
     private final PartitionSet restless = new PartitionSet();
     private int tickCount;
-    private long activity;
 
     private Runnable turnEnded = () -> {};
     /// Components that send messages in the same frames.
@@ -392,15 +391,8 @@ public final class Replicas {
 
     /// Includes a partition in the current turn, because something was done to it from outside.
     public void touch(int partition) {
-        if (partition != PartitionId.SYSTEM.code()) activity++;
         touched.add(partition);
         endTurnSoon();
-    }
-
-    /// A number that grows whenever a partition other than `system` has input, a tick or a turn: at least once a
-    /// second.
-    long activity() {
-        return activity;
     }
 
     private void tick() {
@@ -409,7 +401,7 @@ public final class Replicas {
             Hosted its = find(number);
             if (its == null) continue;
             its.tick();
-            touch(number);
+            touched.add(number);
         }
         confirmations.tick();
         endTurnSoon();
@@ -459,7 +451,6 @@ public final class Replicas {
             Hosted its = find(number);
             if (its == null) continue; // forgotten since
             its.endTurn();
-            if (number != PartitionId.SYSTEM.code()) activity++;
             if (its.hasUntold()) untold.add(number);
             if (its.isAtRest()) restless.remove(number);
             else restless.add(number);

@@ -13,8 +13,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Builds the reports on the partitions that this process leads.
 final class Reporter {
@@ -30,35 +28,11 @@ final class Reporter {
     private final long stuckAfterNanos;
     private final Map<PartitionId, Progress> progress = new TreeMap<>();
 
-    /// The last reports, unless entries waited then: time alone may change those.
-    private @Nullable Reports lasting;
-
-    private long lastingActivity;
-    /// When the last reports were given again. No entries waited then.
-    private long restedNanos = Long.MIN_VALUE;
-
     Reporter(NodeConfig config) {
         stuckAfterNanos = config.stuckAfter().toNanos();
     }
 
-    /// The reports; the same object as before, without a look at the partitions, if nothing has happened to them.
-    ///
-    /// @param activity see [Replicas#activity()]
-    Reports reports(
-            long nowNanos, long metadataIndex, long activity, Supplier<Map<PartitionId, HostedReplica>> partitions) {
-        if (lasting != null && activity == lastingActivity && metadataIndex == lasting.metadataIndex()) {
-            restedNanos = nowNanos;
-            return lasting;
-        }
-        Map<PartitionId, HostedReplica> led = partitions.get();
-        Reports reports = reports(nowNanos, metadataIndex, led);
-        lasting = reports;
-        lastingActivity = activity;
-        for (HostedReplica each : led.values()) if (isWaiting(each.replica())) lasting = null;
-        return reports;
-    }
-
-    private Reports reports(long nowNanos, long metadataIndex, Map<PartitionId, HostedReplica> partitions) {
+    Reports reports(long nowNanos, long metadataIndex, Map<PartitionId, HostedReplica> partitions) {
         SortedMap<PartitionId, PartitionReport> reports = new TreeMap<>();
         boolean hasLearner = false;
         for (Map.Entry<PartitionId, HostedReplica> each : partitions.entrySet()) {
@@ -82,17 +56,12 @@ final class Reporter {
     /// True if entries have waited to be committed for too long, without any progress.
     private boolean isStuck(long nowNanos, PartitionId id, Replica replica, Reign reign) {
         long committed = replica.log().committed();
+        boolean isWaiting = committed < replica.log().end().offset();
         Progress before = progress.get(id);
         boolean isStanding = before != null && before.epoch() == reign.epoch() && before.committed() == committed;
-        if (before != null && isStanding && isWaiting(replica)) {
-            return nowNanos - Math.max(before.sinceNanos(), restedNanos) >= stuckAfterNanos;
-        }
+        if (before != null && isStanding && isWaiting) return nowNanos - before.sinceNanos() >= stuckAfterNanos;
         progress.put(id, new Progress(reign.epoch(), committed, nowNanos));
         return false;
-    }
-
-    private static boolean isWaiting(Replica replica) {
-        return replica.log().committed() < replica.log().end().offset();
     }
 
     private static SortedSet<NodeId> caughtUp(Reign reign) {

@@ -35,15 +35,7 @@ class ReporterTest {
     }
 
     private Reporter.Reports reports() {
-        return reports(7);
-    }
-
-    private Reporter.Reports reports(long metadataIndex) {
-        return reporter.reports(
-                leader.monotonicNanos(),
-                metadataIndex,
-                leader.replicas.activity(),
-                () -> Map.of(partition, leader.hosted(partition)));
+        return reporter.reports(leader.monotonicNanos(), 7, Map.of(partition, leader.hosted(partition)));
     }
 
     private PartitionReport report() {
@@ -68,43 +60,6 @@ class ReporterTest {
         assertThat(report().caughtUp()).as("the learner has nothing yet").doesNotContain(THREE);
         assertThat(reports().hasLearner()).isTrue();
         assertThat(reports().metadataIndex()).isEqualTo(7);
-    }
-
-    @Test
-    void reportsAreMadeAgainOnlyIfSomethingHasHappened() {
-        lead(1);
-        Reporter.Reports first = reports();
-        leader.replicas.touch(PartitionId.SYSTEM.code());
-        assertThat(reports()).isSameAs(first);
-        assertThat(reports(8).metadataIndex()).isEqualTo(8);
-        Reporter.Reports second = reports(8);
-        append();
-        assertThat(reports(8)).isNotSameAs(second);
-    }
-
-    /// A leader becomes ready to hand over at the end of a turn, and reports may be made between input and that end.
-    @Test
-    void theEndOfATurnMayChangeTheReports() {
-        lead(1);
-        leader.replicas.touch(partition.code());
-        Reporter.Reports withinTurn = reports();
-        HandNode.settle(leader, follower);
-        assertThat(reports()).isNotSameAs(withinTurn);
-    }
-
-    @Test
-    void timeAtRestDoesNotCountAsWaiting() {
-        lead(1);
-        long activity = leader.replicas.activity();
-        Map<PartitionId, HostedReplica> led = Map.of(partition, leader.hosted(partition));
-        long limit = NodeConfig.DEFAULT.stuckAfter().toNanos();
-        Reporter.Reports serving = reporter.reports(0, 7, activity, () -> led);
-        reporter.reports(limit, 7, activity, () -> led);
-        append();
-        assertThat(reporter.reports(2 * limit - 1, 7, activity + 1, () -> led)).isEqualTo(serving);
-        assertThat(reporter.reports(2 * limit, 7, activity + 1, () -> led).byPartition())
-                .hasEntrySatisfying(
-                        partition, report -> assertThat(report.isServing()).isFalse());
     }
 
     @Test
