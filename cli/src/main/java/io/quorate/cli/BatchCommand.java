@@ -69,7 +69,10 @@ final class BatchCommand implements Runnable {
             PrintWriter err = spec.commandLine().getErr();
             List<Diagnosis> diagnoses = new ArrayList<>();
             for (Path log : logs) {
-                EventLogs.read(log, run -> diagnoses.add(Diagnosis.of(run)), why -> err.println("skipped " + why));
+                EventLogs.read(
+                        log,
+                        run -> diagnoses.add(Diagnosis.of(run)),
+                        failure -> err.println("skipped " + Failure.describe(failure)));
             }
             List<Scalability> fits = Scalability.of(diagnoses);
             List<String> reports = new ArrayList<>();

@@ -100,6 +100,8 @@ class MainTest {
                         .status())
                 .isEqualTo(2);
         assertThat(log).hasContent(events);
+        Files.createSymbolicLink(folder.resolve("link"), folder.resolve("gone"));
+        assertThat(run("batch", "doctor", folder.toString()).err()).contains("link: no such file or folder");
         Run failed = run("batch", "doctor", picture.toString());
         assertThat(failed.status()).isEqualTo(1);
         assertThat(failed.err()).contains("chart.svg, line 1: not an event log").hasLineCount(1);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record Diagnosis(Outline run, Usage usage, Forecast forecast, boolean hasForecast, List<Finding> findings) {
     /// Least time worth a finding. Less is within the noise of compilers and collectors.
     private static final long LOST_MILLIS_MIN = 1_000;
-    /// A finding about time is worth at least one of so many parts of the run.
+    /// Divisor for the least share of a run that is worth a finding: a hundredth.
     private static final int LOST_PARTS_MAX = 100;
     /// Bytes of a task's result that may be only its metrics.
     private static final long METRICS_BYTES_MAX = 32_000;

@@ -2,7 +2,7 @@
 ///
 /// Begin at [Diagnosis] for one run, and at [Scalability] for several. May use `eventlog`. Used by `report` and `cli`.
 ///
-/// After Amdahl 1967, and Gunther 2007, "Guerrilla Capacity Planning", chapters 4 and 5.
+/// The models are Amdahl's law and Neil Gunther's Universal Scalability Law.
 @NullMarked
 package io.quorate.doctor.analysis;
 

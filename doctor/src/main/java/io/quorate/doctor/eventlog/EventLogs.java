@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,7 +23,9 @@ public final class EventLogs {
     /// A file of a rolling log, with its number.
     private static final Pattern ROLLED = Pattern.compile("events_([0-9]{1,18})_.*");
 
-    /// The newest file of a log of Databricks. Older ones have a hyphen and their time behind this name.
+    /// An older file of a rolling log of Databricks, with its time. The newest file is [#NEWEST].
+    private static final Pattern DATED = Pattern.compile("eventlog-[0-9]{4}-[0-9]{2}-[0-9]{2}--[0-9].*");
+
     private static final String NEWEST = "eventlog";
 
     private static final byte[] ZIP_MAGIC = {'P', 'K', 3, 4};
@@ -32,10 +33,10 @@ public final class EventLogs {
     private static final int DEPTH_MAX = 3;
 
     private final Consumer<Run> runs;
-    private final Consumer<String> skipped;
+    private final Consumer<IOException> skipped;
     private int runCount;
 
-    private EventLogs(Consumer<Run> runs, Consumer<String> skipped) {
+    private EventLogs(Consumer<Run> runs, Consumer<IOException> skipped) {
         this.runs = runs;
         this.skipped = skipped;
     }
@@ -43,13 +44,13 @@ public final class EventLogs {
     /// Reads all logs at a path, in the order of their names.
     ///
     /// @param runs receives at least one run
-    /// @param skipped receives the reason for each entry of a folder that cannot be read as a log
+    /// @param skipped receives the failure of each entry of a folder that cannot be read as a log
     /// @throws IOException with the file and the line, if there is no log with a finished task
-    public static void read(Path path, Consumer<Run> runs, Consumer<String> skipped) throws IOException {
+    public static void read(Path path, Consumer<Run> runs, Consumer<IOException> skipped) throws IOException {
         var logs = new EventLogs(runs, skipped);
         String name = Printable.line(path.toString());
         if (name.matches("[a-z0-9]{2,}:/.*") && !Files.exists(path)) {
-            throw new IOException(name + ": only local paths are read: copy the log, or leave out file:");
+            throw new IOException(name + ": not a local path: copy the log to this machine, and give its plain path");
         }
         logs.readAny(path, name, 0);
         if (logs.runCount == 0) throw new IOException(name + ": has no event log of Spark with a finished task");
@@ -94,7 +95,7 @@ public final class EventLogs {
             try {
                 readAny(entry, name + "/" + Printable.line(nameOf(entry)), depth + 1);
             } catch (IOException failure) {
-                skipped.accept(String.valueOf(failure.getMessage()));
+                skipped.accept(failure);
             }
         }
     }
@@ -102,11 +103,12 @@ public final class EventLogs {
     /// The files of a rolling log, in order. A compacted file replaces all files up to its number.
     private static List<Path> rolled(List<Path> entries) {
         List<Path> files = new ArrayList<>(entries);
-        if (files.stream().anyMatch(file -> nameOf(file).equals(NEWEST) && Files.isRegularFile(file))) {
-            files.removeIf(file -> !nameOf(file).equals(NEWEST) && !nameOf(file).startsWith(NEWEST + "-"));
-            Collections.rotate(files, -1);
+        files.removeIf(file -> !DATED.matcher(nameOf(file)).matches());
+        if (!files.isEmpty()) {
+            for (Path entry : entries) if (nameOf(entry).equals(NEWEST)) files.add(entry);
             return files;
         }
+        files.addAll(entries);
         files.removeIf(file -> numberOf(file) < 0);
         files.sort(Comparator.comparingLong(EventLogs::numberOf).thenComparing(EventLogs::isCompacted));
         int first = 0;

@@ -2,7 +2,7 @@ package io.quorate.doctor.eventlog;
 
 import java.util.List;
 
-/// One run of a Spark application, as its event log tells it.
+/// A run of a Spark application, read from its event log.
 ///
 /// @param source the path of the log
 /// @param sparkVersion empty if the log does not say
@@ -45,7 +45,7 @@ public record Run(
     /// @param name the call that began the query, or its description
     public record Query(long id, String name, Operator plan) {}
 
-    /// The duration, at least 1.
+    /// The duration in milliseconds, at least 1.
     public long millis() {
         return Math.max(1, endMillis - startMillis);
     }

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 final class RunBuilder {
     private static final String SQL = "org.apache.spark.sql.execution.ui.";
     private static final long NO_QUERY = -1;
+    /// Longest run: ten years. Sums of longer times could overflow.
+    private static final long RUN_MILLIS_MAX = 3_650 * 86_400_000L;
 
     /// A stage's name that tells only of the thread on which Spark has started it.
     private static final Pattern NAMELESS =
@@ -42,7 +44,7 @@ final class RunBuilder {
     private final List<String> caveats = new ArrayList<>();
     /// The cores of each executor that runs now.
     private final Map<String, Integer> executors = new HashMap<>();
-    /// One string for each id of an executor, which millions of tasks may name.
+    /// The ids of executors, shared by their tasks: a log may have millions of tasks.
     private final Map<String, String> executorIds = new HashMap<>();
 
     private String name = "";
@@ -228,6 +230,9 @@ final class RunBuilder {
             throw new IOException(source + ": no task has finished in this log"
                     + (open.isEmpty() ? "" : "; " + open.size() + " still ran")
                     + (failed.isEmpty() ? "" : "; " + failed.size() + " have failed, mostly with " + reason));
+        }
+        if (endMillis - startMillis > RUN_MILLIS_MAX) {
+            throw new IOException(source + ": a time in this log is wrong: its events span more than ten years");
         }
         if (startCount == 0) caveat("The log lacks the start of the run: times count from its first task.");
         if (!isFinished) caveat("The run has not finished, or was killed: the figures end with its last event.");

@@ -3,7 +3,7 @@ package io.quorate.doctor.eventlog;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// One attempt of a stage.
+/// An attempt of a stage.
 ///
 /// @param name the call that made the stage, such as `collect at Report.java:31`
 /// @param operations names of its RDDs and of their operators; the name of an RDD from files is their path
@@ -33,12 +33,12 @@ public record Stage(
         return longest;
     }
 
-    /// Start of the first task.
+    /// Start of the first task, milliseconds since 1970.
     public long startMillis() {
         return tasks.stream().mapToLong(Task::startMillis).min().orElseThrow();
     }
 
-    /// End of the last task.
+    /// End of the last task, milliseconds since 1970.
     public long endMillis() {
         return tasks.stream().mapToLong(Task::endMillis).max().orElseThrow();
     }

@@ -1,6 +1,6 @@
 package io.quorate.doctor.eventlog;
 
-/// One attempt of a task. Figures that the log lacks are 0.
+/// An attempt of a task. Figures that the log lacks are 0.
 ///
 /// @param index number of the task's partition
 /// @param executor id of the executor that ran the task
@@ -23,13 +23,13 @@ public record Task(
     /// An amount of data.
     public record Amount(long bytes, long rows) {}
 
-    /// This task with a later end.
+    /// A copy with a later end, in milliseconds since 1970.
     Task until(long millis) {
         return new Task(
                 index, executor, startMillis, millis, gcMillis, input, shuffled, shuffleBytesWritten, resultBytes);
     }
 
-    /// The duration.
+    /// The duration in milliseconds.
     public long millis() {
         return endMillis - startMillis;
     }

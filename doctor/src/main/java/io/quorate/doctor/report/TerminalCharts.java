@@ -26,7 +26,7 @@ final class TerminalCharts {
         for (int row = HEIGHT - 1; row >= 0; row--) {
             var line = new StringBuilder(String.format(Locale.ROOT, "%6s │", row == HEIGHT - 1 ? cores : ""));
             for (double busy : diagnosis.usage().busyCores()) {
-                // One task among thousands of cores stays visible.
+                // A single task among thousands of cores stays visible.
                 long eighths = Math.max(busy > 0 ? 1 : 0, Math.round(8 * HEIGHT * busy / cores));
                 line.append(EIGHTHS.charAt(Math.clamp(eighths - 8L * row, 0, 8)));
             }

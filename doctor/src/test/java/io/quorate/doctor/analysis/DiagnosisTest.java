@@ -117,6 +117,12 @@ class DiagnosisTest {
     }
 
     @Test
+    void oneConnectionToADatabaseIsInputThatWasNotSplit() {
+        log.stage(9_000).rdd("JDBCRDD");
+        assertOnly(Kind.UNSPLIT_INPUT, "JDBC");
+    }
+
+    @Test
     void coalesceIsNotBlamedOnTheFile() {
         log.stage(9_000).with(INPUT, 90 * MB).rdd("CoalescedRDD");
         assertOnly(Kind.FEW_TASKS, "coalesce()");

@@ -34,6 +34,14 @@ class ScalabilityTest {
     }
 
     @Test
+    void runsOnDifferentInputAreMixed() {
+        var more = new HandLog("a", 4).stage(500).with("Input Metrics/Bytes Read", 1_000);
+        List<Diagnosis> runs =
+                List.of(run("a", 2, 1_000), Diagnosis.of(more.end().run()));
+        assertThat(Scalability.of(runs).getFirst().isMixed()).isTrue();
+    }
+
+    @Test
     void twoSizesFitAmdahlsLaw() {
         Scalability fit = Scalability.of(runs("job", 0.05, 0, 2, 8, 8)).getFirst();
         assertThat(fit.contention()).isCloseTo(0.05, withinPercentage(0.1));

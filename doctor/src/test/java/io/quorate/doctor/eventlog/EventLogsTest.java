@@ -42,7 +42,7 @@ class EventLogsTest {
 
     private List<Run> read(Path path) throws IOException {
         List<Run> runs = new ArrayList<>();
-        EventLogs.read(path, runs::add, skipped::add);
+        EventLogs.read(path, runs::add, failure -> skipped.add(String.valueOf(failure.getMessage())));
         return runs;
     }
 
@@ -143,6 +143,44 @@ class EventLogsTest {
         Files.write(folder.resolve("eventlog-2026-12-01--10-00.gz"), packed("gzip", LOG.substring(0, middle)));
         Files.writeString(folder.resolve("eventlog"), LOG.substring(middle));
         assertThat(read(folder)).singleElement().satisfies(EventLogsTest::assertWhole);
+    }
+
+    @Test
+    void aFileNamedEventlogHidesNoOtherLog() throws IOException {
+        for (String name : List.of("eventlog", "eventlog-second", "third"))
+            Files.writeString(folder.resolve(name), LOG);
+        assertThat(read(folder)).hasSize(3);
+    }
+
+    @Test
+    void anImpossibleTimeIsRefused() {
+        String text = new HandLog(NAME, 2).stage(Long.MAX_VALUE / 2).end().text();
+        assertThatIOException().isThrownBy(() -> read(text.getBytes(UTF_8))).withMessageContaining("ten years");
+    }
+
+    @Test
+    void aCancelledJobAndALostEndOfATaskAreNoFailures() {
+        var log = new HandLog(NAME, 2).hanging();
+        log.event("SparkListenerStageCompleted").putObject("Stage Info").put("Completion Time", 1);
+        log.event("SparkListenerJobEnd")
+                .putObject("Job Result")
+                .put("Result", "JobFailed")
+                .putObject("Exception")
+                .put("Message", "Job 3 cancelled");
+        Run run = log.stage(5).end().run();
+        assertThat(run.losses().open()).isEmpty();
+        assertThat(run.losses().hasJobFailed()).isFalse();
+    }
+
+    @Test
+    void aTaskEndsWhenTheDriverBeginsToFetchItsResult() {
+        var log = new HandLog(NAME, 2);
+        log.event("SparkListenerTaskEnd")
+                .putObject("Task Info")
+                .put("Launch Time", 1_700_000_000_000L)
+                .put("Getting Result Time", 1_700_000_000_300L)
+                .put("Finish Time", 1_700_000_009_000L);
+        assertThat(log.run().stages().getFirst().longest().millis()).isEqualTo(300);
     }
 
     @Test
