@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///     buckets varint | narrow varint |
 /// ```
 ///
-/// So a change writes one bucket and one group beside the element; a new score writes two of each at most, as a rule.
+/// So an added or removed element writes one bucket and one group. A new score writes only those whose counts change.
 /// The last bucket and the last group extend to the end of the order. With 512 in each, 10 million elements have some
 /// 80 groups.
 ///
@@ -184,7 +184,7 @@ final class RankIndex {
         }
     }
 
-    /// Counts an element at another place, if only counts change by that. Ranges with both places are not written.
+    /// Counts a move of an element, if it changes only counts. A range that contains both places is not written.
     ///
     /// @return false if nothing was done, because a range would get another first element or too many
     boolean tryMove(byte[] from, byte[] to) {

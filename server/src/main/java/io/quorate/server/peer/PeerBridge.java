@@ -123,13 +123,13 @@ public final class PeerBridge implements PeerSender {
             network.start(self, relay);
             every(loop, SNAPSHOT_MILLIS, () -> links = network.links());
         });
-        lookAfter(0);
+        scheduleStandIn(0);
         beats.ifPresent(its -> every(own, PeerNetwork.TICK_MILLIS, its::tick));
     }
 
-    private void lookAfter(long nanos) {
+    private void scheduleStandIn(long nanos) {
         if (own.isShuttingDown()) return;
-        own.schedule(() -> guarded(() -> lookAfter(standIn.tick())), nanos, TimeUnit.NANOSECONDS);
+        own.schedule(() -> guarded(() -> scheduleStandIn(standIn.tick())), nanos, TimeUnit.NANOSECONDS);
     }
 
     private void every(EventLoop thread, long millis, Runnable task) {
