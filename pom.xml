@@ -25,6 +25,7 @@
     <module>sim</module>
     <module>mutants</module>
     <module>server</module>
+    <module>spark</module>
     <module>bench</module>
     <module>doctor</module>
     <module>cli</module>
@@ -65,6 +66,9 @@
     <lua.version>4.0.2</lua.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <!-- The oldest Spark that the connector supports, and the newest that it is tested on. -->
+    <spark.version>4.1.3</spark.version>
+    <spark.newest.version>4.2.0</spark.newest.version>
     <typesafe-config.version>1.4.9</typesafe-config.version>
 
     <!-- Flags of every JVM that runs Quorate's code; ./quorate sets the same two. Netty and RocksDB load native
@@ -105,6 +109,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-spark</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
