@@ -29,6 +29,7 @@
     <module>bench</module>
     <module>doctor</module>
     <module>cli</module>
+    <module>jobs</module>
     <module>examples/packages/java</module>
   </modules>
 

@@ -1,0 +1,63 @@
+package io.quorate.jobs.run;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.spark.executor.TaskMetrics;
+import org.apache.spark.scheduler.SparkListener;
+import org.apache.spark.scheduler.SparkListenerEvent;
+import org.apache.spark.scheduler.SparkListenerTaskEnd;
+import org.apache.spark.sql.execution.SparkPlanInfo;
+import org.apache.spark.sql.execution.ui.SparkListenerDriverAccumUpdates;
+import org.apache.spark.sql.execution.ui.SparkListenerSQLAdaptiveExecutionUpdate;
+import org.apache.spark.sql.execution.ui.SparkListenerSQLExecutionStart;
+import scala.jdk.javaapi.CollectionConverters;
+
+/// Sums the figures of all tasks and broadcast joins. Thread-safe.
+final class Meter extends SparkListener {
+    private final long beganNanos = System.nanoTime();
+    /// The accumulators that hold the size of a broadcast table.
+    private final Set<Long> broadcastSizes = new HashSet<>();
+
+    private long readRows;
+    private long readBytes;
+    private long shuffledRows;
+    private long shuffledBytes;
+    private long broadcastBytes;
+
+    synchronized Figures figures() {
+        return new Figures(
+                readRows, readBytes, shuffledRows, shuffledBytes, broadcastBytes, System.nanoTime() - beganNanos);
+    }
+
+    @Override
+    public synchronized void onTaskEnd(SparkListenerTaskEnd end) {
+        TaskMetrics task = end.taskMetrics();
+        if (task == null) return; // the task's executor was lost
+        readRows += task.inputMetrics().recordsRead();
+        readBytes += task.inputMetrics().bytesRead();
+        shuffledRows += task.shuffleWriteMetrics().recordsWritten();
+        shuffledBytes += task.shuffleWriteMetrics().bytesWritten();
+    }
+
+    @Override
+    public synchronized void onOtherEvent(SparkListenerEvent event) {
+        if (event instanceof SparkListenerSQLExecutionStart start) {
+            findBroadcasts(start.sparkPlanInfo());
+        } else if (event instanceof SparkListenerSQLAdaptiveExecutionUpdate update) {
+            findBroadcasts(update.sparkPlanInfo());
+        } else if (event instanceof SparkListenerDriverAccumUpdates updates) {
+            for (var update : CollectionConverters.asJava(updates.accumUpdates())) {
+                if (broadcastSizes.remove((Long) update._1())) broadcastBytes += (Long) update._2();
+            }
+        }
+    }
+
+    private void findBroadcasts(SparkPlanInfo plan) {
+        if (plan.nodeName().equals("BroadcastExchange")) {
+            for (var metric : CollectionConverters.asJava(plan.metrics())) {
+                if (metric.name().equals("data size")) broadcastSizes.add(metric.accumulatorId());
+            }
+        }
+        CollectionConverters.asJava(plan.children()).forEach(this::findBroadcasts);
+    }
+}

@@ -1,0 +1,76 @@
+package io.quorate.jobs.run;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.spark.SparkConf;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that say where and how Spark runs a job.
+public final class SparkOptions {
+    /// The jars of a job that a Spark cluster lacks.
+    private static final Pattern SHIPPED = Pattern.compile(
+            "(quorate-|lettuce-|reactor-|reactive-streams-|redis-authx-|netty-(resolver|codec)-dns-|commons-csv-"
+                    + "|picocli-).*\\.jar");
+
+    @Option(
+            names = "--master",
+            paramLabel = "URL",
+            description = "Where Spark runs: local[N], or a cluster such as spark://host:7077 (default: local[*]).")
+    private String master = "local[*]";
+
+    @Option(
+            names = "--event-log",
+            paramLabel = "DIR",
+            description = "Write Spark's event log into this folder, for quorate batch doctor.")
+    private @Nullable Path eventLog;
+
+    @Option(names = "--conf", paramLabel = "KEY=VALUE", description = "A setting of Spark; may be repeated.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(names = "--verbose", description = "Show Spark's log, and the stack trace of a failure.")
+    private boolean isVerbose;
+
+    boolean isVerbose() {
+        return isVerbose;
+    }
+
+    /// The settings of a session. The folder of the event log is created, because Spark needs it to exist.
+    SparkConf toConf(String name) throws IOException {
+        var conf = new SparkConf()
+                .setAppName("quorate batch " + name)
+                .setMaster(master)
+                .set("spark.ui.enabled", "false")
+                .set("spark.ui.showConsoleProgress", "false")
+                .set("spark.sql.session.timeZone", "UTC")
+                .set("spark.sql.datetime.java8API.enabled", "true")
+                // Spark's own readers of CSV and JSON take a malformed row for an empty row.
+                .set("spark.sql.runSQLOnFiles", "false")
+                // Hadoop does not count the bytes of vectored reads.
+                .set("spark.hadoop.parquet.hadoop.vectored.io.enabled", "false");
+        if (master.matches("local(\\[.*])?")) {
+            conf.set("spark.driver.bindAddress", "127.0.0.1").set("spark.driver.host", "127.0.0.1");
+        } else {
+            conf.setJars(shippedJars());
+        }
+        if (eventLog != null) {
+            if (Files.isRegularFile(eventLog)) throw new Refusal("--event-log " + eventLog + ": is no folder");
+            Files.createDirectories(eventLog);
+            conf.set("spark.eventLog.enabled", "true").set("spark.eventLog.dir", "file:" + eventLog.toAbsolutePath());
+        }
+        settings.forEach(conf::set);
+        return conf;
+    }
+
+    private static String[] shippedJars() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(jar -> SHIPPED.matcher(new File(jar).getName()).matches())
+                .toArray(String[]::new);
+    }
+}
