@@ -28,6 +28,7 @@
     <module>spark</module>
     <module>bench</module>
     <module>doctor</module>
+    <module>client</module>
     <module>cli</module>
     <module>jobs</module>
     <module>examples/packages/java</module>
@@ -125,6 +126,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-doctor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-client</artifactId>
         <version>${project.version}</version>
       </dependency>
 

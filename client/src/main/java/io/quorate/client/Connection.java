@@ -1,0 +1,100 @@
+package io.quorate.client;
+
+import io.lettuce.core.RedisException;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.protocol.AsyncCommand;
+import io.lettuce.core.protocol.Command;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.protocol.ProtocolKeyword;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// One connection to one node. It never connects again, and sends nothing twice. Thread-safe.
+final class Connection {
+    /// The name of a command. Its text is none that Lettuce knows, so Lettuce keeps no state about transactions.
+    private record Name(byte[] bytes) implements ProtocolKeyword {
+        @Override
+        public byte[] getBytes() {
+            return bytes;
+        }
+
+        @Override
+        public String toString() {
+            return "request";
+        }
+    }
+
+    private final String address;
+    private final StatefulRedisConnection<byte[], byte[]> lettuce;
+    private final Duration timeout;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    Connection(String address, StatefulRedisConnection<byte[], byte[]> lettuce, Duration timeout) {
+        this.address = address;
+        this.lettuce = lettuce;
+        this.timeout = timeout;
+    }
+
+    boolean isOpen() {
+        return !isClosed.get() && lettuce.isOpen();
+    }
+
+    /// Sends requests in one piece: no request of another thread comes between them.
+    synchronized List<CompletableFuture<Reply>> send(List<Request> requests) {
+        List<AsyncCommand<byte[], byte[], Reply>> commands = new ArrayList<>(requests.size());
+        for (Request request : requests) {
+            byte[][] words = request.words();
+            var arguments = new CommandArgs<>(ByteArrayCodec.INSTANCE);
+            for (int i = 1; i < words.length; i++) arguments.add(words[i]);
+            commands.add(new AsyncCommand<>(new Command<>(new Name(words[0]), new ReplyOutput(), arguments)));
+        }
+        try {
+            lettuce.dispatch(commands);
+        } catch (RedisException failed) {
+            commands.forEach(command -> command.completeExceptionally(failed));
+        }
+        return Collections.unmodifiableList(commands);
+    }
+
+    /// Waits for a reply, which may be an error.
+    ///
+    /// @throws QuorateException if none arrives; the connection is closed then, unless the thread was interrupted
+    Reply await(CompletableFuture<Reply> reply) {
+        try {
+            return reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            close();
+            throw new QuorateException(address + ": no reply within " + timeout.toMillis() + " ms", true);
+        } catch (ExecutionException | CancellationException broken) {
+            close();
+            throw new QuorateException(address + ": " + reasonOf(broken), true);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new QuorateException("interrupted while waiting for " + address, false);
+        }
+    }
+
+    void close() {
+        if (!isClosed.getAndSet(true)) {
+            var unused = lettuce.closeAsync();
+        }
+    }
+
+    static Throwable rootOf(Throwable failure) {
+        return failure.getCause() == null ? failure : rootOf(failure.getCause());
+    }
+
+    static String reasonOf(Throwable failure) {
+        String message = rootOf(failure).getMessage();
+        return message == null ? "the connection is closed" : message;
+    }
+}

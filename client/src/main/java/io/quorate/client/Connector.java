@@ -1,0 +1,87 @@
+package io.quorate.client;
+
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.MaintNotificationsConfig;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.SocketOptions;
+import io.lettuce.core.TimeoutOptions;
+import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.protocol.ProtocolVersion;
+import io.lettuce.core.resource.ClientResources;
+import io.netty.resolver.DefaultAddressResolverGroup;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// Opens connections, and owns their threads.
+final class Connector implements AutoCloseable {
+    /// The longest wait for one address, before the next is tried.
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /// The least number that Lettuce accepts. A thread starts when it is first needed.
+    private static final int THREAD_COUNT = 2;
+
+    private final ClientSettings settings;
+    private final ClientResources resources;
+    private final RedisClient lettuce;
+    private volatile boolean isClosed;
+
+    Connector(ClientSettings settings) {
+        this.settings = settings;
+        resources = ClientResources.builder()
+                .ioThreadPoolSize(THREAD_COUNT)
+                .computationThreadPoolSize(THREAD_COUNT)
+                .addressResolverGroup(DefaultAddressResolverGroup.INSTANCE)
+                .build();
+        lettuce = RedisClient.create(resources);
+        // After a reconnect Lettuce would send unanswered writes again.
+        lettuce.setOptions(ClientOptions.builder()
+                .autoReconnect(false)
+                .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
+                .protocolVersion(ProtocolVersion.RESP2)
+                .maintNotificationsConfig(MaintNotificationsConfig.disabled())
+                .timeoutOptions(TimeoutOptions.create())
+                .socketOptions(
+                        SocketOptions.builder().connectTimeout(connectTimeout()).build())
+                .build());
+    }
+
+    ClientSettings settings() {
+        return settings;
+    }
+
+    /// @throws QuorateException if the node cannot be reached, or refuses the login
+    Connection open(String address) {
+        if (isClosed) throw new IllegalStateException("the client is closed");
+        Address parsed = Address.of(address);
+        RedisURI.Builder uri = RedisURI.Builder.redis(parsed.host(), parsed.port())
+                .withSsl(settings.tls())
+                .withTimeout(connectTimeout());
+        String user = settings.user();
+        String password = settings.password();
+        if (password != null && user != null) uri.withAuthentication(user, password);
+        else if (password != null) uri.withPassword(password.toCharArray());
+        try {
+            return new Connection(address, lettuce.connect(ByteArrayCodec.INSTANCE, uri.build()), settings.timeout());
+        } catch (RedisException failed) {
+            Throwable cause = Connection.rootOf(failed);
+            String reason = Connection.reasonOf(failed);
+            boolean isRefused = cause instanceof RedisCommandExecutionException && !Outcomes.isTransient(reason);
+            throw new QuorateException(address + ": " + reason, !isRefused);
+        }
+    }
+
+    private Duration connectTimeout() {
+        return settings.timeout().compareTo(CONNECT_TIMEOUT) < 0 ? settings.timeout() : CONNECT_TIMEOUT;
+    }
+
+    @Override
+    public void close() {
+        if (isClosed) return;
+        isClosed = true;
+        lettuce.shutdownAsync(0, 2, TimeUnit.SECONDS).join();
+        resources.shutdown(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

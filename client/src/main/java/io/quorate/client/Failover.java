@@ -1,0 +1,111 @@
+package io.quorate.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to the first of several addresses that answers, and to the next one when it breaks. Thread-safe.
+final class Failover implements AutoCloseable {
+    /// Pauses between the attempts of a read. They add up to more than an election takes.
+    private static final List<Integer> PAUSES_MILLIS = List.of(0, 50, 200, 500, 1_000, 2_000, 3_000);
+
+    private final Connector connector;
+    private final List<String> addresses;
+    private @Nullable Connection current;
+
+    /// Index of the address that is tried first for the next connection.
+    private int next;
+
+    Failover(Connector connector, List<String> addresses) {
+        this.connector = connector;
+        this.addresses = addresses;
+    }
+
+    /// An open connection.
+    ///
+    /// @throws QuorateException if no address answers
+    synchronized Connection connection() {
+        if (current != null && current.isOpen()) return current;
+        close();
+        List<String> reasons = new ArrayList<>();
+        boolean isTransient = false;
+        for (int i = 0; i < addresses.size(); i++) {
+            String address = addresses.get(next);
+            next = (next + 1) % addresses.size();
+            try {
+                current = connector.open(address);
+                return current;
+            } catch (QuorateException failed) {
+                reasons.add(failed.getMessage());
+                isTransient |= failed.isTransient();
+            }
+        }
+        throw new QuorateException("cannot connect to " + String.join("; ", reasons), isTransient);
+    }
+
+    Reply read(Request request) {
+        return read(List.of(request)).get(0);
+    }
+
+    /// Sends requests that write nothing, and repeats them at the next address after a failure that may pass.
+    ///
+    /// @return no errors
+    /// @throws QuorateException if a request is refused, or the attempts or the time are used up
+    List<Reply> read(List<Request> requests) {
+        long start = System.nanoTime();
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return readOnce(requests);
+            } catch (QuorateException failed) {
+                // Each address gets its attempt, even if the first one has used up the time.
+                boolean isLate = attempt + 1 >= addresses.size()
+                        && System.nanoTime() - start
+                                > connector.settings().timeout().toNanos();
+                if (!failed.isTransient() || isLate || attempt == PAUSES_MILLIS.size()) throw failed;
+                pause(Duration.ofMillis(PAUSES_MILLIS.get(attempt)));
+            }
+        }
+    }
+
+    private List<Reply> readOnce(List<Request> requests) {
+        Connection connection = connection();
+        List<Reply> replies =
+                connection.send(requests).stream().map(connection::await).toList();
+        for (Reply reply : replies) {
+            if (reply.error().isEmpty()) continue;
+            String error = reply.error().get();
+            boolean isTransient = Outcomes.isTransient(error) || Outcomes.isUncertain(error);
+            if (isTransient) leave(connection);
+            throw new QuorateException(error, isTransient);
+        }
+        return replies;
+    }
+
+    /// Gives up a node that cannot serve, for example because it is cut off from the majority. The connection closes
+    /// behind the requests that other threads have under way.
+    synchronized void leave(Connection connection) {
+        if (addresses.size() == 1 || !connection.equals(current)) return;
+        current = null;
+        var unused = connection
+                .send(List.of(Request.of("PING")))
+                .get(0)
+                .whenComplete((reply, failure) -> connection.close());
+    }
+
+    static void pause(Duration time) {
+        try {
+            TimeUnit.NANOSECONDS.sleep(time.toNanos());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new QuorateException("interrupted", false);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (current != null) current.close();
+        current = null;
+    }
+}

@@ -1,0 +1,15 @@
+package io.quorate.client;
+
+/// The consistency level of one request.
+public enum Level {
+    /// A read sees every write that completed before it began. For tables with leaders.
+    LINEARIZABLE,
+    /// Any copy may answer. For tables with leaders.
+    EVENTUAL,
+    /// One replica answers. For tables without leaders.
+    ONE,
+    /// A majority of the replicas answers. For tables without leaders.
+    QUORUM,
+    /// All replicas answer. For tables without leaders.
+    ALL
+}

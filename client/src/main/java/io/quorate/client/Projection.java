@@ -1,0 +1,44 @@
+package io.quorate.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the chosen fields and the equalities of [ReadOptions] to rows that the client fetched itself.
+final class Projection {
+    private final ReadOptions options;
+    private final byte @Nullable [][] chosen;
+
+    Projection(ReadOptions options) {
+        this.options = options;
+        List<String> fields = options.fields();
+        chosen = fields == null
+                ? null
+                : fields.stream().map(name -> name.getBytes(UTF_8)).toArray(byte[][]::new);
+    }
+
+    /// @param pairs names and values in turn
+    /// @return null if an equality does not hold
+    @Nullable
+    Fields apply(List<Reply> pairs) {
+        byte[][] names = new byte[pairs.size() / 2][];
+        byte[] @Nullable [] values = new byte[names.length][];
+        for (int i = 0; i < names.length; i++) {
+            names[i] = pairs.get(2 * i).bytes();
+            Reply value = pairs.get(2 * i + 1);
+            if (!value.isNil()) values[i] = value.bytes();
+        }
+        var all = new Fields(names, values);
+        for (Map.Entry<String, String> equality : options.equalities().entrySet()) {
+            if (!Arrays.equals(all.get(equality.getKey()), equality.getValue().getBytes(UTF_8))) return null;
+        }
+        List<String> fields = options.fields();
+        if (fields == null || chosen == null) return all;
+        byte[] @Nullable [] picked = new byte[chosen.length][];
+        for (int i = 0; i < picked.length; i++) picked[i] = all.get(fields.get(i));
+        return new Fields(chosen, picked);
+    }
+}

@@ -1,0 +1,189 @@
+package io.quorate.client;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A client of one Quorate cluster or node. Thread-safe; threads share one connection, so a blocking command such as
+/// `BLPOP` needs a client of its own.
+///
+/// ```java
+/// try (QuorateClient client = QuorateClient.connect("127.0.0.1:7001,127.0.0.1:7002")) {
+///     client.write("HSET", "orders:1", "total", 42).orThrow();
+///     String total = client.read("HGET", "orders:1", "total").text();
+/// }
+/// ```
+///
+/// After a failure the client connects to the next address. It repeats reads, and never repeats a write.
+public final class QuorateClient implements AutoCloseable {
+    /// The pause between two questions for a watermark.
+    private static final Duration WATERMARK_PAUSE = Duration.ofMillis(200);
+
+    private final Connector connector;
+    private final Failover failover;
+    private final KeyByKey keyByKey = new KeyByKey();
+
+    private QuorateClient(ClientSettings settings) {
+        connector = new Connector(settings);
+        failover = new Failover(connector, settings.addresses());
+    }
+
+    /// @param addresses `host:port`, several with commas
+    public static QuorateClient connect(String addresses) {
+        return connect(ClientSettings.of(addresses));
+    }
+
+    /// @throws QuorateException if no address answers, or the login is refused
+    public static QuorateClient connect(ClientSettings settings) {
+        var client = new QuorateClient(settings);
+        try {
+            client.failover.connection();
+            return client;
+        } catch (RuntimeException failed) {
+            client.close();
+            throw failed;
+        }
+    }
+
+    public Tables tables() {
+        return new Tables(this);
+    }
+
+    // ---- Commands ----
+
+    /// Runs a command that writes nothing. The command is repeated after a failure that may pass.
+    ///
+    /// @throws QuorateException if the command is refused, or no node answers in time
+    public Reply read(Request request) {
+        keyByKey.onRequest(Write.checked(request));
+        return failover.read(request);
+    }
+
+    public Reply read(String command, Object... arguments) {
+        return read(Request.of(command, arguments));
+    }
+
+    /// The values of string keys, with one `MGET`; nil for a key that is absent.
+    public List<Reply> getAll(List<String> keys) {
+        return keys.isEmpty() ? List.of() : read(Request.of("MGET", keys)).list();
+    }
+
+    /// Sends a command once, and waits for its outcome.
+    public Outcome write(Request request) {
+        keyByKey.onRequest(request);
+        return write(Write.of(request));
+    }
+
+    public Outcome write(String command, Object... arguments) {
+        return write(Request.of(command, arguments));
+    }
+
+    /// Runs commands between `MULTI` and `EXEC`. Their keys must share a hash slot.
+    public Outcome transaction(List<Request> requests) {
+        return write(Write.transaction(requests));
+    }
+
+    private Outcome write(Write write) {
+        Connection connection;
+        try {
+            connection = failover.connection();
+        } catch (QuorateException failed) {
+            return Write.unsent(failed);
+        }
+        Outcome outcome = write.await(connection, connection.send(write.requests()));
+        if (Write.blamesNode(outcome)) failover.leave(connection);
+        return outcome;
+    }
+
+    /// The warning that was logged when a thread asked key by key; empty if none did.
+    public Optional<String> keyByKeyHint() {
+        return keyByKey.hint();
+    }
+
+    // ---- Completeness ----
+
+    public Watermark watermark(String table) {
+        return Watermark.of(read("WATERMARK", table));
+    }
+
+    /// Waits until no write to a table at or before an instant can still appear.
+    ///
+    /// @throws QuorateException after the timeout, with the partition or node that the watermark waits for
+    public Watermark awaitComplete(String table, Instant instant, Duration timeout) {
+        long start = System.nanoTime();
+        while (true) {
+            Watermark watermark = watermark(table);
+            if (watermark.covers(instant)) return watermark;
+            Duration left = timeout.minusNanos(System.nanoTime() - start);
+            if (left.isNegative() || left.isZero()) {
+                String reason = watermark.waitsFor().isEmpty()
+                        ? "that time has not come yet"
+                        : "it waits for " + String.join("; ", watermark.waitsFor());
+                throw new QuorateException(
+                        "table '" + table + "' is not complete up to " + instant + " after " + timeout.toMillis()
+                                + " ms: its watermark is "
+                                + watermark.time().map(Instant::toString).orElse("unknown")
+                                + ", and " + reason,
+                        true);
+            }
+            Failover.pause(left.compareTo(WATERMARK_PAUSE) < 0 ? left : WATERMARK_PAUSE);
+        }
+    }
+
+    /// @param field the field with the event time; null for the ids of stream entries
+    public Lateness lateness(String table, @Nullable String field) {
+        return Lateness.of(field == null ? read("LATENESS", table) : read("LATENESS", table, field));
+    }
+
+    // ---- Bulk reads and writes ----
+
+    /// Divides a bulk read into splits that follow the store's partitions.
+    ///
+    /// @param splitCountMin large partitions are cut until there are about this many splits
+    /// @throws QuorateException if there is no such table, or a partition has no leader
+    public ReadPlan plan(Selection selection, int splitCountMin) {
+        String table = selection.table();
+        if (table != null) tables().describe(table);
+        return new ReadPlan(List.of(new Split(selection, 0, 0, 16_383, "", -1, List.of(), null)));
+    }
+
+    /// Reads a split from the nearest copy, on a connection of its own.
+    public SplitReader open(Split split, ReadOptions options) {
+        return new SplitReader(new Failover(connector, connector.settings().addresses()), split, options);
+    }
+
+    /// Counts the rows of a split without fetching their content.
+    public RowCounts count(Split split, ReadOptions options) {
+        long[] counts = new long[4];
+        try (SplitReader reader = open(split, options.withFields(List.of()))) {
+            reader.forEachRemaining(row -> counts[
+                    row instanceof Row.Hash ? 0 : row instanceof Row.Text ? 1 : row instanceof Row.Entry ? 2 : 3]++);
+        }
+        return new RowCounts(counts[0], counts[1], counts[2], counts[3]);
+    }
+
+    /// Opens a writer for many commands.
+    public BulkWriter bulkWriter() {
+        return new BulkWriter(new Failover(connector, connector.settings().addresses()));
+    }
+
+    /// Sends commands without waiting for each, and returns their outcomes in order.
+    public List<Outcome> writeAll(List<Request> requests) {
+        requests.forEach(Write::checked);
+        List<Outcome> outcomes = new ArrayList<>(requests.size());
+        try (BulkWriter writer = bulkWriter()) {
+            for (Request request : requests) writer.add(request, outcomes::add);
+        }
+        return outcomes;
+    }
+
+    /// Closes all connections, also those of readers and writers.
+    @Override
+    public void close() {
+        failover.close();
+        connector.close();
+    }
+}

@@ -1,0 +1,16 @@
+package io.quorate.client;
+
+/// A request failed: the store refused it, or no node answered.
+public final class QuorateException extends RuntimeException {
+    private final boolean isTransient;
+
+    QuorateException(String message, boolean isTransient) {
+        super(message);
+        this.isTransient = isTransient;
+    }
+
+    /// True if the same request may succeed later.
+    public boolean isTransient() {
+        return isTransient;
+    }
+}

@@ -1,0 +1,41 @@
+package io.quorate.client;
+
+import java.io.Serializable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The content that a bulk read returns, and its pace.
+///
+/// @param fields the fields of hashes and of stream entries that are returned; null for all
+/// @param equalities values that fields of hashes and of stream entries must have, compared as UTF-8 bytes; keys of
+///     other types pass
+/// @param pageKeys the most keys that a node looks at for one page; the node has a bound of its own
+public record ReadOptions(@Nullable List<String> fields, Map<String, String> equalities, int pageKeys)
+        implements Serializable {
+    /// All fields of all rows.
+    public static final ReadOptions ALL = new ReadOptions(null, Map.of(), 2_000);
+
+    public ReadOptions {
+        fields = fields == null ? null : List.copyOf(fields);
+        equalities = Map.copyOf(equalities);
+        if (pageKeys < 1) throw new IllegalArgumentException("pageKeys: " + pageKeys + " (must be at least 1)");
+    }
+
+    /// Only these fields. With none, a row of a hash is just its key.
+    public ReadOptions withFields(List<String> fields) {
+        return new ReadOptions(fields, equalities, pageKeys);
+    }
+
+    /// Only rows whose field has this value. A second value for the same field replaces the first.
+    public ReadOptions where(String field, String value) {
+        Map<String, String> more = new HashMap<>(equalities);
+        more.put(field, value);
+        return new ReadOptions(fields, more, pageKeys);
+    }
+
+    public ReadOptions withPageKeys(int pageKeys) {
+        return new ReadOptions(fields, equalities, pageKeys);
+    }
+}

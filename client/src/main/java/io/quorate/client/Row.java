@@ -1,0 +1,28 @@
+package io.quorate.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/// A row of a bulk read.
+public sealed interface Row {
+    /// The whole key, with the name of its table.
+    byte[] key();
+
+    /// The key as UTF-8.
+    default String keyText() {
+        return new String(key(), UTF_8);
+    }
+
+    /// A hash.
+    record Hash(byte[] key, Fields fields) implements Row {}
+
+    /// A string.
+    record Text(byte[] key, byte[] value) implements Row {}
+
+    /// One entry of a stream. The entries of a stream follow each other in the order of their ids.
+    record Entry(byte[] key, String id, Fields fields) implements Row {}
+
+    /// A key of another type, without its content.
+    ///
+    /// @param type as `TYPE` names it
+    record Other(byte[] key, String type) implements Row {}
+}

@@ -1,0 +1,40 @@
+package io.quorate.client;
+
+import java.io.Serializable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A piece of a bulk read: a run of hash slots in one partition. Any client of the same cluster can read it.
+///
+/// @param token names the partition, its tables and the position that a copy must have applied; opaque
+/// @param keyCountEstimate keys in these slots, selected or not; -1 if unknown
+/// @param copies the nodes that have the partition, the leader first; empty on a single node
+/// @param level the level at which large values are read; null for that of their table
+public record Split(
+        Selection selection,
+        int partition,
+        int firstSlot,
+        int lastSlot,
+        String token,
+        long keyCountEstimate,
+        List<Copy> copies,
+        @Nullable Level level)
+        implements Serializable {
+    /// A node that has a copy.
+    ///
+    /// @param address `host:port`
+    public record Copy(String address, String zone) implements Serializable {
+        public String host() {
+            return Address.of(address).host();
+        }
+    }
+
+    public Split {
+        copies = List.copyOf(copies);
+    }
+
+    /// The hosts of the copies, for a scheduler that moves work to the data.
+    public List<String> hosts() {
+        return copies.stream().map(Copy::host).distinct().toList();
+    }
+}

@@ -1,0 +1,9 @@
+/// The Java client: tables, levels, outcomes of writes, bulk reads and bulk writes. Java 17, on Lettuce.
+///
+/// Begin at [QuorateClient]. May use nothing. Used by `spark` and by applications.
+///
+/// Holds: no write is sent twice. The memory of a bulk read or write does not grow with the number of keys.
+@NullMarked
+package io.quorate.client;
+
+import org.jspecify.annotations.NullMarked;
