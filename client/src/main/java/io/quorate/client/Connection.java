@@ -44,6 +44,10 @@ final class Connection {
         this.timeout = timeout;
     }
 
+    String address() {
+        return address;
+    }
+
     boolean isOpen() {
         return !isClosed.get() && lettuce.isOpen();
     }

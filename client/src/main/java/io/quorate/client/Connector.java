@@ -20,6 +20,9 @@ final class Connector implements AutoCloseable {
     /// The longest wait for one address, before the next is tried.
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
+    /// The same for the address of a copy, which a firewall may hide: other nodes forward in its place.
+    private static final Duration COPY_TIMEOUT = Duration.ofSeconds(1);
+
     /// The least number that Lettuce accepts. A thread starts when it is first needed.
     private static final int THREAD_COUNT = 2;
 
@@ -52,13 +55,18 @@ final class Connector implements AutoCloseable {
         return settings;
     }
 
+    /// True for the addresses of the settings; false for those that a plan names.
+    boolean isGiven(String address) {
+        return settings.addresses().contains(address);
+    }
+
     /// @throws QuorateException if the node cannot be reached, or refuses the login
     Connection open(String address) {
         if (isClosed) throw new IllegalStateException("the client is closed");
         Address parsed = Address.of(address);
         RedisURI.Builder uri = RedisURI.Builder.redis(parsed.host(), parsed.port())
                 .withSsl(settings.tls())
-                .withTimeout(connectTimeout());
+                .withTimeout(isGiven(address) ? connectTimeout() : COPY_TIMEOUT);
         String user = settings.user();
         String password = settings.password();
         if (password != null && user != null) uri.withAuthentication(user, password);

@@ -3,6 +3,7 @@ package io.quorate.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,11 @@ final class Failover implements AutoCloseable {
         throw new QuorateException("cannot connect to " + String.join("; ", reasons), isTransient);
     }
 
+    /// The connection, if it is open.
+    synchronized Optional<Connection> current() {
+        return Optional.ofNullable(current).filter(Connection::isOpen);
+    }
+
     Reply read(Request request) {
         return read(List.of(request)).get(0);
     }
@@ -77,6 +83,8 @@ final class Failover implements AutoCloseable {
             if (reply.error().isEmpty()) continue;
             String error = reply.error().get();
             boolean isTransient = Outcomes.isTransient(error) || Outcomes.isUncertain(error);
+            // The address of a copy may lead to another cluster, for example behind a tunnel.
+            isTransient |= error.startsWith("WRONGCLUSTER") && !connector.isGiven(connection.address());
             if (isTransient) leave(connection);
             throw new QuorateException(error, isTransient);
         }

@@ -5,19 +5,37 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the chosen fields and the equalities of [ReadOptions] to rows that the client fetched itself.
 final class Projection {
     private final ReadOptions options;
-    private final byte @Nullable [][] chosen;
+    private final byte[][] chosen;
+    private final @Nullable List<String> needed;
 
     Projection(ReadOptions options) {
         this.options = options;
         List<String> fields = options.fields();
         chosen = fields == null
-                ? null
+                ? new byte[0][]
                 : fields.stream().map(name -> name.getBytes(UTF_8)).toArray(byte[][]::new);
+        needed = fields == null
+                ? null
+                : Stream.concat(fields.stream(), options.equalities().keySet().stream())
+                        .distinct()
+                        .toList();
+    }
+
+    /// The chosen fields; none if all are returned.
+    byte[][] chosen() {
+        return chosen;
+    }
+
+    /// The fields that [#apply] looks at; null for all.
+    @Nullable
+    List<String> needed() {
+        return needed;
     }
 
     /// @param pairs names and values in turn
@@ -28,15 +46,14 @@ final class Projection {
         byte[] @Nullable [] values = new byte[names.length][];
         for (int i = 0; i < names.length; i++) {
             names[i] = pairs.get(2 * i).bytes();
-            Reply value = pairs.get(2 * i + 1);
-            if (!value.isNil()) values[i] = value.bytes();
+            values[i] = pairs.get(2 * i + 1).bytes();
         }
         var all = new Fields(names, values);
         for (Map.Entry<String, String> equality : options.equalities().entrySet()) {
             if (!Arrays.equals(all.get(equality.getKey()), equality.getValue().getBytes(UTF_8))) return null;
         }
         List<String> fields = options.fields();
-        if (fields == null || chosen == null) return all;
+        if (fields == null) return all;
         byte[] @Nullable [] picked = new byte[chosen.length][];
         for (int i = 0; i < picked.length; i++) picked[i] = all.get(fields.get(i));
         return new Fields(chosen, picked);

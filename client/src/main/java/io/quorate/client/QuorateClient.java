@@ -145,24 +145,29 @@ public final class QuorateClient implements AutoCloseable {
     /// @param splitCountMin large partitions are cut until there are about this many splits
     /// @throws QuorateException if there is no such table, or a partition has no leader
     public ReadPlan plan(Selection selection, int splitCountMin) {
-        String table = selection.table();
-        if (table != null) tables().describe(table);
-        return new ReadPlan(List.of(new Split(selection, 0, 0, 16_383, "", -1, List.of(), null)));
+        return Plans.of(selection, read(Plans.request(selection, false)), splitCountMin, true);
+    }
+
+    /// As [#plan], but no leader is asked. The splits are read through the client's own addresses, from copies that may
+    /// lack acknowledged writes, whatever the watermark says.
+    public ReadPlan planEventual(Selection selection, int splitCountMin) {
+        return Plans.of(selection, read(Plans.request(selection, true)), splitCountMin, false);
     }
 
     /// Reads a split from the nearest copy, on a connection of its own.
     public SplitReader open(Split split, ReadOptions options) {
-        return new SplitReader(new Failover(connector, connector.settings().addresses()), split, options);
+        return new SplitReader(nearest(split), split, options);
     }
 
     /// Counts the rows of a split without fetching their content.
     public RowCounts count(Split split, ReadOptions options) {
-        long[] counts = new long[4];
-        try (SplitReader reader = open(split, options.withFields(List.of()))) {
-            reader.forEachRemaining(row -> counts[
-                    row instanceof Row.Hash ? 0 : row instanceof Row.Text ? 1 : row instanceof Row.Entry ? 2 : 3]++);
+        try (Failover nearest = nearest(split)) {
+            return SplitReader.count(nearest, split, options);
         }
-        return new RowCounts(counts[0], counts[1], counts[2], counts[3]);
+    }
+
+    private Failover nearest(Split split) {
+        return new Failover(connector, Plans.addresses(split, connector.settings()));
     }
 
     /// Opens a writer for many commands.

@@ -95,6 +95,14 @@ public final class Reply {
         return found;
     }
 
+    /// Bytes of all strings in the reply.
+    long byteCount() {
+        if (value instanceof byte[] bytes) return bytes.length;
+        long count = 0;
+        if (value instanceof Elements elements) for (Reply element : elements.list()) count += element.byteCount();
+        return count;
+    }
+
     private QuorateException isNot(String kind) {
         return new QuorateException(error().orElseGet(() -> "the reply is not " + kind + ": " + this), false);
     }

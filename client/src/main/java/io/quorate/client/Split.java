@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// A piece of a bulk read: a run of hash slots in one partition. Any client of the same cluster can read it.
 ///
 /// @param token names the partition, its tables and the position that a copy must have applied; opaque
-/// @param keyCountEstimate keys in these slots, selected or not; -1 if unknown
-/// @param copies the nodes that have the partition, the leader first; empty on a single node
-/// @param level the level at which large values are read; null for that of their table
+/// @param keyCountEstimate about the number of keys in these slots, selected or not; -1 if unknown
+/// @param copies the nodes that have the partition, the leader first; empty if the client's addresses are used
+/// @param level the level at which large values are read; null if only their leader may answer
 public record Split(
         Selection selection,
         int partition,

@@ -1,78 +1,85 @@
 package io.quorate.client;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// The rows of one split, fetched a page at a time. Not thread-safe.
+/// The rows of one split, in no particular order, fetched a page at a time. Not thread-safe.
 ///
-/// [#hasNext] throws [QuorateException] if no copy answers, or if the table was dropped or moved since the plan.
+/// [#hasNext] throws [QuorateException] if no copy answers, or if the table was dropped or altered since the plan. Only
+/// a reader that has reached its end has ruled that out.
 public final class SplitReader implements Iterator<Row>, AutoCloseable {
     private final Failover failover;
-    private final Split split;
-    private final Projection projection;
-    private final Deque<Row> rows = new ArrayDeque<>();
-    private String cursor = "0";
-    private boolean isAtEnd;
-    private long byteCount;
+    private final Pages pages;
+    private final PageDecoder decoder;
+    private final LargeValues large;
+    private final Consumer<PageDecoder.Alone> onAlone;
+    private @Nullable Row next;
+    private long pageBytes;
 
     SplitReader(Failover failover, Split split, ReadOptions options) {
         this.failover = failover;
-        this.split = split;
-        projection = new Projection(options);
+        var projection = new Projection(options);
+        pages = new Pages(failover, split, options, true);
+        decoder = new PageDecoder(projection.chosen());
+        large = new LargeValues(failover, split.level(), projection);
+        onAlone = large::add;
+    }
+
+    /// Counts the rows of a split. Streams are read only if there are equalities.
+    static RowCounts count(Failover failover, Split split, ReadOptions options) {
+        var projection = new Projection(options.withFields(List.of()));
+        var pages = new Pages(failover, split, options, false);
+        var decoder = new PageDecoder(projection.chosen());
+        var large = new LargeValues(failover, split.level(), projection);
+        long[] counts = new long[4];
+        Consumer<PageDecoder.Alone> onAlone = key -> {
+            if (key.type().equals("stream") && options.equalities().isEmpty()) counts[2] += key.entryCount();
+            else if (key.type().equals("string")) counts[1]++;
+            else large.add(key);
+        };
+        for (byte[] page = pages.next(); page != null; page = pages.next()) {
+            decoder.begin(page);
+            for (Row row = decoder.next(onAlone); row != null; row = decoder.next(onAlone)) counts[kindOf(row)]++;
+            for (Row row = large.next(); row != null; row = large.next()) counts[kindOf(row)]++;
+        }
+        return new RowCounts(counts[0], counts[1], counts[2], counts[3]);
+    }
+
+    /// The place of a row's kind in [RowCounts].
+    private static int kindOf(Row row) {
+        if (row instanceof Row.Hash) return 0;
+        if (row instanceof Row.Text) return 1;
+        return row instanceof Row.Entry ? 2 : 3;
     }
 
     @Override
     public boolean hasNext() {
-        while (rows.isEmpty() && !isAtEnd) fetch();
-        return !rows.isEmpty();
+        while (next == null) {
+            next = decoder.next(onAlone);
+            if (next == null) next = large.next();
+            if (next != null) break;
+            byte[] page = pages.next();
+            if (page == null) return false;
+            pageBytes += page.length;
+            decoder.begin(page);
+        }
+        return true;
     }
 
     @Override
     public Row next() {
-        if (!hasNext()) throw new NoSuchElementException();
-        return rows.remove();
+        Row row = hasNext() ? next : null;
+        if (row == null) throw new NoSuchElementException();
+        next = null;
+        return row;
     }
 
     /// Bytes of rows received so far.
     public long byteCount() {
-        return byteCount;
-    }
-
-    private void fetch() {
-        Selection selection = split.selection();
-        List<Reply> page = failover.read(Request.of("SCAN", cursor, "COUNT", 1000, "MATCH", selection.pattern()))
-                .list();
-        cursor = page.get(0).text();
-        isAtEnd = cursor.equals("0");
-        for (Reply name : page.get(1).list()) {
-            byte[] key = name.bytes();
-            String table = selection.table();
-            if (table != null && !table.equals("default") && !name.text().startsWith(table + ":")) continue;
-            byteCount += key.length;
-            String type = failover.read(Request.of("TYPE", key)).text();
-            switch (type) {
-                case "hash" -> {
-                    Fields fields = projection.apply(
-                            failover.read(Request.of("HGETALL", key)).list());
-                    if (fields != null) rows.add(new Row.Hash(key, fields));
-                }
-                case "string" ->
-                    rows.add(new Row.Text(
-                            key, failover.read(Request.of("GET", key)).bytes()));
-                case "stream" -> {
-                    for (Reply entry :
-                            failover.read(Request.of("XRANGE", key, "-", "+")).list()) {
-                        Fields fields = projection.apply(entry.list().get(1).list());
-                        if (fields != null)
-                            rows.add(new Row.Entry(key, entry.list().get(0).text(), fields));
-                    }
-                }
-                default -> rows.add(new Row.Other(key, type));
-            }
-        }
+        return pageBytes + large.byteCount();
     }
 
     @Override

@@ -145,6 +145,7 @@ final class ShardHost implements Figures {
         env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts, cacheBlocks);
         engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
+        shard().bulkPace().limitTo(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
         wholeCluster = engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
         engine.shard().listen((writeSet, writer) -> clients.tracking().wrote(writeSet, trackerOf(writer)));
         clients.exchange().announce(engine.shard().keyEvents());
@@ -155,7 +156,7 @@ final class ShardHost implements Figures {
                 .withDatabases(configuration.count(Keys.DATABASES));
         List<Command> all = new ArrayList<>(DataCommands.all(limits, encodings));
         all.addAll(NodeCommands.all(this));
-        all.addAll(new TableCommands(this::tables).commands());
+        all.addAll(new TableCommands(this::tables, clients.keyByKey()::hint).commands());
         all.addAll(scripts.commands());
         all.addAll(new FunctionCommands(surroundings, interpreter, libraries, scriptSpread).commands());
         return all;
@@ -418,6 +419,7 @@ final class ShardHost implements Figures {
         slowNanos = slowNanos(changed);
         sampleLatency(changed);
         shard().longScript().refuseOthersAfter(changed.get(Keys.BUSY_REPLY_THRESHOLD));
+        shard().bulkPace().limitTo(changed.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
         encodings.become(bounds(changed));
     }
 

@@ -27,9 +27,9 @@ final class DiskReads implements AutoCloseable {
         this.db = db;
     }
 
-    /// True if a scan may take so long that it needs a thread of its own.
+    /// True if a scan needs a thread of its own: it may take long, or is one of many.
     static boolean isLong(Scan scan) {
-        return scan.rowCountMax() > SHORT_SCAN_ROWS_MAX;
+        return scan.rowCountMax() > SHORT_SCAN_ROWS_MAX || scan.filter().isBulk();
     }
 
     /// @return the value or [OrderedStore#ABSENT]

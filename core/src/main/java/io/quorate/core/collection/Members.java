@@ -84,6 +84,13 @@ public final class Members {
         else if (arePast) leaveOutPast(times);
     }
 
+    /// The head row of a small collection from its count on, without a copy. Positions are those of [Head#row()].
+    public static ByteSource inHead(Head stored) {
+        var source = new ByteSource(stored.row());
+        source.skip(stored.valueOffset() + (stored.hasTimes() ? 2 : 1) * Long.BYTES + 1);
+        return source;
+    }
+
     private void leaveOutPast(FieldTimes deadlines) {
         for (byte[] name : deadlines.before(transaction.nowMillis(), Integer.MAX_VALUE)) {
             remove(name);

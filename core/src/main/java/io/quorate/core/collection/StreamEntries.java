@@ -91,6 +91,13 @@ public final class StreamEntries {
         tail = StreamNode.decode(source);
     }
 
+    /// Number of entries of a stored stream.
+    public static long countOf(Head stored) {
+        var source = new ByteSource(stored.rest());
+        source.getByte();
+        return source.getVarint();
+    }
+
     /// Number of entries.
     public long count() {
         return count;

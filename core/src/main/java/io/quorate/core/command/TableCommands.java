@@ -7,6 +7,7 @@ import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.DiscardedWrite;
 import io.quorate.core.table.LostWrite;
+import io.quorate.core.table.Measured;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableExplanation;
@@ -17,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// `TABLE`: lists, describes and defines tables.
@@ -43,8 +46,22 @@ public final class TableCommands {
 
     private final Supplier<TableCatalog> catalog;
 
+    private final Hints hints;
+
+    /// Advice on the way in which clients use a table.
+    public interface Hints {
+        /// @param isOfTable tells whether the keys with a prefix, the part before their first colon, are the table's
+        Optional<String> about(Predicate<String> isOfTable);
+    }
+
     /// @param catalog the tables; requested whenever a command runs
     public TableCommands(Supplier<TableCatalog> catalog) {
+        this(catalog, _ -> Optional.empty());
+    }
+
+    /// As above, with hints for `TABLE EXPLAIN`.
+    public TableCommands(Supplier<TableCatalog> catalog, Hints hints) {
+        this.hints = hints;
         this.catalog = catalog;
     }
 
@@ -313,10 +330,18 @@ public final class TableCommands {
         TableSetting setting = catalog.get().setting();
         var reply = new Reply.Later();
         execution.effect(() -> catalog.get()
-                .measure(
-                        table.name(),
-                        measured -> reply.complete(() -> bulks(TableExplanation.of(table, setting, measured)))));
+                .measure(table.name(), measured -> reply.complete(() -> explanation(table, setting, measured))));
         return reply;
+    }
+
+    private Reply explanation(Table table, TableSetting setting, Measured measured) {
+        List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
+        List<String> names = catalog.get().tables().stream()
+                .map(listed -> listed.table().name())
+                .toList();
+        hints.about(prefix -> table.name().equals(names.contains(prefix) ? prefix : TableName.DEFAULT))
+                .ifPresent(lines::add);
+        return bulks(lines);
     }
 
     private static Reply bulks(List<String> lines) {

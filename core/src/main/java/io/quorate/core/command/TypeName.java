@@ -4,19 +4,24 @@ import io.quorate.core.store.Head;
 import java.util.OptionalInt;
 
 /// The names by which clients call the types of values.
-final class TypeName {
+public final class TypeName {
     private TypeName() {}
 
     /// The name of a key's type.
     static String of(Head head) {
-        return switch (head.type()) {
+        return of(head.type());
+    }
+
+    /// The name of a type, such as [Head#SET].
+    public static String of(int type) {
+        return switch (type) {
             case Head.STRING -> "string";
             case Head.HASH -> "hash";
             case Head.LIST -> "list";
             case Head.SET -> "set";
             case Head.SORTED_SET -> "zset";
             case Head.STREAM -> "stream";
-            default -> throw new IllegalStateException("a key of unknown type " + head.type());
+            default -> throw new IllegalStateException("a key of unknown type " + type);
         };
     }
 

@@ -44,6 +44,9 @@ public final class FeatureLevel {
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;
 
+    /// The level of nodes that answer forwarded requests of bulk reads. No cluster is raised for it.
+    public static final int BULK_READS = 1;
+
     /// The level to which a cluster is raised once all its nodes know it; from then on, older programs are refused.
     /// Only as high as this program's own decisions need: until a cluster is raised, every node can return to the
     /// previous release.

@@ -1,5 +1,6 @@
 package io.quorate.core.leaderless;
 
+import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ScanRequest;
@@ -40,6 +41,7 @@ final class AllKeys {
         Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
         bodies.put("dbsize", this::count);
         bodies.put("scan", this::scan);
+        bodies.put(PageRequest.COMMAND, request -> CellPages.read(request, strings));
         bodies.put("keys", this::list);
         bodies.put("randomkey", this::pick);
         bodies.put("flushall", this::clear);

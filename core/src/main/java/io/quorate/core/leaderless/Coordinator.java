@@ -48,4 +48,11 @@ public interface Coordinator {
 
     /// Runs a task in a later turn. A request with much work does it in several turns.
     void later(Runnable task);
+
+    /// Books a page of a bulk read.
+    ///
+    /// @return the time that its reader should wait, in microseconds
+    default long pauseAfterPage(int keyCount) {
+        return 0;
+    }
 }

@@ -1,8 +1,8 @@
 /// Redis commands on tables without leaders: requests become reads and writes of cells.
 ///
 /// Begin at [LeaderlessCommands]. A node carries out a request through its [Coordinator], which is a replica of the
-/// partition. Argument parsing, replies and error texts are those of `command`. May use `collection`, `command`,
-/// `identity`, `merge`, `partition`, `quorum`, `rule`, `store`, `table`, `time` and `wire`.
+/// partition. Argument parsing, replies and error texts are those of `command`. May use `bulk`, `collection`,
+/// `command`, `identity`, `merge`, `partition`, `quorum`, `rule`, `store`, `table`, `time` and `wire`.
 ///
 /// The outcome of each command where replicas disagree: docs/internals/leaderless.md, section "Commands".
 @NullMarked

@@ -66,7 +66,7 @@ final class Forwarding {
                 if (isOverloaded) yield known(refusal);
                 // A client's map shows only the leaders of `default`. If redirected for another table, the
                 // client would send its request here again for ever.
-                boolean isOnMap = partitions.isOnMap(request.target.number());
+                boolean isOnMap = partitions.isOnMap(request.target.number()) && !BulkTargets.hasToken(request.command);
                 yield isOnMap ? known(moved(request, refusal)) : forward(connection, request, refusal);
             }
             case REMOTE -> refuse(connection, request, refusal);
@@ -238,6 +238,7 @@ final class Forwarding {
         if (request.terms.count().isPresent())
             return Modified.at(request.terms.count().get(), request.arguments);
         if (PartitionId.of(request.target.number()).isLeaderless()) return request.arguments;
+        if (BulkTargets.hasToken(request.command)) return request.arguments; // the token has the level
         return request.terms
                 .level()
                 .or(() -> connection.level)

@@ -1,5 +1,8 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.Pace;
+import io.quorate.core.bulk.Planning;
+import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Modified;
@@ -43,6 +46,7 @@ final class LeaderlessRequests {
     private final Waiting waiting;
     private final InternalErrors internalErrors;
     private final LeaderlessCommands commands;
+    private final Pace bulkPace;
 
     LeaderlessRequests(
             ShardEnv env,
@@ -51,7 +55,9 @@ final class LeaderlessRequests {
             LeaderlessCommands commands,
             ReplyGate gate,
             Waiting waiting,
-            InternalErrors internalErrors) {
+            InternalErrors internalErrors,
+            Pace bulkPace) {
+        this.bulkPace = bulkPace;
         this.internalErrors = internalErrors;
         this.env = env;
         this.commandTable = commandTable;
@@ -88,6 +94,10 @@ final class LeaderlessRequests {
         Table table = copy.table().orElseThrow();
         Replication.Quorum options = table.quorum().orElseThrow();
         int r = request.terms.count().map(count -> count.in(table)).orElse(table.replicas(options.r()));
+        if (BulkTargets.hasToken(request.command)) {
+            r = Planning.replicasToRead(
+                    table, Token.decode(request.arguments[2]).isEventual());
+        }
         int w = request.terms.count().map(count -> count.in(table)).orElse(table.replicas(options.w()));
         var terms = new LeaderlessCommands.Terms(options.conflict(), r, w);
         var run = new Run(connection, request, copy, r + w > table.placement().n());
@@ -241,6 +251,11 @@ final class LeaderlessRequests {
         @Override
         public void siblingRefused() {
             copy.siblingRefused();
+        }
+
+        @Override
+        public long pauseAfterPage(int keyCount) {
+            return bulkPace.afterPage(keyCount);
         }
 
         @Override

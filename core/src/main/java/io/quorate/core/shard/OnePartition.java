@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Terms;
 import java.util.List;
@@ -29,6 +30,7 @@ final class OnePartition implements Partitions {
 
     @Override
     public Target targetIn(int partition, Command command) {
+        if (BulkTargets.hasToken(command)) return tables.targetOfAll();
         throw new IllegalStateException("no other node asks this one for " + command.name());
     }
 
@@ -40,5 +42,10 @@ final class OnePartition implements Partitions {
     @Override
     public Iterable<Partition> all() {
         return all;
+    }
+
+    @Override
+    public KnownTables knownTables() {
+        return tables.known();
     }
 }

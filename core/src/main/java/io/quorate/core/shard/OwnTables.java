@@ -1,7 +1,10 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.commitlog.Room;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
@@ -81,6 +84,10 @@ public final class OwnTables implements TableCatalog {
 
     private SortedMap<String, Table> byName = new TreeMap<>();
     private ByPrefix<Table> byPrefix = new ByPrefix<>();
+
+    /// For each table the newest offset when it was created, or when this process loaded it.
+    private final SortedMap<String, Long> sinceOffsets = new TreeMap<>();
+
     private @Nullable UnderWay underWay;
 
     private long version;
@@ -170,6 +177,9 @@ public final class OwnTables implements TableCatalog {
 
     private void take(SortedMap<String, Table> tables) {
         byName = tables;
+        sinceOffsets.keySet().retainAll(tables.keySet());
+        for (String name : tables.keySet())
+            sinceOffsets.putIfAbsent(name, partition().rows().newestLsn());
         byPrefix = new ByPrefix<>();
         tables.forEach(byPrefix::put);
         changed();
@@ -272,6 +282,21 @@ public final class OwnTables implements TableCatalog {
         List<Listed> listed = new ArrayList<>();
         for (Table table : all.values()) listed.add(new Listed(table, state(table.name())));
         return listed;
+    }
+
+    /// The tables and the only partition, for bulk reads.
+    KnownTables known() {
+        List<KnownTables.Entry> entries = new ArrayList<>();
+        for (Listed listed : tables()) {
+            Table table = listed.table();
+            entries.add(new KnownTables.Entry(
+                    table,
+                    table.quorum().isPresent() ? KnownTables.NOWHERE : 0,
+                    sinceOffsets.getOrDefault(table.name(), 0L),
+                    listed.state() == State.DROPPING));
+        }
+        var all = new Layout.Area(0, 0, HashSlot.COUNT);
+        return new KnownTables(0, partition().rows().newestLsn(), entries, List.of(all));
     }
 
     private State state(String name) {

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
@@ -84,6 +85,9 @@ interface Partitions {
     default Optional<String> whyNoFieldTimes() {
         return Optional.empty();
     }
+
+    /// The tables and partitions, for bulk reads.
+    KnownTables knownTables();
 
     /// All partitions, in the order of their numbers.
     Iterable<Partition> all();

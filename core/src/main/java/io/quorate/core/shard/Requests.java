@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Course;
@@ -33,6 +34,7 @@ final class Requests {
     private final InternalErrors internalErrors;
     private final LeaderlessRequests leaderless;
     private final Exhibition exhibition;
+    private final Pace bulkPace;
 
     Requests(
             ShardEnv env,
@@ -46,7 +48,9 @@ final class Requests {
             LongScript longScript,
             ReplyGate gate,
             InternalErrors internalErrors,
-            LeaderlessRequests leaderless) {
+            LeaderlessRequests leaderless,
+            Pace bulkPace) {
+        this.bulkPace = bulkPace;
         this.leaderless = leaderless;
         exhibition = new Exhibition(transactionCommands);
         this.env = env;
@@ -164,6 +168,7 @@ final class Requests {
             gate.answer(connection, Held.receiptOfTheLast());
             return;
         }
+        if (!command.keys().isEmpty()) bulkPace.onRequest();
         Course course;
         Target target = null;
         try {

@@ -1,5 +1,7 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Refusal;
@@ -86,6 +88,7 @@ public final class Shard {
     private final Requests requests;
     private final LeaderlessSweep leaderlessSweep;
     private final Home home;
+    private final Pace bulkPace;
     private final KeyspaceCounts keyspaceCounts = new KeyspaceCounts();
     private final KeyEvents keyEvents = new KeyEvents();
     /// The sweeps of each partition, made when they are first due.
@@ -198,10 +201,11 @@ public final class Shard {
                 keyspaceCounts,
                 new Outcomes(elsewhere, rules),
                 observer);
+        bulkPace = new Pace(env::monotonicNanos);
         var leaderlessCommands =
                 new LeaderlessCommands(this.commands, config.readBytesMax(), config.writeBytesMax(), witnesses);
         var leaderless = new LeaderlessRequests(
-                env, this.commands, home.partitions(), leaderlessCommands, gate, waiting, internalErrors);
+                env, this.commands, home.partitions(), leaderlessCommands, gate, waiting, internalErrors, bulkPace);
         leaderlessSweep = new LeaderlessSweep(env, home.partitions(), leaderlessCommands, leaderless::coordinator);
         attempts = new Attempts(
                 lifecycle, targets, forwarding, transactionCommands, longScript, runs, waiting, gate, leaderless);
@@ -217,7 +221,8 @@ public final class Shard {
                 longScript,
                 gate,
                 internalErrors,
-                leaderless);
+                leaderless,
+                bulkPace);
     }
 
     // ---- Start ----
@@ -317,6 +322,16 @@ public final class Shard {
     /// The script that runs for longer than a turn, if there is one.
     public LongScript longScript() {
         return longScript;
+    }
+
+    /// The tables and partitions, for bulk reads.
+    public KnownTables knownTables() {
+        return home.partitions().knownTables();
+    }
+
+    /// The pace of bulk reads.
+    public Pace bulkPace() {
+        return bulkPace;
     }
 
     // ---- The log ----

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.TableEntry;
@@ -35,6 +36,13 @@ public interface SlotMap {
     /// @param partition a partition that has all slots
     default Optional<Table> elsewhere(byte[] pattern, int partition) {
         return Optional.empty();
+    }
+
+    /// The tables and partitions, for bulk reads.
+    ///
+    /// @throws Refusal if they are not known
+    default KnownTables knownTables() {
+        throw new Refusal("CLUSTERDOWN this node does not know the cluster's tables yet: nothing was done");
     }
 
     /// The name of a node.

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Layout;
@@ -69,6 +70,11 @@ final class SlotPartitions implements Partitions {
     @Override
     public long version() {
         return map.version();
+    }
+
+    @Override
+    public KnownTables knownTables() {
+        return map.knownTables();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.Change;
@@ -145,6 +146,20 @@ public final class TableMap implements SlotMap {
 
     private boolean isIn(int partition, Table table) {
         return Integer.valueOf(PartitionId.of(partition).placement()).equals(placementOf(table));
+    }
+
+    @Override
+    public KnownTables knownTables() {
+        refresh();
+        if (defaultTable == null) return SlotMap.super.knownTables();
+        List<KnownTables.Entry> tables = new ArrayList<>();
+        for (TableEntry entry : known.tables().byName().values()) {
+            Integer placement = placementOf(entry.table());
+            boolean isClosing = placement == null || entry.phase().isClosing();
+            tables.add(new KnownTables.Entry(
+                    entry.table(), placement == null ? KnownTables.NOWHERE : placement, entry.version(), isClosing));
+        }
+        return new KnownTables(known.clusterId(), known.index(), tables, areas);
     }
 
     @Override

@@ -35,6 +35,9 @@ final class Targets {
     /// @param partition the partition that another node names if its request names no key
     /// @throws Refusal as [Partitions#targetOf]
     Target find(Connection connection, Command command, byte[][] arguments, Terms terms, int partition) {
+        if (BulkTargets.hasToken(command)) {
+            return internalErrors.guard(command, () -> BulkTargets.find(partitions, command, arguments, terms));
+        }
         boolean isNamed = connection.kind() == Connection.Kind.REMOTE
                 && command.keys().isEmpty()
                 && !transactionCommands.isOwn(command);

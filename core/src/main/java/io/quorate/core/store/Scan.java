@@ -23,6 +23,16 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
         /// @param key the row key's bytes
         /// @param value the row's value
         Keep keep(byte[] key, byte[] value);
+
+        /// Bytes of keys and values, kept or not, after which a page from the store ends.
+        default long pageBytesMax() {
+            return equals(ALL) ? PAGE_BYTES_MAX : Long.MAX_VALUE;
+        }
+
+        /// True for the scans of a bulk read: their rows are not read again, and other reads must not wait for them.
+        default boolean isBulk() {
+            return false;
+        }
     }
 
     /// The part of a row that a scan keeps.
@@ -54,10 +64,9 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     /// A page of whole rows ends after this many bytes. It has at least one row.
     public static final long PAGE_BYTES_MAX = 8L << 20;
 
-    /// True if a page with this many bytes of keys and values is full. Only pages of whole rows have this
-    /// limit.
+    /// True if a page with this many bytes of keys and values is full.
     public boolean isFull(long bytes) {
-        return bytes >= PAGE_BYTES_MAX && filter.equals(ALL);
+        return bytes >= filter.pageBytesMax();
     }
 
     /// A page whose next scan begins directly behind its last row, whether there are more rows or not.
@@ -79,6 +88,7 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     /// True if the rows are likely to be read again soon. That is so for a scan of few rows, and for a scan of
     /// whole rows that is no larger than one fetched after a search in memory.
     public boolean isWorthCaching() {
+        if (filter.isBulk()) return false;
         return rowCountMax <= CACHED_ROWS_MAX || rowCountMax <= wider(LOOKED_ROWS_MAX) && filter.equals(ALL);
     }
 

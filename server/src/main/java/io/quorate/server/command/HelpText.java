@@ -13,6 +13,11 @@ final class HelpText {
     /// @param lines the subcommands with their descriptions, as printed
     /// @param categories ACL categories of the container's other subcommands, if Redis gives `HELP` the same
     static Command of(String container, String group, String lines, Command.Category... categories) {
+        return of(container, group, lines, "5.0.0", categories);
+    }
+
+    /// As above, for a container that Redis does not have.
+    static Command of(String container, String group, String lines, String since, Command.Category... categories) {
         List<Reply> all = new ArrayList<>();
         all.add(new Reply.Simple(container + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:"));
         lines.lines().forEach(line -> all.add(new Reply.Simple(line)));
@@ -24,7 +29,7 @@ final class HelpText {
                 .flags(Command.Flag.LOADING, Command.Flag.STALE)
                 .categories(categories)
                 .group(group)
-                .since("5.0.0")
+                .since(since)
                 .summary("Returns helpful text about the different subcommands.")
                 .does(_ -> reply);
     }

@@ -291,6 +291,12 @@ public final class Keys {
             `SCRIPT KILL` and `FUNCTION KILL` end the script.\
             """);
 
+    public static final Key<Long> BULK_BUSY_KEYS_PER_SECOND =
+            live("bulk.busy-keys-per-second", new Count(0, 100_000_000), 100_000L, """
+                Keys a second that all bulk reads of a node may look at together while other clients send it 100 \
+                requests a second or more. 0: no limit.\
+                """);
+
     public static final Key<Long> DISK_ALARM_FREE_BYTES =
             live("disk.alarm-free-bytes", new Bytes(0, 1024 * GIB), GIB, """
                 Free space on the data's disk below which an alarm is raised: in the log, in `INFO` and in \

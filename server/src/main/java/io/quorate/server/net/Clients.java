@@ -36,6 +36,7 @@ public final class Clients {
     private Configuration configuration;
     private ClientLimits limits;
     private final Traffic traffic;
+    private final KeyByKey keyByKey = new KeyByKey(System::nanoTime);
     private final Consumer<Throwable> bugs;
     private final Pause pause;
     private final Input input = new Input();
@@ -128,6 +129,10 @@ public final class Clients {
     /// The highest number of clients so far.
     public int peak() {
         return peak;
+    }
+
+    public KeyByKey keyByKey() {
+        return keyByKey;
     }
 
     public Pause pause() {

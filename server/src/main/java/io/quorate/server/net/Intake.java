@@ -23,6 +23,7 @@ final class Intake {
     private final RequestDecoder decoder;
     private final RequestWindow window = new RequestWindow();
     private final PausedRequest paused;
+    private final KeyByKey.Watcher keyByKey;
     /// Input that was read from the socket but not parsed, because too much was in progress.
     private final Deque<ByteBuf> unread = new ArrayDeque<>();
 
@@ -47,6 +48,8 @@ final class Intake {
         this.connection = connection;
         this.outlet = outlet;
         this.memory = memory;
+        keyByKey = clients.keyByKey()
+        .new Watcher(() -> ClientConnection.of(connection).state().address());
         decoder = new RequestDecoder(clients.limits().requests(), clients.isOpen());
         paused = new PausedRequest(clients.pause(), shard.commands(), connection);
     }
@@ -69,7 +72,10 @@ final class Intake {
             if (bytes == null) return;
             input.load(bytes);
             byte[][] request;
-            while (mayGoOn() && (request = decoder.next(input)) != null) take(request);
+            for (boolean isFirst = true; mayGoOn() && (request = decoder.next(input)) != null; isFirst = false) {
+                keyByKey.onRequest(request, isFirst && input.consumed() == unreadBytes && isAnswered());
+                take(request);
+            }
             bytes.skipBytes(input.consumed());
             unreadBytes -= input.consumed();
             if (!bytes.isReadable()) unread.remove().release();

@@ -1,0 +1,175 @@
+package io.quorate.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Fetches the values that a page leaves out: large hashes and strings, and streams. The first pieces of several keys
+/// are fetched together.
+final class LargeValues {
+    /// Keys whose first pieces are fetched together. Strings come one at a time, because each is large.
+    private static final int BATCH_KEYS = 16;
+
+    /// Fields or entries of a piece.
+    private static final int PIECE = 250;
+
+    private record Piece(PageDecoder.Alone of, Reply reply) {}
+
+    private final Failover failover;
+    private final @Nullable Level level;
+    private final Projection projection;
+    private final Deque<PageDecoder.Alone> waiting = new ArrayDeque<>();
+    private final Deque<Piece> pieces = new ArrayDeque<>();
+    private final Deque<Row> rows = new ArrayDeque<>();
+    private long byteCount;
+
+    /// @param level see [Split#level()]
+    LargeValues(Failover failover, @Nullable Level level, Projection projection) {
+        this.failover = failover;
+        this.level = level;
+        this.projection = projection;
+    }
+
+    void add(PageDecoder.Alone key) {
+        switch (key.type()) {
+            case "hash", "string", "stream" -> waiting.add(key);
+            default -> rows.add(new Row.Other(key.key(), key.type()));
+        }
+    }
+
+    long byteCount() {
+        return byteCount;
+    }
+
+    /// The next row of the added keys; null if there is none.
+    @Nullable
+    Row next() {
+        while (rows.isEmpty() && !(pieces.isEmpty() && waiting.isEmpty())) {
+            if (pieces.isEmpty()) fetchFirstPieces();
+            Piece piece = pieces.getFirst();
+            switch (piece.of().type()) {
+                case "hash" -> takeHash(piece);
+                case "stream" -> takeEntries(piece);
+                default -> takeString(piece);
+            }
+        }
+        return rows.poll();
+    }
+
+    private void fetchFirstPieces() {
+        List<PageDecoder.Alone> keys = new ArrayList<>();
+        for (PageDecoder.Alone key : waiting) {
+            keys.add(key);
+            if (keys.size() == BATCH_KEYS || key.type().equals("string")) break;
+        }
+        List<Reply> replies = read(keys.stream().map(this::firstRequest).toList());
+        for (Reply reply : replies) pieces.add(new Piece(waiting.remove(), reply));
+    }
+
+    private Request firstRequest(PageDecoder.Alone key) {
+        if (key.type().equals("string")) return Request.of("GET", key.key());
+        if (key.type().equals("stream")) return Request.of("XRANGE", key.key(), "-", "+", "COUNT", PIECE);
+        List<String> needed = projection.needed();
+        if (needed == null) return Request.of("HSCAN", key.key(), 0, "COUNT", PIECE);
+        if (needed.isEmpty()) return Request.of("HLEN", key.key());
+        List<Object> arguments = new ArrayList<>(List.of(key.key()));
+        arguments.addAll(needed);
+        return Request.of("HMGET", arguments);
+    }
+
+    private void takeString(Piece piece) {
+        if (!piece.reply().isNil())
+            rows.add(new Row.Text(piece.of().key(), piece.reply().bytes()));
+        pieces.remove();
+    }
+
+    private void takeHash(Piece piece) {
+        List<String> needed = projection.needed();
+        List<Reply> pairs = needed == null ? allFields(piece) : neededFields(needed, piece.reply());
+        Fields fields = pairs == null ? null : projection.apply(pairs);
+        // HMGET does not tell a hash without these fields from a key that is gone.
+        boolean isThere = pairs != null && (needed == null || needed.isEmpty() || !pairs.isEmpty() || exists(piece));
+        if (fields != null && isThere) rows.add(new Row.Hash(piece.of().key(), fields));
+        pieces.remove();
+    }
+
+    private boolean exists(Piece piece) {
+        return read(Request.of("EXISTS", piece.of().key())).number() > 0;
+    }
+
+    /// @return names and values in turn; null if the key is gone
+    private static @Nullable List<Reply> neededFields(List<String> needed, Reply reply) {
+        if (needed.isEmpty()) return reply.number() > 0 ? List.of() : null;
+        List<Reply> pairs = new ArrayList<>();
+        for (int i = 0; i < needed.size(); i++) {
+            Reply value = reply.list().get(i);
+            if (!value.isNil()) pairs.addAll(List.of(Reply.of(needed.get(i).getBytes(UTF_8)), value));
+        }
+        return pairs;
+    }
+
+    /// @return names and values in turn; null if the key is gone
+    private @Nullable List<Reply> allFields(Piece first) {
+        List<Reply> pairs = new ArrayList<>();
+        Set<ByteBuffer> seen = new HashSet<>(); // HSCAN may repeat a field
+        List<Reply> piece = first.reply().list();
+        while (true) {
+            List<Reply> some = piece.get(1).list();
+            for (int i = 0; i < some.size(); i += 2) {
+                if (seen.add(ByteBuffer.wrap(some.get(i).bytes()))) pairs.addAll(some.subList(i, i + 2));
+            }
+            String cursor = piece.get(0).text();
+            if (cursor.equals("0")) return pairs.isEmpty() ? null : pairs;
+            piece = read(Request.of("HSCAN", first.of().key(), cursor, "COUNT", PIECE))
+                    .list();
+        }
+    }
+
+    /// Takes a piece of a stream, and puts the next one in its place.
+    private void takeEntries(Piece piece) {
+        byte[] key = piece.of().key();
+        List<Reply> entries = piece.reply().list();
+        Reply more = entries.size() < PIECE
+                ? null
+                : read(Request.of("XRANGE", key, "(" + idOf(entries.get(PIECE - 1)), "+", "COUNT", PIECE));
+        for (Reply entry : entries) {
+            Fields fields = projection.apply(entry.list().get(1).list());
+            if (fields != null) rows.add(new Row.Entry(key, idOf(entry), fields));
+        }
+        pieces.remove();
+        if (more != null) pieces.addFirst(new Piece(piece.of(), more));
+    }
+
+    private static String idOf(Reply entry) {
+        return entry.list().get(0).text();
+    }
+
+    private Reply read(Request request) {
+        return read(List.of(request)).get(0);
+    }
+
+    /// Without a level each request is a transaction, which the leader runs.
+    private List<Reply> read(List<Request> requests) {
+        List<Request> sent = new ArrayList<>();
+        for (Request request : requests) {
+            if (level != null) sent.add(request.at(level));
+            else sent.addAll(Write.transaction(List.of(request)).requests());
+        }
+        List<Reply> all = failover.read(sent);
+        List<Reply> replies = level != null
+                ? all
+                : IntStream.range(0, requests.size())
+                        .mapToObj(i -> all.get(3 * i + 2).list().get(0))
+                        .toList();
+        for (Reply reply : replies) byteCount += reply.byteCount();
+        return replies;
+    }
+}

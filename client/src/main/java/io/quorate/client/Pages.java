@@ -1,0 +1,93 @@
+package io.quorate.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Fetches the pages of a split. The next page is under way while the caller reads one, unless the node asks for a
+/// pause.
+final class Pages {
+    private static final byte[] ZERO = {'0'};
+
+    /// The cursor with which the leader confirms that the tables are unchanged. It is sent when all else is read.
+    private static final byte[] END = {'e', 'n', 'd'};
+
+    /// Keys of a page while the node is busy: its other clients wait for one page at most.
+    private static final int BUSY_PAGE_KEYS = 200;
+
+    private record Ahead(Connection connection, CompletableFuture<Reply> reply) {}
+
+    private final Failover failover;
+    private final Split split;
+    private final int pageKeys;
+    private final List<Object> options = new ArrayList<>();
+
+    /// Null behind the last page.
+    private byte @Nullable [] cursor = ZERO;
+
+    private @Nullable Ahead ahead;
+    private boolean isBusy;
+    private long resumeNanos = System.nanoTime();
+
+    /// @param hasValues false if rows are only counted
+    Pages(Failover failover, Split split, ReadOptions read, boolean hasValues) {
+        this.failover = failover;
+        this.split = split;
+        pageKeys = read.pageKeys();
+        options.addAll(List.of("SLOTS", split.firstSlot(), split.lastSlot()));
+        List<String> fields = read.fields();
+        if (!hasValues) {
+            options.add("NOVALUES");
+        } else if (fields != null) {
+            options.addAll(List.of("FIELDS", fields.size()));
+            options.addAll(fields);
+        }
+        read.equalities().forEach((field, value) -> options.addAll(List.of("WHERE", field, value)));
+    }
+
+    /// The rows of the next page; null behind the last.
+    byte @Nullable [] next() {
+        if (cursor == null) return null;
+        List<Reply> page = await(cursor).list();
+        byte[] next = page.get(0).bytes();
+        long pauseMicros = page.get(2).number();
+        cursor = Arrays.equals(next, ZERO) ? null : next;
+        isBusy = pauseMicros > 0;
+        resumeNanos = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(pauseMicros);
+        if (cursor != null && !isBusy && !Arrays.equals(next, END)) sendAhead(next);
+        return page.get(1).bytes();
+    }
+
+    private void sendAhead(byte[] from) {
+        failover.current().ifPresent(connection -> {
+            ahead = new Ahead(
+                    connection, connection.send(List.of(request(from))).get(0));
+        });
+    }
+
+    private Reply await(byte[] from) {
+        Ahead sent = ahead;
+        ahead = null;
+        if (sent != null) {
+            try {
+                Reply reply = sent.connection().await(sent.reply());
+                if (reply.error().isEmpty()) return reply;
+            } catch (QuorateException failed) {
+                if (!failed.isTransient()) throw failed;
+            }
+        }
+        Failover.pause(Duration.ofNanos(resumeNanos - System.nanoTime()));
+        return failover.read(request(from));
+    }
+
+    private Request request(byte[] from) {
+        int count = isBusy ? Math.min(pageKeys, BUSY_PAGE_KEYS) : pageKeys;
+        List<Object> arguments = new ArrayList<>(List.of("READ", split.token(), from, "COUNT", count));
+        arguments.addAll(options);
+        return Request.of("BULK", arguments);
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.client;
+
+import io.quorate.server.QuorateCluster;
+import io.quorate.server.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/// A cluster of three nodes that all tests of the module share, with a client.
+@NullMarked
+final class Nodes implements AutoCloseable {
+    final QuorateCluster cluster;
+    final QuorateClient client;
+    private final Path folder;
+
+    /// Starts the cluster for the first test that asks for it.
+    static final class Shared implements ParameterResolver {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == Nodes.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getRoot()
+                    .getStore(ExtensionContext.Namespace.GLOBAL)
+                    .computeIfAbsent(Nodes.class, _ -> new Nodes());
+        }
+    }
+
+    private Nodes() {
+        try {
+            folder = Files.createTempDirectory("quorate-client");
+            cluster = QuorateCluster.start(3, folder);
+        } catch (IOException | StartException failed) {
+            throw new IllegalStateException(failed);
+        }
+        client = QuorateClient.connect(address(0) + "," + address(1) + "," + address(2));
+    }
+
+    String address(int node) {
+        return "127.0.0.1:" + cluster.port(node);
+    }
+
+    /// Writes, and repeats what a change of leaders has refused.
+    static void write(QuorateClient client, List<Request> requests) {
+        for (List<Request> rest = requests; !rest.isEmpty(); ) {
+            List<Outcome> outcomes = client.writeAll(rest);
+            List<Request> again = new ArrayList<>();
+            for (int i = 0; i < rest.size(); i++) {
+                if (Write.blamesNode(outcomes.get(i))) again.add(rest.get(i));
+                else outcomes.get(i).orThrow();
+            }
+            rest = again;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+        cluster.close();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
+        }
+    }
+}

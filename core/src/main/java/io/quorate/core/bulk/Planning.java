@@ -1,0 +1,197 @@
+package io.quorate.core.bulk;
+
+import io.quorate.core.command.Course;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Layout;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Replication;
+import io.quorate.core.table.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/// `BULK PLAN`: finds the partitions of a selection, and asks each leader for the position that a copy must have.
+public final class Planning implements Course {
+    /// The name of the command that a leader is asked.
+    public static final String POSITION = "bulk|position";
+
+    /// The number of keys of a partition whose leader is not asked.
+    private static final long UNKNOWN = -1;
+
+    private final KnownTables known;
+    private final IntFunction<List<Copy>> copies;
+    private final Selection selection;
+    private final boolean isEventual;
+    private final List<KnownTables.Entry> tables;
+    private final List<Layout.Area> areas;
+
+    /// A node that has a copy of a partition.
+    ///
+    /// @param address `host:port` of its plain port
+    public record Copy(String address, String zone) {}
+
+    /// @param arguments `BULK PLAN` and options
+    /// @param copies the copies of a partition, its leader's first
+    /// @throws Refusal if the arguments are malformed, or a table is unknown or not served
+    public Planning(byte[][] arguments, KnownTables known, IntFunction<List<Copy>> copies) {
+        this.known = known;
+        this.copies = copies;
+        String table = "";
+        byte[] pattern = Selection.ANY;
+        boolean eventual = false;
+        for (var words = new Words(arguments, 2); words.hasNext(); ) {
+            switch (words.option()) {
+                case "TABLE" -> table = existing(Errors.quoted(words.next()), known);
+                case "MATCH" -> pattern = words.next();
+                case "EVENTUAL" -> eventual = true;
+                default -> throw new Refusal(Errors.SYNTAX);
+            }
+        }
+        selection = new Selection(table, pattern);
+        isEventual = eventual;
+        tables = known.selected(selection);
+        refuseUnserved();
+        int slot = selection.onlySlot();
+        areas = known.areas().stream()
+                .filter(area -> (slot < 0 || area.has(slot)) && !tablesOf(area).isEmpty())
+                .toList();
+    }
+
+    private static String existing(String name, KnownTables known) {
+        if (known.tables().stream().anyMatch(entry -> entry.name().equals(name))) return name;
+        throw new Refusal("ERR there is no table '" + name + "': TABLE LIST lists all tables");
+    }
+
+    private void refuseUnserved() {
+        for (KnownTables.Entry entry : known.deciding(selection)) {
+            if (!entry.isClosing()) continue;
+            throw new Refusal("TRYAGAIN table " + entry.name() + " is being created, moved or dropped");
+        }
+        for (KnownTables.Entry entry : tables) {
+            if (entry.placement() != KnownTables.NOWHERE) continue;
+            throw new Refusal("ERR table '" + entry.name() + "' has no leaders, and a single node cannot serve it");
+        }
+    }
+
+    private List<KnownTables.Entry> tablesOf(Layout.Area area) {
+        return tables.stream().filter(entry -> entry.isIn(area.partition())).toList();
+    }
+
+    /// Carries out `BULK POSITION`: the newest offset of the partition, and its number of keys. The reply leaves once
+    /// that offset is committed.
+    public static Reply position(Execution execution) {
+        Transaction transaction = execution.transaction();
+        transaction.seeAll();
+        return Reply.array(List.of(Reply.integer(transaction.seenLsn()), Reply.integer(transaction.keyCount(0))));
+    }
+
+    /// The plan of a single node, which has the only partition itself.
+    public Reply alone(Execution execution) {
+        return plan(isEventual ? List.of() : List.of(position(execution)));
+    }
+
+    @Override
+    public Pace pace() {
+        return Pace.ROUNDS;
+    }
+
+    @Override
+    public Step next(List<Reply> replies) {
+        for (Reply reply : replies) if (reply instanceof Reply.Error) return new Step.Answer(reply);
+        List<Part> parts =
+                areas.stream().filter(this::isAsked).map(this::question).toList();
+        return replies.size() == parts.size() ? new Step.Answer(plan(replies)) : new Step.Ask(parts);
+    }
+
+    private boolean isAsked(Layout.Area area) {
+        return !isEventual && !PartitionId.of(area.partition()).isLeaderless();
+    }
+
+    private Part question(Layout.Area area) {
+        return new Part(
+                area.partition(),
+                new byte[][] {ascii("BULK"), ascii("POSITION"), token(area).encoded()});
+    }
+
+    private Token token(Layout.Area area) {
+        long tableCount = known.unchangedCount(selection, area.partition(), known.index());
+        return new Token(known.origin(), known.index(), area.partition(), tableCount, 0, isEventual, selection);
+    }
+
+    /// @param positions the replies of the partitions that were asked
+    private Reply plan(List<Reply> positions) {
+        Iterator<Reply> next = positions.iterator();
+        List<Reply> partitions = new ArrayList<>();
+        for (Layout.Area area : areas) {
+            if (isAsked(area)) {
+                List<Reply> both = ((Reply.Array) next.next()).elements();
+                partitions.add(partition(area, numberOf(both.getFirst()), numberOf(both.getLast())));
+            } else {
+                partitions.add(partition(area, 0, UNKNOWN));
+            }
+        }
+        return Reply.array(partitions);
+    }
+
+    private static long numberOf(Reply reply) {
+        if (reply instanceof Reply.Int(long number)) return number;
+        throw new IllegalStateException("a position that is " + reply);
+    }
+
+    private Reply partition(Layout.Area area, long position, long keyCount) {
+        int slot = selection.onlySlot();
+        List<Reply> nodes = new ArrayList<>();
+        for (Copy copy : copies.apply(area.partition())) {
+            nodes.add(Reply.array(List.of(Reply.bulk(copy.address()), Reply.bulk(copy.zone()))));
+        }
+        return new Reply.Pairs(List.of(
+                Reply.bulk("partition"),
+                Reply.integer(area.partition()),
+                Reply.bulk("first-slot"),
+                Reply.integer(slot < 0 ? area.firstSlot() : slot),
+                Reply.bulk("last-slot"),
+                Reply.integer(slot < 0 ? area.firstSlot() + area.slotCount() - 1 : slot),
+                Reply.bulk("keys"),
+                Reply.integer(keyCount),
+                Reply.bulk("position"),
+                Reply.integer(position),
+                Reply.bulk("level"),
+                levelOf(tablesOf(area)).map(Reply::bulk).orElse(Reply.NULL),
+                Reply.bulk("copies"),
+                Reply.array(nodes),
+                Reply.bulk("token"),
+                Reply.bulk(token(area).at(position).encoded())));
+    }
+
+    /// The level at which a read of one key sees as much as a page; empty if only a transaction does, at the leader.
+    private Optional<String> levelOf(List<KnownTables.Entry> its) {
+        Table first = its.getFirst().table();
+        if (first.quorum().isPresent()) {
+            int count = replicasToRead(first, isEventual);
+            return Optional.of(count == 1 ? "one" : count <= first.placement().n() / 2 + 1 ? "quorum" : "all");
+        }
+        if (isEventual) return Optional.of("eventual");
+        boolean isLeaderEnough = its.stream().anyMatch(entry -> entry.table().ack() == Ack.LEADER);
+        return isLeaderEnough ? Optional.empty() : Optional.of("linearizable");
+    }
+
+    /// Number of replicas that answer for a page of a table without leaders: so many that one has each acknowledged
+    /// write.
+    public static int replicasToRead(Table table, boolean isEventual) {
+        if (isEventual) return 1;
+        Replication.Quorum options = table.quorum().orElseThrow();
+        return Math.max(table.replicas(options.r()), table.placement().n() - table.replicas(options.w()) + 1);
+    }
+
+    private static byte[] ascii(String word) {
+        return word.getBytes(StandardCharsets.US_ASCII);
+    }
+}

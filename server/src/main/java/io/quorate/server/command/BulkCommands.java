@@ -1,0 +1,125 @@
+package io.quorate.server.command;
+
+import static io.quorate.core.command.Command.Flag.NOSCRIPT;
+import static io.quorate.core.command.Command.Flag.NO_MULTI;
+import static io.quorate.core.command.Command.Flag.READONLY;
+
+import io.quorate.core.bulk.HeadPages;
+import io.quorate.core.bulk.PageRequest;
+import io.quorate.core.bulk.Planning;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// `BULK`: reads a table partition by partition.
+final class BulkCommands {
+    private static final String HELP = """
+        PLAN [TABLE <name>] [MATCH <pattern>] [EVENTUAL]
+            Return the partitions that have these keys, each with its copies and a token.
+        READ <token> <cursor> [SLOTS <first> <last>] [COUNT <count>] [FIELDS <count> <field> ...]
+             [WHERE <field> <value> ...] [NOVALUES]
+            Return the next cursor, a page of rows, and a pause in microseconds. Cursor 0 begins and ends.
+        POSITION <token>
+            Return the newest offset of the partition at its leader, and its number of keys.\
+        """;
+
+    private final Host host;
+
+    BulkCommands(Host host) {
+        this.host = host;
+    }
+
+    Command command() {
+        return Command.named("bulk")
+                .arity(-2)
+                .group("tables")
+                .since("0.1.0")
+                .complexity("Depends on subcommand.")
+                .summary("A container for commands that read a table partition by partition.")
+                .subcommand(named("bulk|plan", -2)
+                        .complexity("O(N) where N is the number of partitions")
+                        .summary("Returns the partitions that have the keys of a table or a pattern, each with its"
+                                + " slots, its copies and a token. Pages of that token show every write that was"
+                                + " acknowledged before; with `EVENTUAL` any copy answers at once.")
+                        .syntax("[TABLE name] [MATCH pattern] [EVENTUAL]")
+                        .apart((arguments, _, _) -> planning(arguments))
+                        .does(this::planAlone))
+                .subcommand(named(PageRequest.COMMAND, -4)
+                        .complexity("O(N) where N is the `COUNT`")
+                        .summary("Returns the next cursor, a page of keys with their content as one string, and the"
+                                + " microseconds to wait before the next page. Cursor 0 begins and ends.")
+                        .syntax("token cursor [SLOTS first last] [COUNT count] [FIELDS numfields [field [field ...]]]"
+                                + " [WHERE field value [WHERE field value ...]] [NOVALUES]")
+                        .does(this::read))
+                .subcommand(named(Planning.POSITION, 3)
+                        .summary("Returns the newest offset of a token's partition at its leader, and its number of"
+                                + " keys.")
+                        .syntax("token")
+                        .does(Planning::position))
+                .subcommand(HelpText.of("BULK", "tables", HELP, "0.1.0"))
+                .does(execution -> Reply.error(Errors.unknownSubcommand("bulk", execution.argument(1))));
+    }
+
+    private static Command.Declaration named(String name, int arity) {
+        return Command.named(name)
+                .arity(arity)
+                .flags(READONLY, NOSCRIPT, NO_MULTI)
+                .categories(Command.Category.KEYSPACE)
+                .tips("nondeterministic_output")
+                .group("tables")
+                .since("0.1.0");
+    }
+
+    private Reply read(Execution execution) {
+        return HeadPages.read(
+                execution, host.shard().knownTables(), host.shard().bulkPace());
+    }
+
+    private Reply planAlone(Execution execution) {
+        if (execution.database() != 0) throw new Refusal("ERR BULK reads database 0 only");
+        return planning(execution.arguments()).alone(execution);
+    }
+
+    private Planning planning(byte[][] arguments) {
+        Optional<Topology> topology = host.topology();
+        if (topology.isPresent() && topology.get().metadata().members().level() < FeatureLevel.BULK_READS) {
+            throw new Refusal("TRYAGAIN the cluster has no bulk reads until all its nodes run this version");
+        }
+        return new Planning(
+                arguments,
+                host.shard().knownTables(),
+                partition -> topology.map(its -> copies(its, partition)).orElse(List.of()));
+    }
+
+    /// The nodes that have a partition and that this node hears, the leader first.
+    private static List<Planning.Copy> copies(Topology topology, int partition) {
+        return nodes(topology.metadata(), PartitionId.of(partition))
+                .flatMap(node -> topology.place(node).stream())
+                .filter(place -> !topology.suspects(place))
+                .map(place -> new Planning.Copy(
+                        place.addresses().plain().toString(),
+                        place.member().description().zone()))
+                .toList();
+    }
+
+    private static Stream<NodeId> nodes(Metadata metadata, PartitionId id) {
+        if (id.isLeaderless()) {
+            return Optional.ofNullable(metadata.leaderless().byId().get(id.placement())).stream()
+                    .flatMap(placement -> placement.partitions().get(id.number()).current().stream())
+                    .map(seat -> seat.node());
+        }
+        return metadata.placements().find(id).stream()
+                .flatMap(state -> Stream.concat(
+                        state.leader().stream().map(leader -> leader.node()), state.current().nodes().stream()))
+                .distinct();
+    }
+}
