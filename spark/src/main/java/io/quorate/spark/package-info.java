@@ -1,0 +1,10 @@
+/// The connector for Apache Spark: the data source `quorate` (docs/spark.md).
+///
+/// Begin at [QuorateSource]. Rooms: `store` has the options and the keys that they name, `value` converts values,
+/// `read` scans, `write` appends and overwrites.
+///
+/// May use `store`, `value`, `read` and `write`.
+@NullMarked
+package io.quorate.spark;
+
+import org.jspecify.annotations.NullMarked;

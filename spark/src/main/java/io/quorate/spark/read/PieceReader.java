@@ -1,0 +1,105 @@
+package io.quorate.spark.read;
+
+import io.quorate.client.RowCounts;
+import io.quorate.client.Split;
+import io.quorate.client.SplitReader;
+import io.quorate.spark.store.Lease;
+import io.quorate.spark.store.RowKind;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.apache.spark.TaskContext;
+import org.apache.spark.sql.catalyst.InternalRow;
+import org.apache.spark.sql.catalyst.expressions.GenericInternalRow;
+import org.apache.spark.sql.connector.metric.CustomTaskMetric;
+import org.apache.spark.sql.connector.read.PartitionReader;
+import org.jspecify.annotations.Nullable;
+
+/// The task that reads one piece, a page at a time.
+final class PieceReader implements PartitionReader<InternalRow> {
+    private final Query query;
+    private final Decoder decoder;
+    private final Deque<Split> splits;
+    private final TaskContext task = TaskContext.get();
+    private final Lease lease;
+    private @Nullable SplitReader rows;
+    private InternalRow current = InternalRow.empty();
+    private long returnedCount;
+    /// Bytes of the splits that are closed.
+    private long byteCount;
+
+    PieceReader(Query query, Piece piece) {
+        this.query = query;
+        decoder = new Decoder(query);
+        splits = new ArrayDeque<>(piece.splits());
+        lease = Lease.of(query.options());
+    }
+
+    @Override
+    public boolean next() {
+        boolean isCount = query.countColumns() > 0;
+        if (returnedCount >= (isCount ? 1 : query.limit())) return false;
+        returnedCount++;
+        if (!isCount) return advance();
+        long count = 0;
+        for (Split split : List.copyOf(splits)) {
+            long counted = countAtNode(split);
+            if (counted < 0) break;
+            count += counted;
+            splits.remove();
+        }
+        while (advance()) count++;
+        current = new GenericInternalRow(query.countColumns());
+        for (int i = 0; i < query.countColumns(); i++) current.setLong(i, count);
+        return true;
+    }
+
+    @Override
+    public InternalRow get() {
+        return current;
+    }
+
+    @Override
+    public CustomTaskMetric[] currentMetricsValues() {
+        return new CustomTaskMetric[] {new BytesRead.OfTask(byteCount + (rows == null ? 0 : rows.byteCount()))};
+    }
+
+    @Override
+    public void close() {
+        try (lease) {
+            closeSplit();
+        }
+    }
+
+    private boolean advance() {
+        while (true) {
+            // Spark looks for a kill only between the rows that it gets, and a filter may pass none.
+            task.killTaskIfInterrupted();
+            if (rows != null && rows.hasNext()) {
+                InternalRow row = decoder.decode(rows.next());
+                if (row == null) continue;
+                current = row;
+                return true;
+            }
+            closeSplit();
+            if (splits.isEmpty()) return false;
+            rows = lease.client().open(splits.remove(), decoder.request());
+        }
+    }
+
+    /// The number of rows of a split; -1 if they have to be read, to filter them or to name a key that is no row.
+    private long countAtNode(Split split) {
+        if (!decoder.acceptsAllThatNodesSend() || query.kind() == RowKind.JSON) return -1;
+        RowCounts counts = lease.client().count(split, decoder.request());
+        long rowCount = (query.kind() == RowKind.STREAM ? 0 : counts.hashes())
+                + (query.kind() == RowKind.HASH ? 0 : counts.entries());
+        return rowCount == counts.total() ? rowCount : -1;
+    }
+
+    private void closeSplit() {
+        if (rows == null) return;
+        byteCount += rows.byteCount();
+        rows.close();
+        rows = null;
+    }
+}

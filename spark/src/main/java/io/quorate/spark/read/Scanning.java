@@ -1,0 +1,125 @@
+package io.quorate.spark.read;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lettuce.core.cluster.SlotHash;
+import io.quorate.client.Selection;
+import io.quorate.client.Split;
+import io.quorate.spark.store.Keys;
+import io.quorate.spark.store.Lease;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.spark.sql.SparkSession;
+import org.apache.spark.sql.catalyst.InternalRow;
+import org.apache.spark.sql.connector.metric.CustomMetric;
+import org.apache.spark.sql.connector.read.Batch;
+import org.apache.spark.sql.connector.read.InputPartition;
+import org.apache.spark.sql.connector.read.PartitionReader;
+import org.apache.spark.sql.connector.read.PartitionReaderFactory;
+import org.apache.spark.sql.connector.read.Scan;
+import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructType;
+
+/// Divides a query into pieces that follow the store's partitions, on the driver.
+final class Scanning implements Scan, Batch {
+    /// Types whose values print as the keys that they come from.
+    private static final List<DataType> PRINTED = List.of(
+            DataTypes.StringType, DataTypes.LongType, DataTypes.IntegerType, DataTypes.ShortType, DataTypes.ByteType);
+
+    private record Readers(Query query) implements PartitionReaderFactory {
+        @Override
+        public PartitionReader<InternalRow> createReader(InputPartition piece) {
+            return new PieceReader(query, (Piece) piece);
+        }
+    }
+
+    private final Query query;
+
+    Scanning(Query query) {
+        this.query = query;
+    }
+
+    @Override
+    public StructType readSchema() {
+        StructType schema = query.columns();
+        for (int i = 0; i < query.countColumns(); i++) schema = schema.add("count" + i, DataTypes.LongType, false);
+        return schema;
+    }
+
+    @Override
+    public String description() {
+        String filters = query.conditions().stream()
+                .map(each -> each.column() + " " + each.test() + (each.values().isEmpty() ? "" : " " + each.values()))
+                .collect(Collectors.joining(", ", " PushedFilters: [", "]"));
+        return "quorate" + filters + (query.limit() == Long.MAX_VALUE ? "" : " PushedLimit: " + query.limit())
+                + (query.countColumns() == 0 ? "" : " PushedAggregates: [COUNT(*)]");
+    }
+
+    @Override
+    public Batch toBatch() {
+        return this;
+    }
+
+    @Override
+    public CustomMetric[] supportedCustomMetrics() {
+        return new CustomMetric[] {new BytesRead()};
+    }
+
+    @Override
+    public PartitionReaderFactory createReaderFactory() {
+        return new Readers(query);
+    }
+
+    @Override
+    public InputPartition[] planInputPartitions() {
+        List<Split> splits;
+        try (Lease lease = Lease.of(query.options())) {
+            Selection selection = Source.await(lease.client(), query.options());
+            Keys keys = query.options().keys();
+            Optional<Condition> start = onKey(Condition.Test.STARTS_WITH).filter(any -> keys.isPrefix());
+            if (start.isPresent()) {
+                selection = selection.matching(
+                        Selection.literal(keys.prefix() + start.get().values().get(0)) + "*");
+            }
+            int cores = SparkSession.active().sparkContext().defaultParallelism();
+            splits = lease.client().plan(selection, cores).splits();
+        }
+        Optional<Condition> lookup = onKey(Condition.Test.IN);
+        var pieces = new ArrayList<InputPartition>();
+        for (Split split : splits) {
+            List<Split> parts = lookup.isPresent() ? narrow(split, lookup.get()) : List.of(split);
+            if (!parts.isEmpty()) pieces.add(new Piece(parts));
+        }
+        // Spark adds up the counts of the pieces, and the sum of none would be null.
+        if (pieces.isEmpty()) pieces.add(new Piece(List.of()));
+        return pieces.toArray(InputPartition[]::new);
+    }
+
+    private Optional<Condition> onKey(Condition.Test test) {
+        return query.conditions().stream()
+                .filter(each -> each.test() == test
+                        && each.column().equals(query.options().keyColumn()))
+                .filter(each ->
+                        PRINTED.contains(query.schema().apply(each.column()).dataType()))
+                .findFirst();
+    }
+
+    /// The parts of a split that have the wanted keys: a hash slot for each.
+    private List<Split> narrow(Split split, Condition wanted) {
+        Keys keys = query.options().keys();
+        var parts = new ArrayList<Split>();
+        for (Object value : wanted.values()) {
+            String key = keys.prefix() + value;
+            int slot = SlotHash.getSlot(key.getBytes(UTF_8));
+            if (slot < split.firstSlot() || split.lastSlot() < slot) continue;
+            Selection selection =
+                    keys.isPrefix() ? split.selection().matching(Selection.literal(key)) : split.selection();
+            parts.add(new Split(
+                    selection, split.partition(), slot, slot, split.token(), -1, split.copies(), split.level()));
+        }
+        return parts.stream().distinct().toList();
+    }
+}

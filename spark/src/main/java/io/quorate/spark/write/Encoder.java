@@ -1,0 +1,149 @@
+package io.quorate.spark.write;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.spark.store.Names;
+import io.quorate.spark.store.Options;
+import io.quorate.spark.store.RowKind;
+import io.quorate.spark.value.Json;
+import io.quorate.spark.value.Misfit;
+import io.quorate.spark.value.Values;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.spark.sql.catalyst.InternalRow;
+import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StringType;
+import org.apache.spark.sql.types.StructField;
+import org.apache.spark.sql.types.StructType;
+
+/// Turns rows of Spark into changes. A null has no field. The key column has one, so that a read without `key-column`
+/// finds all columns, and a hash of nulls is not empty.
+final class Encoder {
+    private final Options options;
+    private final RowKind kind;
+    private final StructField[] columns;
+    private final byte[] prefix;
+    private final byte[][] names;
+    /// The columns that become fields.
+    private final int[] stored;
+    /// Indexes of columns; -1 for none.
+    private final int keyIndex;
+
+    private final int timeIndex;
+    private final int idIndex;
+
+    /// @throws IllegalArgumentException if a column that the options need is missing, or has the wrong type
+    Encoder(Options options, StructType schema) {
+        this.options = options;
+        kind = Target.kindOf(options);
+        columns = schema.fields();
+        List<String> all = List.of(schema.fieldNames());
+        prefix = options.keys().start().getBytes(UTF_8);
+        names = all.stream().map(name -> name.getBytes(UTF_8)).toArray(byte[][]::new);
+        keyIndex = options.keys().isPrefix() ? find(all, options.keyColumn(), "key-column") : -1;
+        if (keyIndex >= 0) checkKeyType(columns[keyIndex].dataType());
+        boolean isStream = kind == RowKind.STREAM;
+        String time =
+                options.eventTime() == null || options.eventTime().equals(Names.ID) ? Names.TIME : options.eventTime();
+        timeIndex = isStream ? find(all, time, "event-time") : -1;
+        if (isStream && !columns[timeIndex].dataType().equals(DataTypes.TimestampType)) {
+            throw new IllegalArgumentException("event-time: column '" + time + "' must be a timestamp");
+        }
+        idIndex = isStream && time.equals(Names.TIME) ? all.indexOf(Names.ID) : -1;
+        var left = new ArrayList<>(List.of(Names.KEY));
+        if (isStream) left.addAll(List.of(Names.ID, Names.TIME));
+        if (options.batch() != null) left.add(Names.BATCH);
+        stored = IntStream.range(0, all.size())
+                .filter(i -> !left.contains(all.get(i)))
+                .toArray();
+    }
+
+    /// The columns by which rows have to arrive: the key, then the time of an entry.
+    List<String> order() {
+        return IntStream.of(keyIndex, timeIndex)
+                .filter(i -> i >= 0)
+                .mapToObj(i -> columns[i].name())
+                .toList();
+    }
+
+    /// The change for a row. That of a stream entry lacks its id.
+    ///
+    /// @throws IllegalArgumentException if the key is null, or a value cannot be written
+    Change encode(InternalRow row) {
+        if (keyIndex >= 0 && row.isNullAt(keyIndex)) {
+            throw new IllegalArgumentException("key-column '" + options.keyColumn() + "' is null in a row");
+        }
+        byte[] id = keyIndex < 0 ? new byte[0] : field(row, keyIndex);
+        byte[] key = Arrays.copyOf(prefix, prefix.length + id.length);
+        System.arraycopy(id, 0, key, prefix.length, id.length);
+        try {
+            return kind == RowKind.JSON ? new Change(key, List.of(json(row)), List.of()) : fields(key, id, row);
+        } catch (Misfit misfit) {
+            throw new IllegalArgumentException("key " + Misfit.quote(key) + ": " + misfit.getMessage(), misfit);
+        }
+    }
+
+    /// The time of an entry, in microseconds.
+    long micros(byte[] key, InternalRow row) {
+        if (row.isNullAt(timeIndex) || row.getLong(timeIndex) < 0) {
+            throw new IllegalArgumentException("key " + Misfit.quote(key) + ": column '" + columns[timeIndex].name()
+                    + "' is null or before 1970, so the entry has no id");
+        }
+        return row.getLong(timeIndex);
+    }
+
+    /// The id that an entry brings along; empty if it has none.
+    String id(InternalRow row) {
+        return idIndex < 0 || row.isNullAt(idIndex) ? "" : new String(field(row, idIndex), UTF_8);
+    }
+
+    private Change fields(byte[] key, byte[] id, InternalRow row) {
+        var arguments = new ArrayList<byte[]>(2 * stored.length + 2);
+        var nulls = new ArrayList<byte[]>();
+        for (int index : stored) {
+            if (!row.isNullAt(index)) {
+                arguments.add(names[index]);
+                arguments.add(index == keyIndex ? id : field(row, index));
+            } else if (kind == RowKind.HASH) {
+                nulls.add(names[index]);
+            }
+        }
+        String batch = options.batch();
+        if (batch != null) arguments.addAll(List.of(Names.BATCH.getBytes(UTF_8), batch.getBytes(UTF_8)));
+        if (arguments.isEmpty()) arguments.addAll(List.of(Names.KEY.getBytes(UTF_8), keyIndex < 0 ? key : id));
+        return new Change(key, arguments, nulls);
+    }
+
+    private byte[] json(InternalRow row) {
+        var members = new LinkedHashMap<String, Json>();
+        for (int index : stored) {
+            DataType type = columns[index].dataType();
+            if (!row.isNullAt(index)) members.put(columns[index].name(), Values.toJson(row.get(index, type), type));
+        }
+        if (options.batch() != null) members.put(Names.BATCH, new Json.Text(options.batch()));
+        return new Json.Members(members).bytes();
+    }
+
+    private byte[] field(InternalRow row, int index) {
+        DataType type = columns[index].dataType();
+        return Values.toField(row.get(index, type), type);
+    }
+
+    private void checkKeyType(DataType type) {
+        // With a collation, equal keys would not follow each other.
+        if (!Values.isScalar(type) || type instanceof StringType && !type.equals(DataTypes.StringType)) {
+            throw new IllegalArgumentException("key-column '" + options.keyColumn() + "': the type "
+                    + type.simpleString() + " makes no key; cast it to a string");
+        }
+    }
+
+    private static int find(List<String> all, String name, String option) {
+        if (all.contains(name)) return all.indexOf(name);
+        throw new IllegalArgumentException("there is no column '" + name + "': option '" + option
+                + "' must name one of " + String.join(", ", all));
+    }
+}

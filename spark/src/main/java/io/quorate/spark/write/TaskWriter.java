@@ -1,0 +1,76 @@
+package io.quorate.spark.write;
+
+import io.quorate.spark.store.Lease;
+import io.quorate.spark.store.RowKind;
+import io.quorate.spark.value.Misfit;
+import java.util.Arrays;
+import org.apache.spark.sql.catalyst.InternalRow;
+import org.apache.spark.sql.connector.write.DataWriter;
+import org.apache.spark.sql.connector.write.DataWriterFactory;
+import org.apache.spark.sql.connector.write.WriterCommitMessage;
+import org.apache.spark.sql.types.StructType;
+
+/// The task that writes or stages one partition of Spark. Its rows arrive in the order of their keys.
+final class TaskWriter implements DataWriter<InternalRow> {
+    /// The plan that the driver sends to the executors.
+    record Factory(Target target, StructType schema, boolean overwrites) implements DataWriterFactory {
+        @Override
+        public DataWriter<InternalRow> createWriter(int partition, long task) {
+            return new TaskWriter(this, partition);
+        }
+    }
+
+    private record Appended() implements WriterCommitMessage {}
+
+    private final Target target;
+    private final Encoder encoder;
+    private final Lease lease;
+    private final Sink sink;
+    private final EntryIds entryIds;
+    private byte[] lastKey = {};
+
+    private TaskWriter(Factory plan, int partition) {
+        target = plan.target();
+        encoder = new Encoder(target.options(), plan.schema());
+        lease = Lease.of(target.options());
+        sink = plan.overwrites()
+                ? new Staging(lease.client(), target.options(), partition)
+                : target.open(lease.client(), false);
+        entryIds = new EntryIds(sink);
+    }
+
+    @Override
+    public void write(InternalRow row) {
+        Change change = encoder.encode(row);
+        if (target.kind() == RowKind.STREAM) {
+            entryIds.add(change, encoder.micros(change.key(), row), encoder.id(row));
+            return;
+        }
+        // Of two rows with one key, chance would decide which one stays.
+        if (Arrays.equals(change.key(), lastKey)) {
+            throw new IllegalArgumentException(
+                    "key " + Misfit.quote(lastKey) + " has several rows; choose one, as dropDuplicates does");
+        }
+        lastKey = change.key();
+        sink.add(change);
+    }
+
+    @Override
+    public WriterCommitMessage commit() {
+        entryIds.flush();
+        sink.finish();
+        return sink instanceof Staging staging ? staging.staged() : new Appended();
+    }
+
+    @Override
+    public void abort() {
+        if (sink instanceof Staging staging) Staging.discard(lease.client(), target.options(), staging.staged());
+    }
+
+    @Override
+    public void close() {
+        try (lease) {
+            sink.close();
+        }
+    }
+}

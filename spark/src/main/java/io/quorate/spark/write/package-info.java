@@ -1,0 +1,11 @@
+/// Writes: appends and overwrites that give the same result however often they run.
+///
+/// Begin at [Saving]. Spark sorts the rows by key, and an [Encoder] turns them into [Change]s. Tasks of an append write
+/// them at once, through a [Sink]. Tasks of an overwrite only stage them ([Staging]); the driver then replaces the old
+/// rows ([Replacement]). Every command may be applied twice, so [Writes] repeats the uncertain ones.
+///
+/// May use `store`, `value` and `client`. Used by `spark`.
+@NullMarked
+package io.quorate.spark.write;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,14 @@
+package io.quorate.spark;
+
+import io.quorate.core.Walls;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/// The permitted dependencies between the packages of `spark`.
+class RoomsTest {
+    @TestFactory
+    Stream<DynamicTest> packagesUseWhatTheirSignsName() {
+        return Walls.of("spark");
+    }
+}
