@@ -121,7 +121,7 @@ final class SimCommand implements Callable<Integer> {
             description =
                     "The simulated system: node, one node with its disk (the default); log, a cluster that replicates"
                             + " logs; commands, a cluster whose nodes run commands; tables, one with changing tables;"
-                            + " quorum, a cluster with a table that has no leaders.")
+                            + " quorum, a cluster with a table that has no leaders; watermark, one whose watermarks are asked for.")
     private Profile profile = Profile.NODE;
 
     @Option(

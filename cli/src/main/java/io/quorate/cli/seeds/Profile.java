@@ -6,6 +6,7 @@ import io.quorate.sim.cluster.ClusterSimulation;
 import io.quorate.sim.cluster.CommandSimulation;
 import io.quorate.sim.cluster.QuorumSimulation;
 import io.quorate.sim.cluster.TableSimulation;
+import io.quorate.sim.cluster.WatermarkSimulation;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,14 @@ public enum Profile {
             QuorumSimulation.RARE_EVENTS,
             QuorumSimulation.UNIT_TESTED,
             QuorumSimulation::run,
-            QuorumSimulation::runWithout);
+            QuorumSimulation::runWithout),
+    /// A cluster whose watermarks are asked for all the time, of a table with leaders or without.
+    WATERMARK(
+            WatermarkSimulation.RULES,
+            WatermarkSimulation.RARE_EVENTS,
+            WatermarkSimulation.UNIT_TESTED,
+            WatermarkSimulation::run,
+            WatermarkSimulation::runWithout);
 
     private final List<Rule> rules;
     private final List<String> rareEvents;

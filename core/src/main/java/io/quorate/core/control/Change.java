@@ -111,7 +111,18 @@ public sealed interface Change extends Versioned {
     ///
     /// @param version version of the pending definition
     /// @param partition the partition's number in its placement
-    record TableClosed(String name, long version, int partition) implements Change {}
+    /// @param millis the partition's time if the table moves away, see [TableTimes]; else 0
+    record TableClosed(String name, long version, int partition, long millis) implements Change {
+        /// A change without a time.
+        public TableClosed(String name, long version, int partition) {
+            this(name, version, partition, 0);
+        }
+
+        @Override
+        public int levelNeeded() {
+            return millis == 0 ? FeatureLevel.FIRST : FeatureLevel.WATERMARKS;
+        }
+    }
 
     /// A partition that was to close has keys under the table's name, so the pending definition is given up.
     ///

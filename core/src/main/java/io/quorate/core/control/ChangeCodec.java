@@ -32,6 +32,7 @@ public final class ChangeCodec {
     private static final int LEADERLESS_PLACED = 21;
     private static final int SEATS_CHANGED = 22;
     private static final int SEAT_FILLED = 23;
+    private static final int TABLE_LEFT = 24;
 
     private ChangeCodec() {}
 
@@ -90,10 +91,11 @@ public final class ChangeCodec {
                 sink.putLong(dropped.wish());
             }
             case Change.TableClosed closed -> {
-                sink.putByte(TABLE_CLOSED);
+                sink.putByte(closed.millis() == 0 ? TABLE_CLOSED : TABLE_LEFT);
                 sink.putText(closed.name());
                 sink.putVarint(closed.version());
                 sink.putVarint(closed.partition());
+                if (closed.millis() != 0) sink.putVarint(closed.millis());
             }
             case Change.TableOccupied occupied -> {
                 sink.putByte(TABLE_OCCUPIED);
@@ -184,6 +186,9 @@ public final class ChangeCodec {
                 new Change.TableDropped(source.getText(), kind == TABLE_ERASED, source.getVarint(), source.getLong());
             case TABLE_CLOSED ->
                 new Change.TableClosed(source.getText(), source.getVarint(), Fields.smallNumber(source));
+            case TABLE_LEFT ->
+                new Change.TableClosed(
+                        source.getText(), source.getVarint(), Fields.smallNumber(source), source.getVarint());
             case TABLE_OCCUPIED -> new Change.TableOccupied(source.getText(), source.getVarint());
             case LEARNER_ADDED -> new Change.LearnerAdded(PartitionId.decode(source), NodeId.decode(source));
             case LEARNER_DROPPED -> new Change.LearnerDropped(PartitionId.decode(source));

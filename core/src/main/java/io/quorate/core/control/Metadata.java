@@ -301,7 +301,9 @@ public record Metadata(
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
-        if (!leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink);
+        boolean hasTimes = !tables.times().equals(TableTimes.NONE);
+        if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink);
+        if (hasTimes) tables.times().encode(sink);
     }
 
     /// Reads what [#encode(ByteSink)] wrote.
@@ -320,6 +322,7 @@ public record Metadata(
             int level = source.remaining() > 0 ? Fields.smallNumber(source) : FeatureLevel.FIRST;
             LeaderlessPlacements leaderless =
                     source.remaining() > 0 ? LeaderlessPlacements.decode(source) : LeaderlessPlacements.NONE;
+            if (source.remaining() > 0) tables = tables.with(TableTimes.decode(source));
             return new Metadata(index, clusterId, partitioning, members, tables, placements, leaderless, level);
         } catch (IllegalArgumentException impossible) {
             // Well-formed numbers may be out of a record's range, such as the size of an empty replica set.

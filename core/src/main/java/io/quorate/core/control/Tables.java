@@ -24,7 +24,8 @@ import java.util.TreeSet;
 ///
 /// @param lastGone the metadata's index when a table was last dropped, or failed to open; 0 if that never happened
 /// @param byName includes tables that are being created or dropped
-public record Tables(long lastGone, SortedMap<String, TableEntry> byName) {
+/// @param times encoded at the end of the metadata
+public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableTimes times) {
     static final Tables NONE = new Tables(0, Collections.emptySortedMap());
 
     /// Bounds memory: every node keeps all definitions, and looks one up for each key.
@@ -32,6 +33,11 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName) {
 
     public Tables {
         byName = Sorted.copyOf(byName);
+    }
+
+    /// Tables of which none has moved.
+    public Tables(long lastGone, SortedMap<String, TableEntry> byName) {
+        this(lastGone, byName, TableTimes.NONE);
     }
 
     /// The table with a name, even while it is being created or dropped.
@@ -165,9 +171,12 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName) {
         SortedSet<Integer> open = new TreeSet<>(entry.open());
         open.remove(closed.partition());
         if (!rules.hold(Rule.TABLE_OPENS_AFTER_CLOSE)) open.clear();
-        if (!open.isEmpty()) return with(entry.with(open));
+        boolean hasTime = entry.phase() == Phase.MOVING && closed.millis() > 0;
+        Tables timed = hasTime ? with(times.left(closed, open.isEmpty())) : this;
+        if (!open.isEmpty()) return timed.with(entry.with(open));
         return switch (entry.phase()) {
-            case OPENING, ALTERING, MOVING, OPEN -> with(TableEntry.open(entry.table(), entry.version(), entry.wish()));
+            case OPENING, ALTERING, MOVING, OPEN ->
+                timed.with(TableEntry.open(entry.table(), entry.version(), entry.wish()));
             case DROPPING, ERASING -> without(name, now);
         };
     }
@@ -208,11 +217,15 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName) {
     }
 
     private Tables with(TableEntry entry) {
-        return new Tables(lastGone, Sorted.with(byName, entry.table().name(), entry));
+        return new Tables(lastGone, Sorted.with(byName, entry.table().name(), entry), times);
+    }
+
+    Tables with(TableTimes changed) {
+        return new Tables(lastGone, byName, changed);
     }
 
     private Tables without(String name, long now) {
-        return new Tables(now, Sorted.without(byName, name));
+        return new Tables(now, Sorted.without(byName, name), times.without(name));
     }
 
     void encode(ByteSink sink) {

@@ -40,6 +40,10 @@ public final class FeatureLevel {
     /// databases, the first use raises a cluster.
     public static final int FIELD_TIMES = 1;
 
+    /// The level that a cluster needs for watermarks: a table that moves takes its time along in the metadata. As with
+    /// databases, the first use raises a cluster.
+    public static final int WATERMARKS = 1;
+
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;

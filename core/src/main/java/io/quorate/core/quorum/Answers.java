@@ -73,6 +73,11 @@ final class Answers {
                     then.accept(new Reply.Refused("the process has ended"));
                 }
             }
+            case Ask.Now _ -> then.accept(new Reply.Time(site.stamps.next().time()));
+            case Ask.Closed(long time) -> {
+                site.closed(time);
+                then.accept(done());
+            }
             case Ask.Forget(long stable) ->
                 mark(question, marks -> marks.withStable(stable), then, () -> {
                     site.pruning.begin(stable);
@@ -204,8 +209,12 @@ final class Answers {
     }
 
     private void floor(Question question, long time, Consumer<Reply> then) {
-        if (site.rules.hold(Rule.CLOCK_FOLLOWS_OTHERS) && !site.stamps.follow(time)) {
-            then.accept(new Reply.Refused("the clock of the asker is too far ahead"));
+        if (site.env.isTableLeaving()) {
+            then.accept(new Reply.Refused("the table is being altered or dropped"));
+            return;
+        }
+        if (site.rules.hold(Rule.CLOCK_FOLLOWS_OTHERS) && !site.stamps.follow(time) && time > site.stamps.now()) {
+            then.accept(new Reply.Refused("its clock is too far behind that of another replica"));
             return;
         }
         // Else a node that has left could still stamp writes below that time, and this copy would take them.

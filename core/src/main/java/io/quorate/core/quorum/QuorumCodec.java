@@ -33,6 +33,8 @@ public final class QuorumCodec {
     private static final int HAS = 10;
     private static final int FEW = 11;
     private static final int CHANGE = 12;
+    private static final int CLOSED = 13;
+    private static final int NOW = 14;
 
     private static final int DONE = 101;
     private static final int SAME = 102;
@@ -46,6 +48,7 @@ public final class QuorumCodec {
     private static final int EQUAL = 110;
     private static final int THERE = 111;
     private static final int MISSING = 112;
+    private static final int TIME = 113;
 
     private QuorumCodec() {}
 
@@ -77,6 +80,8 @@ public final class QuorumCodec {
             case Ask.Floor _ -> FLOOR;
             case Ask.Sync _ -> SYNC;
             case Ask.Forget _ -> FORGET;
+            case Ask.Closed _ -> CLOSED;
+            case Ask.Now _ -> NOW;
             case Ask.Has _ -> HAS;
             case Ask.Few _ -> FEW;
             case Ask.Change _ -> CHANGE;
@@ -95,6 +100,7 @@ public final class QuorumCodec {
             case Reply.Refused _ -> REFUSED;
             case Reply.Known _ -> KNOWN;
             case Reply.Promised _ -> PROMISED;
+            case Reply.Time _ -> TIME;
             case Reply.Has(boolean isThere) -> isThere ? THERE : MISSING;
         };
     }
@@ -126,13 +132,14 @@ public final class QuorumCodec {
                 put(from, sink);
                 put(to, sink);
             }
-            case Ask.Version _ -> {}
+            case Ask.Version _, Ask.Now _ -> {}
             case Ask.Sync(long time, long start) -> {
                 sink.putLong(time);
                 sink.putVarint(start);
             }
             case Ask.Floor(long time) -> sink.putLong(time);
             case Ask.Forget(long stable) -> sink.putLong(stable);
+            case Ask.Closed(long time) -> sink.putLong(time);
             case Ask.Has(RowKey row, Stamp stamp) -> {
                 put(row, sink);
                 stamp.encode(sink);
@@ -168,6 +175,7 @@ public final class QuorumCodec {
                     to.putLong(part.digest());
                 });
             case Reply.Refused(String why) -> sink.putText(why);
+            case Reply.Time(long time) -> sink.putLong(time);
             case Reply.Promised(long start) -> sink.putVarint(start);
             case Reply.Known(Marks marks) -> marks.encode(sink);
             case Reply.Has _ -> {}
@@ -214,6 +222,8 @@ public final class QuorumCodec {
             case FLOOR -> new Ask.Floor(source.getLong());
             case SYNC -> new Ask.Sync(source.getLong(), source.getVarint());
             case FORGET -> new Ask.Forget(source.getLong());
+            case NOW -> new Ask.Now();
+            case CLOSED -> new Ask.Closed(source.getLong());
             case HAS -> new Ask.Has(row(source), Stamp.decode(source));
             default -> throw new MalformedException("kind of question " + kind);
         };
@@ -236,6 +246,7 @@ public final class QuorumCodec {
             case ITEMS -> new Reply.Items(list(source, 1 + Long.BYTES, each -> new Item(row(each), each.getLong())));
             case PARTS -> new Reply.Parts(list(source, 1 + Long.BYTES, each -> new Part(row(each), each.getLong())));
             case REFUSED -> new Reply.Refused(source.getText());
+            case TIME -> new Reply.Time(source.getLong());
             case PROMISED -> new Reply.Promised(source.getVarint());
             case KNOWN -> new Reply.Known(Marks.decode(source));
             default -> throw new MalformedException("kind of answer " + kind);

@@ -21,6 +21,11 @@ public interface QuorumEnv {
         return false;
     }
 
+    /// True while the table is being moved away or dropped: no later time may be closed than the one it takes along.
+    default boolean isTableLeaving() {
+        return false;
+    }
+
     /// A cell that is not removed was written here, by a client or for another replica.
     default void wrote(RowKey row, Cell cell) {}
 

@@ -77,6 +77,12 @@ public sealed interface QuorumMessage {
 
         /// Every replica has everything stamped at or below a time: what is removed may be forgotten.
         record Forget(long stable) implements Ask {}
+
+        /// Asks for a time above all that the receiver has promised.
+        record Now() implements Ask {}
+
+        /// A time is closed: see [ClosedTime].
+        record Closed(long time) implements Ask {}
     }
 
     /// The content of an answer.
@@ -91,6 +97,9 @@ public sealed interface QuorumMessage {
         ///
         /// @param start number of the process that has promised it
         record Promised(long start) implements Reply {}
+
+        /// Answers [Ask.Now] with a hybrid time.
+        record Time(long time) implements Reply {}
 
         /// The replica sets of the asker are known here.
         ///

@@ -6,12 +6,15 @@ import io.quorate.core.quorum.QuorumMessage.Question;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.LeaderlessFigures;
+import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A replica of a partition without a leader. Any replica coordinates clients' operations.
@@ -30,6 +33,7 @@ public final class QuorumReplica {
     private final Hints hints;
     private final ConcurrentWrites concurrent;
     private final Forgetting forgetting;
+    private final Closing closing;
     private int readers;
     private int writers;
 
@@ -78,6 +82,7 @@ public final class QuorumReplica {
         site.staleness.terms(readers, writers);
         hints = new Hints(site);
         forgetting = new Forgetting(site, ranges);
+        closing = new Closing(site, ranges);
         comparedNanos = env.monotonicNanos();
     }
 
@@ -166,6 +171,7 @@ public final class QuorumReplica {
         open.removeIf(Spread::isDone);
         hints.tick();
         forgetting.tick();
+        closing.tick();
         if (filling != null) filling.tick();
         if (isReady) compareWithNext(); // before, the marks of the others are not known
     }
@@ -201,6 +207,26 @@ public final class QuorumReplica {
             if (equal == null) into.isNotCompared();
             else into.equalSince(site.env.monotonicNanos() - equal);
         }
+    }
+
+    // ---- Time ----
+
+    /// Closes the present time together with all other replicas.
+    ///
+    /// @param then takes that time, or an earlier one and the reason; within about 2 s, and perhaps inside the call
+    public void close(Consumer<ClosedTime> then) {
+        if (isReady) closing.close(then);
+        else then.accept(new ClosedTime(0, Optional.of("it is not ready yet"), Optional.of(site.node())));
+    }
+
+    /// The time of this replica in milliseconds since 1970: not before any time that it has helped to close.
+    public long nowMillis() {
+        return HybridTime.millis(site.stamps.now());
+    }
+
+    /// Lets all later stamps be above a hybrid time.
+    public void stampAbove(long time) {
+        site.stamps.keepAbove(time);
     }
 
     // ---- Clients' operations ----

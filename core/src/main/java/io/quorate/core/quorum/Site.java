@@ -34,6 +34,7 @@ final class Site {
     /// See [#others()].
     private List<NodeId> others;
     private boolean isUninformed;
+    private long closedTime;
     private BiConsumer<NodeId, Rowset> onHint = (_, _) -> {};
     /// This node's answers to its own questions.
     private @Nullable Answers answers;
@@ -61,6 +62,15 @@ final class Site {
 
     void uninformed(boolean is) {
         isUninformed = is;
+    }
+
+    /// The last time that this process knows to be closed; 0 if it knows none.
+    long closedTime() {
+        return closedTime;
+    }
+
+    void closed(long time) {
+        closedTime = Math.max(closedTime, time);
     }
 
     /// Sets the receiver of rows that a node may lack.

@@ -261,7 +261,22 @@ public enum Rule {
     /// A read that waits for too long asks all replicas that it has not asked yet.
     LATE_READ_ASKS_ALL(Part.QUORUM, "wait for the replicas that a read has asked first"),
     /// A value that last write wins throws away unseen is noted.
-    DISCARDS_ARE_NOTED(Part.QUORUM, "forget what last write wins has thrown away");
+    DISCARDS_ARE_NOTED(Part.QUORUM, "forget what last write wins has thrown away"),
+
+    // ---- Watermarks ----
+
+    /// A leader names a time only once a record with that time is committed.
+    WATERMARK_IS_COMMITTED(Part.WATERMARK, "a leader closes a time without a record"),
+    /// The watermark of a table stands still while one of its partitions does not answer.
+    WATERMARK_WAITS_FOR_ALL(Part.WATERMARK, "leave a silent partition out of the watermark"),
+    /// A partition closes a time only for tables that it holds.
+    WATERMARK_IS_OF_ITS_TABLE(Part.WATERMARK, "a partition closes a time for a table that has left it"),
+    /// The partitions that a table moves to stamp its writes above its former watermark.
+    MOVED_TABLE_KEEPS_TIME(Part.WATERMARK, "a table that has moved is stamped by its new clocks alone"),
+    /// Without a leader, a time is closed only by all replicas together.
+    WATERMARK_BINDS_ALL_REPLICAS(Part.WATERMARK, "close a time without a replica that cannot be reached"),
+    /// Without a leader, rows that arrive while a time is being closed are given to all replicas first.
+    WATERMARK_INCLUDES_LATE_ROWS(Part.WATERMARK, "close a time while one replica alone has a late row");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -276,7 +291,9 @@ public enum Rule {
         /// Clients with caches of their own.
         TRACKING,
         /// Partitions without a leader.
-        QUORUM
+        QUORUM,
+        /// The time up to which a table is complete.
+        WATERMARK
     }
 
     private final Part part;

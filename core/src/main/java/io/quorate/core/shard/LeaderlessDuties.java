@@ -34,6 +34,8 @@ final class LeaderlessDuties {
         boolean isOver;
         boolean hasFound;
         RowKey next;
+        /// The replica's time after the search; no replica has closed a later one.
+        long millis;
 
         Search(RowKey first) {
             next = first;
@@ -81,6 +83,15 @@ final class LeaderlessDuties {
         return first.filter(ports.self().node()::equals).isPresent();
     }
 
+    /// True while the table is being moved away or dropped.
+    boolean isTableLeaving() {
+        return map.tablesOf(ports.partition()).stream()
+                .findFirst()
+                .flatMap(table -> map.siteOf(table.name()))
+                .map(site -> site.whyClosed().isPresent())
+                .orElseGet(map::keepsTimes);
+    }
+
     private static boolean mustBeEmpty(TableEntry entry) {
         return entry.phase() == TableEntry.Phase.DROPPING || entry.phase() == TableEntry.Phase.MOVING;
     }
@@ -93,6 +104,7 @@ final class LeaderlessDuties {
             public void done(Found found, SortedSet<NodeId> replicas) {
                 search.isUnderWay = false;
                 search.hasFound |= found.rows().values().stream().anyMatch(cell -> isLive(cell, nowMillis));
+                search.millis = replica.nowMillis();
                 search.isOver = search.hasFound || found.end().isEmpty();
                 found.end().ifPresent(next -> search.next = next);
             }
@@ -125,9 +137,11 @@ final class LeaderlessDuties {
         String name = entry.table().name();
         Search search = searches.get(entry.version());
         if (search != null && !search.isOver) return Optional.empty();
+        boolean hasTime = entry.phase() == TableEntry.Phase.MOVING && map.keepsTimes();
+        long millis = search != null && hasTime ? search.millis : 0;
         return Optional.of(
                 search != null && search.hasFound
                         ? new Change.TableOccupied(name, entry.version())
-                        : new Change.TableClosed(name, entry.version(), number));
+                        : new Change.TableClosed(name, entry.version(), number, millis));
     }
 }

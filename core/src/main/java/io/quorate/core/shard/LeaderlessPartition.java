@@ -20,6 +20,7 @@ import io.quorate.core.quorum.QuorumMessage;
 import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.quorum.Seats;
 import io.quorate.core.quorum.Stamps;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
@@ -30,6 +31,7 @@ import io.quorate.core.table.LeaderlessFigures;
 import io.quorate.core.table.Replication;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableFigures;
+import io.quorate.core.time.HybridTime;
 import io.quorate.core.time.RecentCount;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -142,8 +144,19 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         if (tableVersion != version) {
             tableVersion = version;
             table = map.tablesOf(ports.partition()).stream().findFirst();
+            takeTime();
         }
         return table;
+    }
+
+    /// Advances the clock to the time that the table has brought along.
+    private void takeTime() {
+        if (replica == null || !parts.rules().hold(Rule.MOVED_TABLE_KEEPS_TIME)) return;
+        replica.stampAbove(HybridTime.of(map.floorMillisOf(ports.partition()), 0));
+    }
+
+    String nameOf(NodeId node) {
+        return map.nameOf(node);
     }
 
     /// The replica; empty while this node has no part in the partition.
@@ -249,6 +262,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
                 config,
                 rules);
         replica = made;
+        takeTime();
         made.start();
     }
 
@@ -436,6 +450,11 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         @Override
         public boolean isGone(NodeId node) {
             return ports.isGone(node);
+        }
+
+        @Override
+        public boolean isTableLeaving() {
+            return duties.isTableLeaving();
         }
 
         @Override

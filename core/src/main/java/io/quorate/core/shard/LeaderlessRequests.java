@@ -47,12 +47,14 @@ final class LeaderlessRequests {
     private final InternalErrors internalErrors;
     private final LeaderlessCommands commands;
     private final Pace bulkPace;
+    private final Watermarks watermarks;
 
     LeaderlessRequests(
             ShardEnv env,
             CommandTable commandTable,
             Partitions partitions,
             LeaderlessCommands commands,
+            Watermarks watermarks,
             ReplyGate gate,
             Waiting waiting,
             InternalErrors internalErrors,
@@ -65,6 +67,7 @@ final class LeaderlessRequests {
         this.gate = gate;
         this.waiting = waiting;
         this.commands = commands;
+        this.watermarks = watermarks;
     }
 
     /// The coordinator for the shard's own work on a copy.
@@ -91,6 +94,10 @@ final class LeaderlessRequests {
     ///
     /// @param copy carries out requests now
     void begin(Connection connection, Request request, LeaderlessPartition copy) {
+        if (Watermarks.isPart(request.command)) {
+            closeTime(connection, request, copy);
+            return;
+        }
         Table table = copy.table().orElseThrow();
         Replication.Quorum options = table.quorum().orElseThrow();
         int r = request.terms.count().map(count -> count.in(table)).orElse(table.replicas(options.r()));
@@ -102,6 +109,19 @@ final class LeaderlessRequests {
         var terms = new LeaderlessCommands.Terms(options.conflict(), r, w);
         var run = new Run(connection, request, copy, r + w > table.placement().n());
         run.begin(terms);
+    }
+
+    private void closeTime(Connection connection, Request request, LeaderlessPartition copy) {
+        var held = Held.waiting(Reply.OK, false).withoutReceipt();
+        gate.answer(connection, held);
+        waiting.end(connection, request);
+        watermarks.close(
+                copy,
+                request.arguments,
+                reply -> env.schedule(0, () -> {
+                    held.replaceWith(reply);
+                    gate.deliver(connection);
+                }));
     }
 
     /// One request, from its start to its reply.

@@ -2,8 +2,11 @@ package io.quorate.core.shard;
 
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Layout;
 import io.quorate.core.command.Terms;
+import io.quorate.core.partition.HashSlot;
 import java.util.List;
+import java.util.Optional;
 
 /// A single node's only partition, with all slots. Commands may use several keys, or all, as in Redis without a
 /// cluster.
@@ -22,7 +25,9 @@ final class OnePartition implements Partitions {
     public Target targetOf(Connection connection, Command command, byte[][] arguments, Terms terms) {
         boolean isExec = transactionCommands.isExec(command);
         boolean isOfKeys = isExec || command.mayWrite() || command.is(Command.Flag.READONLY);
-        if (!isOfKeys && command.keys().isEmpty()) return tables.targetOfNoKey();
+        if (!isOfKeys && command.keys().isEmpty()) {
+            return Watermarks.isWhole(command) ? tables.targetOfTime() : tables.targetOfNoKey();
+        }
         if (tables.isDefaultAlone()) return tables.target();
         List<byte[]> keys = isExec ? TransactionCommands.keysOf(connection) : command.keysOf(arguments);
         return keys.isEmpty() ? tables.targetOfAll() : tables.targetOf(keys);
@@ -32,6 +37,15 @@ final class OnePartition implements Partitions {
     public Target targetIn(int partition, Command command) {
         if (BulkTargets.hasToken(command)) return tables.targetOfAll();
         throw new IllegalStateException("no other node asks this one for " + command.name());
+    }
+
+    @Override
+    public Optional<TableSite> siteOf(String table) {
+        var all = new Layout.Area(Shard.ONLY_PARTITION, 0, HashSlot.COUNT);
+        return tables.tables().stream()
+                .filter(listed -> listed.table().name().equals(table))
+                .findFirst()
+                .map(_ -> new TableSite(List.of(all), Optional.empty(), 0));
     }
 
     @Override

@@ -226,6 +226,11 @@ public final class OwnTables implements TableCatalog {
         return Objects.requireNonNull(ofNoKey);
     }
 
+    /// The target of a record that closes a time: it is synced, whatever the tables ask for.
+    Target targetOfTime() {
+        return target(true, "");
+    }
+
     /// The target of a request for keys while `default` is the only table.
     Target target() {
         return target(own.durability() == Durability.FSYNC);

@@ -89,6 +89,19 @@ interface Partitions {
     /// The tables and partitions, for bulk reads.
     KnownTables knownTables();
 
+    /// The reason why no table has a watermark now; empty if they have.
+    default Optional<String> whyNoWatermarks() {
+        return Optional.empty();
+    }
+
+    /// The partitions of a table; empty if there is no such table.
+    Optional<TableSite> siteOf(String table);
+
+    /// The names of the nodes that have the replicas of a partition.
+    default List<String> replicaNames(int partition) {
+        return List.of();
+    }
+
     /// All partitions, in the order of their numbers.
     Iterable<Partition> all();
 }

@@ -144,7 +144,7 @@ final class Requests {
     private void begin(Connection connection, byte[][] arguments, Terms terms, int partition, long epoch) {
         Command named = commands.find(arguments[0]);
         Command command = named == null ? null : CommandTable.resolve(named, arguments);
-        if (command == null) {
+        if (command == null || Watermarks.isPart(command) && connection.kind() != Connection.Kind.REMOTE) {
             refuse(connection, null, UnknownCommand.reply(arguments));
             return;
         }

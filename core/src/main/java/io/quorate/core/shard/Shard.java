@@ -142,10 +142,12 @@ public final class Shard {
         var keyWaits = new KeyWaits(elsewhere::epochOf);
         changes = new Changes();
         transactionCommands = new TransactionCommands(watches, rules);
+        var watermarks = new Watermarks(env, () -> home().partitions(), rules);
         this.commands = new CommandTable(
                 commands,
                 transactionCommands.commands(),
                 LevelCommands.commands(),
+                watermarks.commands(),
                 LeaderlessCommands.commands(),
                 List.of(ReplicaCounts.QUESTION, Waiting.END));
         memory = new RowMemory(
@@ -205,7 +207,15 @@ public final class Shard {
         var leaderlessCommands =
                 new LeaderlessCommands(this.commands, config.readBytesMax(), config.writeBytesMax(), witnesses);
         var leaderless = new LeaderlessRequests(
-                env, this.commands, home.partitions(), leaderlessCommands, gate, waiting, internalErrors, bulkPace);
+                env,
+                this.commands,
+                home.partitions(),
+                leaderlessCommands,
+                watermarks,
+                gate,
+                waiting,
+                internalErrors,
+                bulkPace);
         leaderlessSweep = new LeaderlessSweep(env, home.partitions(), leaderlessCommands, leaderless::coordinator);
         attempts = new Attempts(
                 lifecycle, targets, forwarding, transactionCommands, longScript, runs, waiting, gate, leaderless);

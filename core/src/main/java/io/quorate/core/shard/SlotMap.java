@@ -45,6 +45,28 @@ public interface SlotMap {
         throw new Refusal("CLUSTERDOWN this node does not know the cluster's tables yet: nothing was done");
     }
 
+    /// The partitions of a table; empty if there is no such table.
+    default Optional<TableSite> siteOf(String table) {
+        return Optional.empty();
+    }
+
+    /// The nodes that have the replicas of a partition.
+    default List<NodeId> replicasOf(int partition) {
+        return List.of();
+    }
+
+    /// The time before which a partition may stamp no write, because tables have brought it along; 0 if there is none.
+    ///
+    /// @return milliseconds since 1970
+    default long floorMillisOf(int partition) {
+        return 0;
+    }
+
+    /// True if a table that moves takes its time along: the cluster may have answered `WATERMARK`.
+    default boolean keepsTimes() {
+        return false;
+    }
+
     /// The name of a node.
     default String nameOf(NodeId node) {
         return node.toString();

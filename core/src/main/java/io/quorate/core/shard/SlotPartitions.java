@@ -11,6 +11,8 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.PartitionTable;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.Durability;
@@ -19,6 +21,7 @@ import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
+import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +43,13 @@ final class SlotPartitions implements Partitions {
     private final PartitionTable<Partition> byNumber = new PartitionTable<>();
     private final PartitionTable<LeaderlessPartition> leaderless = new PartitionTable<>();
 
+    private final Rules rules;
+
+    /// Version of the map whose times the partitions know; -1 if one may not.
+    private long timedVersion = -1;
+
     SlotPartitions(SlotMap map, ShardParts parts) {
+        rules = parts.rules();
         this.map = map;
         transactionCommands = parts.transactionCommands();
         nowhere = new Partition(NO_NUMBER, SlotRange.ALL, new Nowhere(parts.gate()), parts);
@@ -49,6 +58,14 @@ final class SlotPartitions implements Partitions {
 
     void add(Partition partition) {
         byNumber.put(partition.number(), partition);
+        timedVersion = -1;
+    }
+
+    /// Advances the clocks of the partitions to the times that their tables have brought along.
+    private void takeTimes() {
+        timedVersion = map.version();
+        if (!rules.hold(Rule.MOVED_TABLE_KEEPS_TIME)) return;
+        for (Partition partition : all()) partition.witness(HybridTime.of(map.floorMillisOf(partition.number()), 0));
     }
 
     void add(LeaderlessPartition copy) {
@@ -89,6 +106,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Target targetOf(Connection connection, Command command, byte[][] arguments, Terms terms) {
+        if (timedVersion != map.version()) takeTimes();
         boolean isExec = transactionCommands.isExec(command);
         boolean isRefusedAnyway = isExec
                 ? !connection.isTransactionWhole()
@@ -315,6 +333,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Target targetIn(int partition, Command command) {
+        if (timedVersion != map.version()) takeTimes();
         Demand demand = NONE;
         for (Table table : map.tablesOf(partition)) demand = demand.and(demandOf(table));
         boolean mayWrite = command.mayWrite();
@@ -342,6 +361,22 @@ final class SlotPartitions implements Partitions {
     public Optional<String> whyNoFieldTimes() {
         if (map.isRaisedTo(FeatureLevel.FIELD_TIMES)) return Optional.empty();
         return Optional.of("TRYAGAIN fields of hashes cannot expire until all nodes of the cluster run this version");
+    }
+
+    @Override
+    public Optional<String> whyNoWatermarks() {
+        if (map.isRaisedTo(FeatureLevel.WATERMARKS)) return Optional.empty();
+        return Optional.of("TRYAGAIN the cluster has no watermarks until all its nodes run this version");
+    }
+
+    @Override
+    public Optional<TableSite> siteOf(String table) {
+        return map.siteOf(table);
+    }
+
+    @Override
+    public List<String> replicaNames(int partition) {
+        return map.replicasOf(partition).stream().map(map::nameOf).toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
+import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,12 @@ final class TableDuties {
         final TableEntry entry;
         final KeySearch search;
         final long recordOffset;
+        /// The time of the record, if the table takes it along; else 0.
+        final long millis;
         boolean isDone;
 
-        Duty(TableEntry entry, KeySearch search, long recordOffset) {
+        Duty(TableEntry entry, KeySearch search, long recordOffset, long millis) {
+            this.millis = millis;
             this.entry = entry;
             this.search = search;
             this.recordOffset = recordOffset;
@@ -85,7 +89,8 @@ final class TableDuties {
         if (backpressure.room(mark) != Room.READY) return;
         long offset = partition.append(mark, COMMITTED);
         var search = new KeySearch(target, entry.table().name(), entry.phase() == Phase.ERASING);
-        duties.put(entry.version(), new Duty(entry, search, offset));
+        long millis = entry.phase() == Phase.MOVING && map.keepsTimes() ? HybridTime.millis(mark.time()) : 0;
+        duties.put(entry.version(), new Duty(entry, search, offset, millis));
     }
 
     private static void goOn(Duty duty, long committed, Backpressure backpressure) {
@@ -106,7 +111,7 @@ final class TableDuties {
             done.add(
                     duty.search.hasFound()
                             ? new Change.TableOccupied(name, version)
-                            : new Change.TableClosed(name, version, number));
+                            : new Change.TableClosed(name, version, number, duty.millis));
         }
         return done;
     }

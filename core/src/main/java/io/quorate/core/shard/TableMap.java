@@ -6,10 +6,14 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Placement;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.Seating;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.control.Tables;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
@@ -160,6 +164,51 @@ public final class TableMap implements SlotMap {
                     entry.table(), placement == null ? KnownTables.NOWHERE : placement, entry.version(), isClosing));
         }
         return new KnownTables(known.clusterId(), known.index(), tables, areas);
+    }
+
+    @Override
+    public Optional<TableSite> siteOf(String table) {
+        refresh();
+        long lastGone = known.tables().lastGone();
+        return known.tables().find(table).map(entry -> {
+            if (entry.phase().isClosing()) {
+                String why = "table " + table + " is being " + doing(entry.phase());
+                return new TableSite(List.of(), Optional.of(why), lastGone);
+            }
+            List<Layout.Area> its = areas.stream()
+                    .filter(area -> isIn(area.partition(), entry.table()))
+                    .toList();
+            return new TableSite(its, Optional.empty(), lastGone);
+        });
+    }
+
+    @Override
+    public List<NodeId> replicasOf(int partition) {
+        PartitionId id = PartitionId.of(partition);
+        Metadata now = newest.get();
+        Optional<ReplicaSet> replicas = id.isLeaderless()
+                ? now.leaderless().find(id).map(Seating::last)
+                : now.placements().find(id).map(PartitionState::current);
+        return replicas.map(ReplicaSet::nodes).orElse(List.of());
+    }
+
+    @Override
+    public long floorMillisOf(int partition) {
+        refresh();
+        long floor = 0;
+        for (String name : known.tables().times().byName().keySet()) {
+            boolean isHere = known.tables()
+                    .find(name)
+                    .filter(entry -> isIn(partition, entry.table()))
+                    .isPresent();
+            if (isHere) floor = Math.max(floor, known.tables().times().floorMillis(name));
+        }
+        return floor;
+    }
+
+    @Override
+    public boolean keepsTimes() {
+        return newest.get().level() >= FeatureLevel.WATERMARKS;
     }
 
     @Override

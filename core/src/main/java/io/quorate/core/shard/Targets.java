@@ -41,6 +41,9 @@ final class Targets {
         boolean isNamed = connection.kind() == Connection.Kind.REMOTE
                 && command.keys().isEmpty()
                 && !transactionCommands.isOwn(command);
+        if (isNamed && Watermarks.isPart(command)) {
+            return Watermarks.targetOfPart(partitions.targetIn(partition, command), command);
+        }
         return internalErrors.guard(
                 command,
                 () -> isNamed

@@ -290,6 +290,11 @@ abstract sealed class RowTransaction permits Transaction {
         return writes == null ? null : writes.value(row);
     }
 
+    /// Makes the transaction a record of the log even if it changes no row, so that its time is committed.
+    public final void recordTime() {
+        writes();
+    }
+
     /// The writes, to add to them.
     final Writes writes() {
         if (!isWriter) throw new IllegalStateException("a write in a transaction that only reads");

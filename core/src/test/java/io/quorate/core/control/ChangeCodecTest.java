@@ -50,6 +50,7 @@ class ChangeCodecTest {
                 new Change.TableDropped("t", true, 99, -7),
                 new Change.TableOccupied("t", 99),
                 new Change.TableClosed("t", 99, 63),
+                new Change.TableClosed("t", 99, 63, 1_800_000_000_000L),
                 new Change.LearnerAdded(PARTITION, node(3)),
                 new Change.LearnerDropped(PARTITION),
                 new Change.EpochGiven(PARTITION, Long.MAX_VALUE, process(1), replicas(1, 2, 3)),

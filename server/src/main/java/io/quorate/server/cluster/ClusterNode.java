@@ -30,6 +30,7 @@ import io.quorate.core.node.NodeConfig;
 import io.quorate.core.node.NodeSetup;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.publish.Exchange;
+import io.quorate.core.route.MetadataLeaders;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
 import io.quorate.core.route.Router;

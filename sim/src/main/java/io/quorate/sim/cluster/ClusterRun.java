@@ -5,6 +5,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
+import io.quorate.core.log.Entry;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
@@ -14,6 +15,7 @@ import io.quorate.sim.run.VirtualTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -94,6 +96,7 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Chance chance;
     private final Fleet<P> fleet;
     private final Map<Integer, Truth> truths = new TreeMap<>();
+    private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
     private final Scenario<P> scenario;
     private final Nemesis<P> nemesis;
     private boolean isOpen = true;
@@ -280,7 +283,16 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     @Override
     public Truth truth(int partition) {
-        return truths.computeIfAbsent(partition, code -> new Truth(PartitionId.of(code), run.trace(), this::violate));
+        return truths.computeIfAbsent(partition, code -> {
+            var truth = new Truth(PartitionId.of(code), run.trace(), this::violate);
+            truth.onCommit(entry -> onCommit.accept(PartitionId.of(code), entry));
+            return truth;
+        });
+    }
+
+    /// Sets the receiver of the entries of all partitions: see [Truth#onCommit].
+    void onCommit(BiConsumer<PartitionId, Entry> then) {
+        onCommit = then;
     }
 
     @Override

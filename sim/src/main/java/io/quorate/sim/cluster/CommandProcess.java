@@ -20,7 +20,6 @@ import io.quorate.core.node.Replicas;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.route.Leaders;
 import io.quorate.core.route.RouteConfig;
-import io.quorate.core.route.RouteEvent;
 import io.quorate.core.route.Router;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.ClusterShard;
@@ -89,7 +88,8 @@ final class CommandProcess implements AssignedProcess, ReplicatedPartition.Surro
             log.add(new CommitLog(machine.disk(), settings.log(), recovered, Rules.ALL, listener));
             return log.getFirst();
         });
-        router = new Router(self, new RouteEnv(), new Heard(), settings.route(), settings.rules(), replicas::carry);
+        router = new Router(
+                self, new SimRouteEnv(life, around), new Heard(), settings.route(), settings.rules(), replicas::carry);
         var shardEnv = new SimShardEnv(self, life, machine.clocks(), chance, around);
         var scripts = new SimScripts(shardEnv.aside());
         shard = new ClusterShard(
@@ -181,23 +181,6 @@ final class CommandProcess implements AssignedProcess, ReplicatedPartition.Surro
     }
 
     // ---- Callbacks of the router ----
-
-    private final class RouteEnv implements Router.Env {
-        @Override
-        public long monotonicNanos() {
-            return life().nowNanos();
-        }
-
-        @Override
-        public void schedule(long delayNanos, Runnable task) {
-            life().after(delayNanos, task);
-        }
-
-        @Override
-        public void happened(RouteEvent event) {
-            around.count(event.text());
-        }
-    }
 
     private final class Heard implements Leaders {
         @Override

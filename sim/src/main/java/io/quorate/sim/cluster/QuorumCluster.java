@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster with one table without leaders, whose replicas are the real ones.
 ///
@@ -61,6 +63,12 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
     private final Map<NodeId, CellDisk> disks = new TreeMap<>();
 
     QuorumCluster(ClusterRun<QuorumProcess> run, Rules rules) {
+        this(run, rules, null);
+    }
+
+    /// @param own makes the operations; null to draw one of the usual kinds
+    QuorumCluster(
+            ClusterRun<QuorumProcess> run, Rules rules, @Nullable BiFunction<QuorumTable, Chance, QuorumWork> own) {
         this.run = run;
         this.rules = rules;
         chance = run.chance().split();
@@ -71,16 +79,15 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         if (chance.oneIn(2)) r = w = n / 2 + 1;
         reach = new QuorumReach(run, this::seats);
         table = new QuorumTable(run, n, r, w, chance.oneIn(2), chance, reach);
-        work = switch (chance.below(4)) {
-            case 0 -> new QuorumRegisters(table, chance.split());
-            case 1 -> new QuorumCounters(table, chance.split());
-            case 2 -> new QuorumMembers(table, chance.split());
-            default -> new QuorumSiblings(table, chance.split());
-        };
+        work = own == null ? anyWork(table, chance) : own.apply(table, chance.split());
         var options = new Replication.Quorum(r, w, Conflict.LWW, false);
         Durability durability = table.isSynced() ? Durability.FSYNC : Durability.BUFFERED;
         var settings = new QuorumProcess.Settings(
-                r, w, new Table("t", options, durability, new PlacementClass(n, Zones.ANY)), config(chance), rules);
+                r,
+                w,
+                new Table("t", options, durability, new PlacementClass(n, Zones.ANY)),
+                config(chance, own != null),
+                rules);
         isHosted = chance.oneIn(3);
         List<NodeId> ids = new ArrayList<>();
         for (int i = 1; i <= nodeCount; i++) ids.add(new NodeId(i));
@@ -88,13 +95,23 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         for (NodeId id : ids) run.fleet().add(node(id, settings));
     }
 
+    private static QuorumWork anyWork(QuorumTable table, Chance chance) {
+        return switch (chance.below(4)) {
+            case 0 -> new QuorumRegisters(table, chance.split());
+            case 1 -> new QuorumCounters(table, chance.split());
+            case 2 -> new QuorumMembers(table, chance.split());
+            default -> new QuorumSiblings(table, chance.split());
+        };
+    }
+
     private Seats seats() {
         return plan.seats();
     }
 
-    private static QuorumConfig config(Chance chance) {
+    /// @param isPatient whether a question lasts as long as in production: longer than two syncs of a slow disk
+    private static QuorumConfig config(Chance chance, boolean isPatient) {
         return new QuorumConfig(
-                Duration.ofMillis(chance.between(500, 1_500)),
+                isPatient ? QuorumConfig.DEFAULT.answerTime() : Duration.ofMillis(chance.between(500, 1_500)),
                 Duration.ofMillis(chance.between(100, 1_000)),
                 Duration.ofMillis(chance.between(5, 50)),
                 Duration.ofMillis(chance.between(500, 10_000)),

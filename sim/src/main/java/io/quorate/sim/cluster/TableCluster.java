@@ -5,13 +5,9 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Placements;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.ShardConfig;
-import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -46,24 +42,7 @@ final class TableCluster implements ClusterRun.Scenario<TableProcess> {
     }
 
     private SimNode<TableProcess> node(NodeId id, Change.Formed founding, Rules rules) {
-        Chance its = chance.split();
-        var clocks = new SimClocks(
-                run.time(), its.split(), ControlledProcess.DRIFT_PPM_MAX, ControlledProcess.WALL_OFF_NANOS_MAX);
-        var shard = new ShardConfig(
-                ShardConfig.Durability.FSYNC,
-                its.oneOf(List.of(0L, 2_000L, 10_000_000L)),
-                10_000_000L,
-                1 << 20,
-                Duration.ofSeconds(1));
-        var settings =
-                new TableProcess.Settings(founding, Draws.node(its, LeaseTerms.NONE), Draws.log(its), shard, rules);
-        return new SimNode<>(
-                id,
-                run.time(),
-                () -> Machine.empty(run.time(), its, run.trace(), rules, clocks),
-                SimNode.Program.of(
-                        (self, life, machine) -> new TableProcess(self, life, machine, settings, its.split(), run),
-                        process -> clients.ended(process)));
+        return TableProcess.node(run, id, founding, rules, false, process -> clients.ended(process));
     }
 
     // ---- The storm ----

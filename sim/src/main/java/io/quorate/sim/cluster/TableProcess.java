@@ -14,12 +14,16 @@ import io.quorate.core.control.Placements;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
+import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.NodeConfig;
 import io.quorate.core.node.NodeSetup;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.MetadataLeaders;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.route.Router;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.ClusterShard;
 import io.quorate.core.shard.Elsewhere;
@@ -29,18 +33,29 @@ import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.SlotRange;
 import io.quorate.core.shard.TableMap;
 import io.quorate.sim.machine.Life;
+import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// A node's process with the real commands under the real control plane: a real [Node] below a real shard.
 final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroundings {
     /// The configuration of a node's processes.
-    record Settings(Change.Formed founding, NodeConfig node, CommitLogConfig log, ShardConfig shard, Rules rules) {}
+    ///
+    /// @param isRouting whether the process forwards requests to other nodes
+    record Settings(
+            Change.Formed founding,
+            NodeConfig node,
+            CommitLogConfig log,
+            ShardConfig shard,
+            boolean isRouting,
+            Rules rules) {}
 
     private final SimNodeEnv env;
     private final Settings settings;
@@ -74,6 +89,7 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
                 settings.rules());
         List<Command> commands = new ArrayList<>(DataCommands.all(new CommandLimits(1 << 20, 1_000, 1 << 20)));
         commands.add(new TableCommands(node::tables).command());
+        Router router = settings.isRouting() ? router(self, life) : null;
         shard = new ClusterShard(
                 new SimShardEnv(self, life, machine.clocks(), chance, around),
                 commands,
@@ -82,11 +98,53 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
                 settings.shard(),
                 settings.rules(),
                 (_, _, _, _, _) -> {},
-                new TableMap(node::metadata),
+                router == null ? new TableMap(node::metadata) : new TableMap(node::metadata, node::propose),
                 this,
-                Elsewhere.NONE);
+                router == null ? Elsewhere.NONE : router);
+        if (router != null) router.serve(shard.shard());
         node.recover(recovered.records());
         shard.start();
+    }
+
+    /// A node with settings that are drawn from the run.
+    ///
+    /// @param ended takes each of its processes that has ended
+    static SimNode<TableProcess> node(
+            ClusterRun<TableProcess> run,
+            NodeId id,
+            Change.Formed founding,
+            Rules rules,
+            boolean isRouting,
+            Consumer<TableProcess> ended) {
+        Chance its = run.chance().split();
+        var clocks = new SimClocks(
+                run.time(), its.split(), ControlledProcess.DRIFT_PPM_MAX, ControlledProcess.WALL_OFF_NANOS_MAX);
+        var shard = new ShardConfig(
+                ShardConfig.Durability.FSYNC,
+                its.oneOf(List.of(0L, 2_000L, 10_000_000L)),
+                10_000_000L,
+                1 << 20,
+                Duration.ofSeconds(1));
+        var settings =
+                new Settings(founding, Draws.node(its, LeaseTerms.NONE), Draws.log(its), shard, isRouting, rules);
+        return new SimNode<>(
+                id,
+                run.time(),
+                () -> Machine.empty(run.time(), its, run.trace(), rules, clocks),
+                SimNode.Program.of(
+                        (self, life, machine) -> new TableProcess(self, life, machine, settings, its.split(), run),
+                        ended));
+    }
+
+    private Router router(ProcessId self, Life life) {
+        var leaders = new MetadataLeaders(node::metadata, self.node(), node);
+        return new Router(
+                self,
+                new SimRouteEnv(life, around),
+                leaders,
+                RouteConfig.DEFAULT,
+                settings.rules(),
+                node.replicas()::carry);
     }
 
     private ReplicatedPartition host(ReplicaPorts ports) {

@@ -46,10 +46,17 @@ final class Truth {
     /// Entries, and lines of loss ledgers, of which some replica lost its copy with the folder.
     private final Set<Position> gone = new TreeSet<>();
 
+    private Consumer<Entry> onCommit = _ -> {};
+
     Truth(PartitionId partition, Trace trace, Consumer<String> violate) {
         this.partition = partition;
         this.trace = trace;
         this.violate = violate;
+    }
+
+    /// Sets the receiver of each entry, at the moment when the first replica considers it committed.
+    void onCommit(Consumer<Entry> then) {
+        onCommit = then;
     }
 
     /// Counts a rare event of the partition.
@@ -79,6 +86,7 @@ final class Truth {
             while (committed.size() < offset - 1) committed.add(UNSEEN);
             if (offset > committed.size()) {
                 committed.add(entry);
+                onCommit.accept(entry);
                 continue;
             }
             Entry known = committed.get((int) offset - 1);

@@ -1,4 +1,4 @@
-package io.quorate.server.cluster;
+package io.quorate.core.route;
 
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Metadata;
@@ -7,7 +7,6 @@ import io.quorate.core.control.Seat;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Node;
-import io.quorate.core.route.Leaders;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 /// @param metadata gives the newest metadata known to this node
 /// @param self identity of this node
 /// @param node this node, which knows which other nodes it hears
-record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node node) implements Leaders {
+public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node node) implements Leaders {
     @Override
     public boolean hasEnded(ProcessId process) {
         return node.hasEnded(process);

@@ -1,0 +1,66 @@
+package io.quorate.core.control;
+
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The times that tables have taken along to other partitions. A watermark from before a move holds after it, because
+/// the new partitions stamp all writes above that time.
+///
+/// The time is the least one of the old partitions, as a watermark is. So one wrong clock does not spread.
+///
+/// @param byName only tables that have begun to move
+public record TableTimes(SortedMap<String, Time> byName) {
+    static final TableTimes NONE = new TableTimes(Collections.emptySortedMap());
+
+    /// The times of one table, in milliseconds since 1970.
+    ///
+    /// @param floorMillis the time after the last complete move; 0 if there was none
+    /// @param version the definition that `leastMillis` belongs to
+    /// @param leastMillis the least time of the partitions that have closed the table in this definition
+    public record Time(long floorMillis, long version, long leastMillis) {}
+
+    public TableTimes {
+        byName = Sorted.copyOf(byName);
+    }
+
+    /// The time before which no write to a table may be stamped; 0 if there is none.
+    public long floorMillis(String table) {
+        Time time = byName.get(table);
+        return time == null ? 0 : time.floorMillis();
+    }
+
+    /// Records the time of a partition that a table leaves.
+    ///
+    /// @param isLast whether the move is complete with it
+    TableTimes left(Change.TableClosed closed, boolean isLast) {
+        Time before = byName.get(closed.name());
+        boolean isBegun = before != null && before.version() == closed.version();
+        long least = before != null && isBegun ? Math.min(before.leastMillis(), closed.millis()) : closed.millis();
+        long floor = Math.max(floorMillis(closed.name()), isLast ? least : 0);
+        return new TableTimes(Sorted.with(byName, closed.name(), new Time(floor, closed.version(), least)));
+    }
+
+    TableTimes without(String table) {
+        return byName.containsKey(table) ? new TableTimes(Sorted.without(byName, table)) : this;
+    }
+
+    void encode(ByteSink sink) {
+        Fields.put(sink, byName.entrySet(), (each, to) -> {
+            to.putText(each.getKey());
+            to.putVarint(each.getValue().floorMillis());
+            to.putVarint(each.getValue().version());
+            to.putVarint(each.getValue().leastMillis());
+        });
+    }
+
+    static TableTimes decode(ByteSource source) {
+        SortedMap<String, Time> byName = new TreeMap<>();
+        for (int count = Fields.smallNumber(source); count > 0; count--) {
+            byName.put(source.getText(), new Time(source.getVarint(), source.getVarint(), source.getVarint()));
+        }
+        return new TableTimes(byName);
+    }
+}

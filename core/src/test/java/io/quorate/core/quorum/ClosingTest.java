@@ -1,0 +1,113 @@
+package io.quorate.core.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.merge.Cell;
+import io.quorate.core.quorum.QuorumMessage.Ask;
+import io.quorate.core.quorum.QuorumMessage.Question;
+import io.quorate.core.quorum.QuorumMessage.Reason;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.time.HybridTime;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Times that replicas without a leader close together.
+class ClosingTest {
+    private static final byte[] KEY = "login".getBytes(StandardCharsets.UTF_8);
+    private static final RowKey ROW = CellRow.of(KEY, 0, new byte[0]);
+
+    private final Replicas replicas = new Replicas(3, 1, QuorumConfig.DEFAULT);
+
+    private static ClosedTime close(Replicas of, int member) {
+        List<ClosedTime> answers = new ArrayList<>();
+        of.member(member).replica.close(answers::add);
+        of.pass(2_500);
+        assertThat(answers).hasSize(1);
+        return answers.getFirst();
+    }
+
+    @Test
+    void laterStampsAreAboveAClosedTimeAlsoIfTheClockIsSetBack() {
+        long began = replicas.member(1).wallMillis();
+        ClosedTime closed = close(replicas, 1);
+        assertThat(closed.whyStill()).isEmpty();
+        assertThat(HybridTime.millis(closed.time())).isEqualTo(began);
+        replicas.member(3).aheadMillis = -60_000;
+        assertThat(replicas.member(3).stamps.next().time()).isGreaterThan(closed.time());
+    }
+
+    @Test
+    void theSlowestClockDecides() {
+        replicas.member(2).aheadMillis = -60_000;
+        long slowest = replicas.member(2).wallMillis();
+        assertThat(HybridTime.millis(close(replicas, 1).time())).isEqualTo(slowest);
+    }
+
+    @Test
+    void aSilentReplicaIsNamedAndAllOthersKnowWhereTheTimeStands() {
+        long before = close(replicas, 1).time();
+        replicas.cutOff(3);
+        ClosedTime still = close(replicas, 2);
+        assertThat(still.time()).isEqualTo(before);
+        assertThat(still.node()).contains(new NodeId(3));
+        replicas.heal();
+        assertThat(close(replicas, 2).time()).isGreaterThan(before);
+    }
+
+    @Test
+    void aCallerDoesNotWaitForASlowReplica() {
+        replicas.delays = (_, to) -> to.value() == 3 ? 60_000_000_000L : Replicas.DELAY_NANOS;
+        ClosedTime still = close(replicas, 1);
+        assertThat(still.time()).isZero();
+        assertThat(still.node()).contains(new NodeId(3));
+    }
+
+    @Test
+    void onceATimeWasAskedForLaterOnesAreClosedUnasked() {
+        long before = close(replicas, 2).time();
+        replicas.pass(QuorumConfig.DEFAULT.forgetTime().toMillis());
+        replicas.cutOff(3);
+        assertThat(close(replicas, 2).time()).isGreaterThan(before);
+    }
+
+    @Test
+    void aRowThatArrivesDuringTheRoundReachesAllReplicas() {
+        assertThat(holdersOfALateRow(Rules.ALL, 100)).isEqualTo(3);
+    }
+
+    @Test
+    void aRowThatArrivesAfterTheRoundIsRefused() {
+        assertThat(holdersOfALateRow(Rules.ALL, 300)).isZero();
+    }
+
+    @Test
+    void withoutTheRuleOneReplicaAloneHasALateRow() {
+        assertThat(holdersOfALateRow(Rules.without(Rule.WATERMARK_INCLUDES_LATE_ROWS), 100))
+                .isEqualTo(1);
+    }
+
+    /// Another process of node 3 has sent a write to node 2 and lost it. The frame arrives after a round has begun.
+    private static long holdersOfALateRow(Rules rules, long delayMillis) {
+        var all = new Replicas(3, 1, QuorumConfig.DEFAULT, rules);
+        var lost = new MemoryCopy();
+        var former = new Stamps(new ProcessId(new NodeId(3), 2), all.member(3)::wallMillis, 0);
+        new Edits(former, rules).set(lost, ROW, KEY, 0);
+        SortedMap<RowKey, Cell> rows = lost.rows;
+        all.pass(10);
+        var late = new Question(1, 1, new Ask.Store(Reason.WRITE, new Rowset(rows, 0)));
+        all.after(delayMillis * 1_000_000, () -> all.member(2).replica.receive(new NodeId(3), late));
+        assertThat(close(all, 1).time())
+                .isGreaterThan(rows.firstEntry().getValue().newest().time());
+        return IntStream.rangeClosed(1, 3)
+                .filter(number -> all.member(number).copy.rows.containsKey(ROW))
+                .count();
+    }
+}

@@ -1,0 +1,52 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/// Runs seeds of a cluster whose watermarks are asked for all the time. A watermark must never pass a write that
+/// appears later.
+///
+/// Odd seeds have a table with leaders, which is altered and moves ([WatermarkClients]). Even seeds have one without
+/// ([QuorumEvents]).
+public final class WatermarkSimulation {
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = List.of(
+            "a replica set without a leader has changed",
+            "a time is closed without a leader",
+            "a wall clock jumps",
+            "a watermark stands still",
+            "a watermark stands still without a leader",
+            "a write follows a watermark in other partitions",
+            "cells lost with the process",
+            "the power of all nodes goes");
+
+    /// The rules that this simulation tests.
+    public static final List<Rule> RULES = Rule.of(Rule.Part.WATERMARK);
+
+    /// Rules that storms do not show to be needed soon enough, each with the test that fails without the rule. A late
+    /// frame would have to outlive its sender's restart, and then arrive within one step of a round.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.singletonMap(
+            Rule.WATERMARK_INCLUDES_LATE_ROWS, "ClosingTest.withoutTheRuleOneReplicaAloneHasALateRow");
+
+    private WatermarkSimulation() {}
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return seed % 2 == 0
+                ? new ClusterRun<QuorumProcess>(seed, run -> new QuorumCluster(run, rules, QuorumEvents::new)).run()
+                : new ClusterRun<TableProcess>(seed, run -> new WatermarkCluster(run, rules)).run();
+    }
+}

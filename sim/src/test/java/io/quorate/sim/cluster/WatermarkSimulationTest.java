@@ -1,0 +1,46 @@
+package io.quorate.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class WatermarkSimulationTest {
+    private static final int SEEDS = 6;
+    /// Number of seeds of one kind of table within which a planted bug must be caught.
+    private static final int MUTANT_SEEDS_MAX = 200;
+
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(WatermarkSimulation.run(seed).violation())
+                    .as("./quorate sim --profile watermark --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(WatermarkSimulation.run(1).traceHash())
+                .isEqualTo(WatermarkSimulation.run(1).traceHash());
+    }
+
+    static Stream<Rule> simulated() {
+        return WatermarkSimulation.RULES.stream().filter(rule -> !WatermarkSimulation.UNIT_TESTED.containsKey(rule));
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    void aDroppedRuleIsCaught(Rule rule) {
+        long first = rule == Rule.WATERMARK_BINDS_ALL_REPLICAS ? 2 : 1;
+        LongStream seeds = LongStream.iterate(first, seed -> seed + 2).limit(MUTANT_SEEDS_MAX);
+        assertThat(seeds.anyMatch(seed ->
+                        WatermarkSimulation.runWithout(rule, seed).violation().isPresent()))
+                .as(rule.mutation())
+                .isTrue();
+    }
+}
