@@ -16,24 +16,50 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /// `quorate batch`: commands for jobs of Apache Spark.
+///
+/// Only the doctor runs here. The script `quorate` of a checkout starts the jobs on Spark's class path.
 @Command(
         name = "batch",
-        description = "Examines batch jobs of Apache Spark.",
+        description = "Runs SQL and standard jobs on Apache Spark, and examines any job of Spark.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = BatchCommand.Doctor.class)
+        footer = {"", "All commands but doctor need a checkout, and download Spark on first use."})
 final class BatchCommand implements Runnable {
     @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
+    private CommandSpec spec;
 
     @Override
     public void run() {
         spec.commandLine().usage(spec.commandLine().getOut());
+    }
+
+    /// The command with its jobs, followed by the doctor.
+    static CommandLine withJobs() {
+        var batch = new CommandLine(new BatchCommand());
+        add(batch, "sql", "Runs a query over tables, and over Parquet, CSV and JSON files.");
+        add(batch, "word-count", "Counts words without and with a combiner.");
+        add(batch, "join", "Joins by shuffle and by broadcast.");
+        add(batch, "page-rank", "Ranks Debian's packages by the packages that depend on them.");
+        add(batch, "active-users", "Counts the users of each day, although logins are late.");
+        add(batch, "export", "Exports a table or a file to Parquet.");
+        return batch.addSubcommand("doctor", new Doctor());
+    }
+
+    private static void add(CommandLine batch, String name, String description) {
+        Callable<Integer> refusal = () -> {
+            throw new UnsupportedOperationException("needs Apache Spark, which this installation does not contain:"
+                    + " run ./quorate batch " + name + " in a checkout of Quorate");
+        };
+        CommandSpec job = CommandSpec.wrapWithoutInspection(refusal).name(name);
+        job.usageMessage().description(description);
+        job.parser().unmatchedArgumentsAllowed(true);
+        batch.addSubcommand(name, job);
     }
 
     /// `quorate batch doctor`.
@@ -47,7 +73,7 @@ final class BatchCommand implements Runnable {
             mixinStandardHelpOptions = true)
     static final class Doctor implements Callable<Integer> {
         @CommandLine.Spec
-        private CommandLine.Model.CommandSpec spec;
+        private CommandSpec spec;
 
         @Parameters(
                 paramLabel = "LOG",

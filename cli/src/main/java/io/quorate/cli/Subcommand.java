@@ -45,7 +45,7 @@ enum Subcommand {
             case CONFIG -> new ConfigCommand();
             case RESTORE -> new RestoreCommand();
             case IMPORT -> new ImportCommand();
-            case BATCH -> new BatchCommand();
+            case BATCH -> BatchCommand.withJobs();
             case SIM -> new SimCommand();
             case CHAOS -> new ChaosCommand();
             case BENCH -> new BenchCommand();

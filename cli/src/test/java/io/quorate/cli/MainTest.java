@@ -84,6 +84,16 @@ class MainTest {
     }
 
     @Test
+    void aBatchJobWithoutSparkSaysWhereItRuns() {
+        assertThat(run("batch", "--help").out()).contains("sql", "page-rank", "doctor");
+        Run refused = run("batch", "sql", "SELECT 1", "--limit", "5");
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(refused.err())
+                .contains("needs Apache Spark", "./quorate batch sql")
+                .hasLineCount(1);
+    }
+
+    @Test
     void theDoctorReportsOnALogAndDrawsIt(@TempDir Path folder) throws IOException {
         String events = """
                 {"Event":"SparkListenerApplicationStart","App Name":"nightly","Timestamp":1000}

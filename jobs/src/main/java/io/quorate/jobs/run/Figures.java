@@ -9,9 +9,16 @@ import java.util.Locale;
 /// @param shuffledRows rows that tasks wrote for other tasks
 /// @param shuffledBytes their bytes, compressed
 /// @param broadcastBytes size in memory of the tables that joins sent to each executor
+/// @param writtenRows rows written to files and tables
 /// @param nanos time on the wall clock
 public record Figures(
-        long readRows, long readBytes, long shuffledRows, long shuffledBytes, long broadcastBytes, long nanos) {
+        long readRows,
+        long readBytes,
+        long shuffledRows,
+        long shuffledBytes,
+        long broadcastBytes,
+        long writtenRows,
+        long nanos) {
     /// The figures of the work since an earlier reading.
     public Figures minus(Figures earlier) {
         return new Figures(
@@ -20,6 +27,7 @@ public record Figures(
                 shuffledRows - earlier.shuffledRows,
                 shuffledBytes - earlier.shuffledBytes,
                 broadcastBytes - earlier.broadcastBytes,
+                writtenRows - earlier.writtenRows,
                 nanos - earlier.nanos);
     }
 
@@ -30,9 +38,10 @@ public record Figures(
 
     /// The figures in one line.
     public String line() {
-        return "read " + count(readRows, "row") + (readBytes == 0 ? "" : " (" + bytes(readBytes) + ")") + ", shuffled "
-                + bytes(shuffledBytes) + (broadcastBytes == 0 ? "" : ", broadcast " + bytes(broadcastBytes)) + ", in "
-                + time();
+        String size = readBytes == 0 ? "" : " (" + bytes(readBytes) + ")";
+        String read = readRows == 0 ? "" : "read " + count(readRows, "row") + size + ", ";
+        String broadcast = broadcastBytes == 0 ? "" : ", broadcast " + bytes(broadcastBytes);
+        return read + "shuffled " + bytes(shuffledBytes) + broadcast + ", in " + time();
     }
 
     /// A number such as `1,200`.

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.apache.spark.executor.TaskMetrics;
 import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerEvent;
+import org.apache.spark.scheduler.SparkListenerStageSubmitted;
 import org.apache.spark.scheduler.SparkListenerTaskEnd;
 import org.apache.spark.sql.execution.SparkPlanInfo;
 import org.apache.spark.sql.execution.ui.SparkListenerDriverAccumUpdates;
@@ -18,25 +19,44 @@ final class Meter extends SparkListener {
     /// The accumulators that hold the size of a broadcast table.
     private final Set<Long> broadcastSizes = new HashSet<>();
 
+    /// The stages that work on cached data, which Spark counts as input each time.
+    private final Set<Integer> stagesOnCache = new HashSet<>();
+
     private long readRows;
     private long readBytes;
     private long shuffledRows;
     private long shuffledBytes;
     private long broadcastBytes;
+    private long writtenRows;
 
     synchronized Figures figures() {
         return new Figures(
-                readRows, readBytes, shuffledRows, shuffledBytes, broadcastBytes, System.nanoTime() - beganNanos);
+                readRows,
+                readBytes,
+                shuffledRows,
+                shuffledBytes,
+                broadcastBytes,
+                writtenRows,
+                System.nanoTime() - beganNanos);
+    }
+
+    @Override
+    public synchronized void onStageSubmitted(SparkListenerStageSubmitted submitted) {
+        var stage = submitted.stageInfo();
+        if (stage.rddInfos().exists(rdd -> rdd.storageLevel().isValid())) stagesOnCache.add(stage.stageId());
     }
 
     @Override
     public synchronized void onTaskEnd(SparkListenerTaskEnd end) {
         TaskMetrics task = end.taskMetrics();
         if (task == null) return; // the task's executor was lost
-        readRows += task.inputMetrics().recordsRead();
-        readBytes += task.inputMetrics().bytesRead();
+        if (!stagesOnCache.contains(end.stageId())) {
+            readRows += task.inputMetrics().recordsRead();
+            readBytes += task.inputMetrics().bytesRead();
+        }
         shuffledRows += task.shuffleWriteMetrics().recordsWritten();
         shuffledBytes += task.shuffleWriteMetrics().bytesWritten();
+        if (end.taskInfo().successful()) writtenRows += task.outputMetrics().recordsWritten();
     }
 
     @Override

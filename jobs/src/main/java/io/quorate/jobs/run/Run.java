@@ -41,14 +41,15 @@ public final class Run implements AutoCloseable {
 
     /// Starts Spark. If Spark runs in this process already, the run gets a new session of it.
     public static Run start(SparkOptions options, CommandLine command) throws IOException {
-        if (options.isVerbose()) System.setProperty(LOG_LEVEL, "info");
         SparkConf conf = options.toConf(command.getCommandName());
         boolean isFirst = SparkSession.getDefaultSession().isEmpty();
         SparkSession spark = SparkSession.builder().config(conf).getOrCreate();
         if (!isFirst) {
             spark = spark.newSession();
             for (var setting : conf.getAll()) {
-                if (spark.conf().isModifiable(setting._1())) spark.conf().set(setting._1(), setting._2());
+                boolean isOfSession =
+                        !setting._1().startsWith("spark.") || spark.conf().isModifiable(setting._1());
+                if (isOfSession) spark.conf().set(setting._1(), setting._2());
             }
         }
         if (spark.sparkContext().isLocal() && !conf.contains(SHUFFLE_PARTITIONS)) {
@@ -80,12 +81,6 @@ public final class Run implements AutoCloseable {
         out.flush();
     }
 
-    /// Standard output, for results that are too long for [#print].
-    public PrintWriter out() {
-        clearBar();
-        return out;
-    }
-
     /// Prints a remark that is no part of the result, such as the way in which a file was read.
     public void note(String text) {
         clearBar();
@@ -111,7 +106,8 @@ public final class Run implements AutoCloseable {
         return System.console() != null;
     }
 
-    private Figures figures() {
+    /// The figures of the run so far.
+    public Figures figures() {
         awaitEvents();
         return meter.figures();
     }

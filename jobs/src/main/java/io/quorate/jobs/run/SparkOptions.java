@@ -34,11 +34,22 @@ public final class SparkOptions {
     @Option(names = "--conf", paramLabel = "KEY=VALUE", description = "A setting of Spark; may be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(names = "--verbose", description = "Show Spark's log, and the stack trace of a failure.")
-    private boolean isVerbose;
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    @SuppressWarnings("UnusedVariable") // picocli reads it
+    private boolean wantsHelp;
 
-    boolean isVerbose() {
-        return isVerbose;
+    /// Switches Spark's log on. Log4j reads its level once, so this happens while the arguments are parsed.
+    @Option(names = "--verbose", description = "Show Spark's log, and the stack trace of a failure.")
+    void setVerbose(boolean isVerbose) {
+        if (isVerbose) System.setProperty(Run.LOG_LEVEL, "info");
+    }
+
+    /// True if the tasks run in this process.
+    public boolean isLocal() {
+        return master.matches("local(\\[.*])?");
     }
 
     /// The settings of a session. The folder of the event log is created, because Spark needs it to exist.
@@ -53,8 +64,8 @@ public final class SparkOptions {
                 // Spark's own readers of CSV and JSON take a malformed row for an empty row.
                 .set("spark.sql.runSQLOnFiles", "false")
                 // Hadoop does not count the bytes of vectored reads.
-                .set("spark.hadoop.parquet.hadoop.vectored.io.enabled", "false");
-        if (master.matches("local(\\[.*])?")) {
+                .set("parquet.hadoop.vectored.io.enabled", "false");
+        if (isLocal()) {
             conf.set("spark.driver.bindAddress", "127.0.0.1").set("spark.driver.host", "127.0.0.1");
         } else {
             conf.setJars(shippedJars());

@@ -1,0 +1,137 @@
+package io.quorate.jobs.files;
+
+import io.quorate.jobs.files.ColumnType.Kind;
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Sees every value of a CSV column, and finds the type that holds them all.
+final class ColumnSurvey {
+    /// Marks of a missing value. In a column of text they stay text: NA is also Namibia.
+    private static final Set<String> MISSING =
+            Set.of("", "NA", "N/A", "n/a", "#N/A", "NULL", "null", "None", "NaN", "nan", "\\N", "-");
+    /// Whole numbers that are more often something else: telephone numbers, and addresses of IPv4.
+    private static final Pattern DOUBTFUL = Pattern.compile("\\+.*|.* .*|\\d+(\\.\\d+){3}");
+    /// Texts that a user may take for numbers or dates: 12 %, $5, (3.50), 01/02/2024.
+    private static final Pattern ALMOST_TYPED = Pattern.compile("[-+(]?\\p{Sc}?\\h?\\d[\\d.,/:\\h-]*[%)\\p{Sc}]?");
+
+    private static final int DATE_CHARS = 10;
+
+    /// A value that a message names.
+    record Example(long line, String value) {}
+
+    /// The type under each decimal mark.
+    private final Map<DecimalMark, ColumnType> types = new EnumMap<>(DecimalMark.class);
+
+    private @Nullable Example ambiguous;
+    private @Nullable Example missing;
+    private @Nullable Example doubtful;
+    /// The value that left no type but text.
+    private @Nullable Example obstacle;
+
+    private boolean hasTypedValue;
+
+    /// @param given the only decimal mark to try, if the user named one
+    ColumnSurvey(@Nullable DecimalMark given) {
+        for (DecimalMark mark : DecimalMark.values()) {
+            types.put(mark, ColumnType.of(given == null || given == mark ? Kind.EMPTY : Kind.TEXT));
+        }
+    }
+
+    static boolean isMissing(String text) {
+        return MISSING.contains(text);
+    }
+
+    static boolean isNumberOrTime(String cell) {
+        String text = cell.strip();
+        return DecimalMark.POINT.parse(text) != null
+                || DecimalMark.COMMA.parse(text) != null
+                || ColumnType.time(text) != null;
+    }
+
+    void see(String cell, long line) {
+        if (obstacle != null && (hasTypedValue || line > obstacle.line() + 100)) return;
+        String text = cell.strip();
+        if (isMissing(text)) {
+            if (missing == null && !text.isEmpty()) missing = new Example(line, text);
+            return;
+        }
+        BigDecimal point = DecimalMark.POINT.parse(text);
+        BigDecimal comma = DecimalMark.COMMA.parse(text);
+        ColumnType other = ColumnType.of(point != null || comma != null ? Kind.TEXT : kindOfWord(text));
+        types.merge(DecimalMark.POINT, point == null ? other : typeOf(point, text), ColumnType::widen);
+        types.merge(DecimalMark.COMMA, comma == null ? other : typeOf(comma, text), ColumnType::widen);
+        if (point != null || comma != null) {
+            hasTypedValue = true;
+            if (ambiguous == null && point != null && comma != null && point.compareTo(comma) != 0) {
+                ambiguous = new Example(line, text);
+            }
+            if (doubtful == null
+                    && (point == null || !isDigits(text))
+                    && DOUBTFUL.matcher(text).matches()) {
+                doubtful = new Example(line, text);
+            }
+        } else if (other.kind() != Kind.TEXT) {
+            hasTypedValue = true;
+        }
+        if (obstacle == null && types.values().stream().allMatch(type -> type.kind() == Kind.TEXT)) {
+            obstacle = new Example(line, text);
+        }
+    }
+
+    /// The type of the column if its numbers have this mark.
+    ColumnType type(DecimalMark mark) {
+        ColumnType type = types.getOrDefault(mark, ColumnType.of(Kind.TEXT));
+        boolean isWhole = type.kind() == Kind.EXACT && type.scale() == 0;
+        // A very long whole number is an identifier.
+        boolean isText = isWhole && (doubtful != null || type.digits() > ColumnType.LONG_DIGITS);
+        return isText ? ColumnType.of(Kind.TEXT) : type;
+    }
+
+    /// The decimal mark, if only one fits the values.
+    Optional<DecimalMark> onlyMark() {
+        boolean fitsPoint = type(DecimalMark.POINT).kind() != Kind.TEXT;
+        if (fitsPoint == (type(DecimalMark.COMMA).kind() != Kind.TEXT)) return Optional.empty();
+        return Optional.of(fitsPoint ? DecimalMark.POINT : DecimalMark.COMMA);
+    }
+
+    /// A value such as 1.234, if both marks fit all values and give different numbers.
+    Optional<Example> ambiguity() {
+        boolean fitBoth =
+                type(DecimalMark.POINT).isNumber() && type(DecimalMark.COMMA).isNumber();
+        return Optional.ofNullable(fitBoth ? ambiguous : null);
+    }
+
+    /// A remark, if the column's type may surprise the user.
+    Optional<String> remark(ColumnType type) {
+        if (type.kind() != Kind.TEXT) {
+            return Optional.ofNullable(type.kind() == Kind.EMPTY ? null : missing)
+                    .map(mark -> "has NULL for " + InputFile.quote(mark.value()) + ", first in line " + mark.line());
+        }
+        return Optional.ofNullable(obstacle == null ? doubtful : obstacle)
+                .filter(cause ->
+                        hasTypedValue || ALMOST_TYPED.matcher(cause.value()).matches())
+                .map(cause -> "is text, because of " + InputFile.quote(cause.value()) + " in line " + cause.line());
+    }
+
+    private static boolean isDigits(String text) {
+        return text.chars().allMatch(Character::isDigit);
+    }
+
+    private static Kind kindOfWord(String text) {
+        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) return Kind.BOOLEAN;
+        if (ColumnType.time(text) == null) return Kind.TEXT;
+        return text.length() == DATE_CHARS ? Kind.DATE : Kind.TIMESTAMP;
+    }
+
+    private static ColumnType typeOf(BigDecimal number, String text) {
+        if (text.indexOf('e') >= 0 || text.indexOf('E') >= 0) {
+            return ColumnType.of(Double.isFinite(number.doubleValue()) ? Kind.FLOATING : Kind.TEXT);
+        }
+        return new ColumnType(Kind.EXACT, Math.max(1, number.precision() - number.scale()), number.scale());
+    }
+}

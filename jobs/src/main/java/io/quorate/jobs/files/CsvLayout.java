@@ -1,0 +1,218 @@
+package io.quorate.jobs.files;
+
+import io.quorate.jobs.files.CsvRows.Row;
+import io.quorate.jobs.files.CsvRows.Start;
+import io.quorate.jobs.run.Refusal;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.commons.io.IOUtils;
+
+/// The layout of a CSV file, as its first rows show it.
+///
+/// @param isPadded whether blanks follow the separators
+/// @param start the start of the header, or of the first row if there is no header
+/// @param names the names of the columns; `_c0`, `_c1` and so on where the file has none
+record CsvLayout(String encoding, char separator, boolean isPadded, Start start, boolean hasHeader, List<String> names)
+        implements Serializable {
+    private static final int SAMPLE_ROWS = 200;
+    private static final int SAMPLE_CHARS = 1_000_000;
+    /// A first line by which Excel learns the separator.
+    private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=([^\"\r\n])\"?(\r\n?|\n)");
+
+    private static final String NAME_THE_HEADER = "name the header with --header-line N, or --header-line 0 for none";
+
+    /// The first rows of a file, as one separator divides them.
+    ///
+    /// @param width the most frequent number of cells, of rows that have several
+    /// @param fitting number of rows with that width
+    /// @param share their share of the rows from the first of them on
+    private record Sample(char separator, List<Row> rows, int width, int fitting, double share) {}
+
+    static CsvLayout of(InputFile file, String encoding, FileOptions options) throws IOException {
+        String separators = options.separators();
+        Start first = Start.FIRST;
+        try (Reader text = file.openText(encoding)) {
+            if (options.headerLine != null && options.headerLine > 1) {
+                first = startOf(options.headerLine, text, file);
+            } else {
+                char[] head = new char[16];
+                Matcher declared = SEPARATOR_LINE.matcher(new String(head, 0, IOUtils.read(text, head)));
+                if (declared.lookingAt()) {
+                    if (options.separator == null) separators = declared.group(1);
+                    first = new Start(declared.end(), 2);
+                }
+            }
+        }
+        List<Sample> samples = new ArrayList<>();
+        for (int i = 0; i < separators.length(); i++) {
+            samples.add(sample(file, encoding, separators.charAt(i), first, options.lastLineOrMax()));
+        }
+        Sample sample = best(samples, file);
+        if (sample.rows().isEmpty()) {
+            try (var rows = rows(file, encoding, sample.separator(), first, options.lastLineOrMax())) {
+                rows.next(); // throws, if a malformed first row ended the sample
+            }
+            throw file.refusal("has no rows");
+        }
+        Row header = options.headerLine == null
+                ? header(sample, file)
+                : sample.rows().get(0);
+        boolean hasHeader = options.headerLine == null || options.headerLine > 0;
+        int count = Math.max(header.extent(), Math.min(header.cells().size(), extent(sample)));
+        boolean isPadded = header.extent() > 1
+                && header.cells().subList(1, header.extent()).stream().allMatch(cell -> cell.startsWith(" "));
+        List<String> names = names(header, hasHeader ? count : header.cells().size(), hasHeader, file);
+        return new CsvLayout(encoding, sample.separator(), isPadded, header.start(), hasHeader, names);
+    }
+
+    CsvRows rows(InputFile file, Reader text, Start first, long lastLine) throws IOException {
+        return new CsvRows(file, text, separator, isPadded, first, lastLine);
+    }
+
+    /// A name without the blanks and invisible characters around it.
+    static String trimmed(String name) {
+        return name.replaceAll("^[\\s\\h\\p{Cf}]++|(?<![\\s\\h\\p{Cf}])[\\s\\h\\p{Cf}]++$", "");
+    }
+
+    private static Start startOf(int line, Reader text, InputFile file) throws IOException {
+        long chars = 0;
+        int reached = 1;
+        for (int previous = 0, c = text.read(); c >= 0; previous = c, c = text.read(), chars++) {
+            if (previous == '\n' || previous == '\r' && c != '\n') reached++;
+            if (reached == line) return new Start(chars, line);
+        }
+        throw file.refusal("has no line " + line);
+    }
+
+    private static CsvRows rows(InputFile file, String encoding, char separator, Start first, long lastLine)
+            throws IOException {
+        return new CsvRows(file, file.openText(encoding), separator, false, first, lastLine);
+    }
+
+    private static Sample sample(InputFile file, String encoding, char separator, Start first, long lastLine)
+            throws IOException {
+        List<Row> rows = new ArrayList<>();
+        try (var all = rows(file, encoding, separator, first, lastLine)) {
+            for (Row row = all.next(); row != null; row = all.next()) {
+                rows.add(row);
+                if (rows.size() == SAMPLE_ROWS || row.start().chars() - first.chars() > SAMPLE_CHARS) break;
+            }
+        } catch (Refusal malformed) {
+            // A wrong separator often ends here. With the right separator, the survey finds the mistake again.
+        }
+        Map<Integer, Integer> counts = new HashMap<>();
+        int width = 1;
+        int fitting = 0;
+        for (Row row : rows) {
+            int size = row.cells().size();
+            int count = size == 1 ? 0 : counts.merge(size, 1, Integer::sum);
+            if (count > fitting) {
+                width = size;
+                fitting = count;
+            }
+        }
+        int before = 0;
+        while (before < rows.size() && rows.get(before).cells().size() != width) before++;
+        double share = fitting / (double) Math.max(1, rows.size() - before);
+        // A file with one column may have a separator in a few of its values.
+        boolean isOneColumn = before > 0 && (fitting == 1 || share <= 0.5);
+        return isOneColumn ? new Sample(separator, rows, 1, 0, 0) : new Sample(separator, rows, width, fitting, share);
+    }
+
+    private static Sample best(List<Sample> samples, InputFile file) {
+        Comparator<Sample> order = Comparator.comparingInt(Sample::fitting).thenComparingDouble(Sample::share);
+        List<Sample> ranked = samples.stream().sorted(order.reversed()).toList();
+        Sample best = ranked.get(0);
+        if (best.fitting() > 0 && ranked.size() > 1 && order.compare(best, ranked.get(1)) == 0) {
+            throw file.refusal(
+                    best.rows().get(0).line(),
+                    "the separator may be '" + best.separator() + "' or '"
+                            + ranked.get(1).separator() + "': name it with --separator");
+        }
+        return best;
+    }
+
+    /// The number of columns, without those that a separator at the end of each line adds.
+    private static int extent(Sample sample) {
+        return sample.rows().stream()
+                .filter(row -> row.cells().size() == sample.width())
+                .mapToInt(Row::extent)
+                .max()
+                .orElse(1);
+    }
+
+    /// The first row that is no title.
+    private static Row header(Sample sample, InputFile file) {
+        List<Row> rows = sample.rows();
+        int columns = extent(sample);
+        int index = 0;
+        while (index + 1 < rows.size() && isTitle(rows.get(index), rows.get(index + 1), columns)) index++;
+        Row header = rows.get(index);
+        List<Row> below = rows.subList(index + 1, rows.size());
+        if (header.extent() < columns) {
+            throw file.refusal(
+                    header.line(), "has " + header.extent() + " names for " + columns + " columns: " + NAME_THE_HEADER);
+        }
+        for (String cell : header.cells()) {
+            // Years are usual names of columns.
+            if (ColumnSurvey.isNumberOrTime(cell) && !cell.strip().matches("(19|20)\\d\\d")) {
+                throw file.refusal(header.line(), InputFile.quote(cell) + " looks like data: " + NAME_THE_HEADER);
+            }
+        }
+        if (below.size() > 1 && isSecondHeader(below.get(0), below.subList(1, below.size()))) {
+            throw file.refusal(
+                    below.get(0).line(),
+                    "looks like a header, as line " + header.line() + " does: remove it, or " + NAME_THE_HEADER);
+        }
+        return header;
+    }
+
+    private static boolean isTitle(Row row, Row next, int columns) {
+        if (row.extent() == columns) return false;
+        if (next.isAfterGap() || row.cells().get(0).startsWith("#")) return true;
+        long filled =
+                row.cells().stream().filter(cell -> !CsvRows.isEmpty(cell)).count();
+        return row.extent() < columns && filled * 2 <= columns;
+    }
+
+    /// True for a row of words that stands above a column of numbers, or alone after an empty row.
+    private static boolean isSecondHeader(Row row, List<Row> below) {
+        if (row.cells().stream().anyMatch(ColumnSurvey::isNumberOrTime)) return false;
+        if (row.cells().stream().map(String::strip).allMatch(ColumnSurvey::isMissing)) return true; // no units: -,-
+        if (row.isAfterGap() && below.stream().noneMatch(Row::isAfterGap)) return true;
+        for (int i = 0; i < row.extent(); i++) {
+            int column = i;
+            boolean isAboveNumbers = below.stream()
+                    .allMatch(other -> column < other.extent()
+                            && ColumnSurvey.isNumberOrTime(other.cells().get(column)));
+            if (isAboveNumbers
+                    && !ColumnSurvey.isMissing(row.cells().get(column).strip())) return true;
+        }
+        return false;
+    }
+
+    private static List<String> names(Row header, int count, boolean hasHeader, InputFile file) {
+        List<String> names = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < count; i++) {
+            String name = hasHeader ? trimmed(header.cells().get(i)).replaceFirst("(?s)^\"(.*)\"$", "$1") : "";
+            if (name.isEmpty()) name = "_c" + i;
+            if (!seen.add(name.toLowerCase(Locale.ROOT))) {
+                throw file.refusal(header.line(), "two columns are named " + InputFile.quote(name));
+            }
+            names.add(name);
+        }
+        return names;
+    }
+}

@@ -1,0 +1,122 @@
+package io.quorate.jobs.files;
+
+import io.quorate.jobs.files.CsvRows.Start;
+import io.quorate.jobs.run.Run;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Serializable;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.spark.TaskContext;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.types.StructType;
+import org.jspecify.annotations.Nullable;
+
+/// CSV files as one table. A first pass checks each file on one core; the query then reads it in pieces.
+final class CsvTable {
+    /// Smaller pieces cost more to start than they save.
+    static final long PIECE_CHARS = 16_000_000;
+
+    private static final int NOTES_MAX = 10;
+
+    private CsvTable() {}
+
+    /// The rows from `first` to `lastLine` of a file.
+    record Piece(CsvFile csv, List<ColumnType> types, Start first, long lastLine) implements Serializable {
+        /// @param text the file's text from its beginning
+        Stream<Row> rows(Reader text) throws IOException {
+            CsvRows rows = csv.layout().rows(csv.file(), text, first, lastLine);
+            return Stream.iterate(rows.next(), Objects::nonNull, previous -> rows.next())
+                    .map(row -> convert(Objects.requireNonNull(row)));
+        }
+
+        private Iterator<Row> readInTask() throws IOException {
+            var input = TaskContext.get().taskMetrics().inputMetrics();
+            return rows(csv.file().openTextInTask(csv.layout().encoding()))
+                    .peek(row -> input.incRecordsRead(1))
+                    .iterator();
+        }
+
+        private Row convert(CsvRows.Row row) {
+            @Nullable Object[] values = new Object[types.size()];
+            try {
+                for (int i = 0; i < values.length; i++) {
+                    values[i] =
+                            types.get(i).convert(row.cells().get(i), csv.marks().get(i));
+                }
+            } catch (IndexOutOfBoundsException
+                    | IllegalArgumentException
+                    | ArithmeticException
+                    | DateTimeException unforeseen) {
+                throw csv.file().refusal(row.line(), "has changed while the job ran");
+            }
+            return RowFactory.create(values);
+        }
+    }
+
+    static Dataset<Row> read(Run run, List<InputFile> files, FileOptions options) {
+        List<CsvFile> surveyed = run.context()
+                .parallelize(files, files.size())
+                .map(file -> CsvFile.survey(file, options, PIECE_CHARS))
+                .collect();
+        List<ColumnType> types = commonTypes(surveyed, run);
+        List<String> notes =
+                surveyed.stream().flatMap(csv -> csv.notes().stream()).toList();
+        notes.stream().limit(NOTES_MAX).forEach(run::note);
+        if (notes.size() > NOTES_MAX) run.note("and " + (notes.size() - NOTES_MAX) + " more such notes");
+
+        List<String> names = surveyed.get(0).layout().names();
+        var schema = new StructType();
+        for (int i = 0; i < names.size(); i++)
+            schema = schema.add(names.get(i), types.get(i).inSpark());
+        // Each task decodes the text before its piece, so a file has no more pieces than there are cores for it.
+        int piecesMax = Math.max(1, run.context().defaultParallelism() / files.size());
+        List<Piece> pieces = new ArrayList<>();
+        for (CsvFile csv : surveyed) pieces.addAll(pieces(csv, types, piecesMax, options.lastLineOrMax()));
+        var rows = run.context().parallelize(pieces, Math.max(1, pieces.size())).flatMap(Piece::readInTask);
+        return run.spark().createDataFrame(rows, schema);
+    }
+
+    static List<Piece> pieces(CsvFile csv, List<ColumnType> types, int countMax, long lastLine) {
+        List<Start> starts = csv.starts();
+        int count = Math.min(countMax, starts.size());
+        List<Piece> pieces = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            long last = i + 1 == count
+                    ? lastLine
+                    : starts.get((i + 1) * starts.size() / count).line() - 1;
+            pieces.add(new Piece(csv, types, starts.get(i * starts.size() / count), last));
+        }
+        return pieces;
+    }
+
+    private static List<ColumnType> commonTypes(List<CsvFile> surveyed, Run run) {
+        CsvFile first = surveyed.get(0);
+        List<String> names = first.layout().names();
+        List<ColumnType> types = new ArrayList<>(first.types());
+        for (CsvFile csv : surveyed) {
+            if (!csv.layout().names().equals(names)) {
+                throw csv.file()
+                        .refusal(
+                                csv.layout().start().line(),
+                                "has the columns " + csv.layout().names() + ", but "
+                                        + first.file().name() + " has " + names);
+            }
+            for (int i = 0; i < types.size(); i++) {
+                ColumnType wider = types.get(i).widen(csv.types().get(i));
+                if ((types.get(i).isNumber() || csv.types().get(i).isNumber()) && !wider.isNumber()) {
+                    run.note(csv.file().name() + ": column " + names.get(i)
+                            + " is text: only some files have numbers in it");
+                }
+                types.set(i, wider);
+            }
+        }
+        return types;
+    }
+}

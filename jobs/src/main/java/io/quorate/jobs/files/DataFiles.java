@@ -1,0 +1,180 @@
+package io.quorate.jobs.files;
+
+import io.quorate.jobs.run.Refusal;
+import io.quorate.jobs.run.Run;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.spark.TaskContext;
+import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Encoders;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.types.StructType;
+import org.apache.spark.util.SerializableConfiguration;
+
+/// The input files of a run. A name is that of a file, of a folder of files, or a pattern such as `logs/*.csv`.
+public final class DataFiles {
+    private static final String COMPRESSED = "(\\.(gz|bz2|xz|zst|lz4))?";
+    private static final Pattern CSV_NAME = Pattern.compile(".*\\.(csv|tsv)" + COMPRESSED);
+    private static final Pattern JSON_NAME = Pattern.compile(".*\\.(json|jsonl|ndjson)" + COMPRESSED);
+    /// The first bytes of JSON, in any encoding.
+    private static final Pattern JSON_HEAD =
+            Pattern.compile("[\\xef\\xbb\\xbf\\xfe\\xff\\x00\\s]*+(\\[[\\x00\\s]*+)?\\{[\\x00\\s]*+\"");
+
+    private enum Format {
+        CSV,
+        JSON,
+        PARQUET
+    }
+
+    /// A file of text whose encoding has been checked.
+    private record Text(InputFile file, String encoding) implements Serializable {
+        Iterator<String> counted(Stream<String> rows) {
+            var input = TaskContext.get().taskMetrics().inputMetrics();
+            return rows.peek(row -> input.incRecordsRead(1)).iterator();
+        }
+    }
+
+    private final Run run;
+    private final FileOptions options;
+    private final Set<String> csvColumns = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private boolean hasReadText;
+
+    public DataFiles(Run run, FileOptions options) {
+        options.check();
+        this.run = run;
+        this.options = options;
+    }
+
+    /// The rows of CSV, JSON or Parquet files. Files of text are checked completely before this method returns.
+    ///
+    /// @throws Refusal if a file is missing, malformed or ambiguous; Spark may wrap it
+    public Dataset<Row> table(String name) throws IOException {
+        List<InputFile> files = list(name);
+        Format format = format(files.get(0));
+        if (format == Format.PARQUET) {
+            Path path = Locations.of(name);
+            String pattern = system(path).exists(path) ? Locations.escaped(path) : path.toString();
+            // Without merging, the columns that the first file lacks would be left out.
+            return run.spark().read().option("mergeSchema", true).parquet(pattern);
+        }
+        for (InputFile file : files) {
+            if (format(file) != format)
+                throw file.refusal("is no " + format + ", as " + files.get(0).name() + " is");
+        }
+        if (format == Format.JSON) return json(texts(files), name);
+        hasReadText = true;
+        Dataset<Row> table = CsvTable.read(run, files, options);
+        csvColumns.addAll(List.of(table.columns()));
+        return table;
+    }
+
+    /// The lines of text files, with a partition for each file.
+    public JavaRDD<String> lines(List<String> names) throws IOException {
+        List<InputFile> files = new ArrayList<>();
+        for (String name : names) files.addAll(list(name));
+        return texts(files)
+                .flatMap(text -> text.counted(new BufferedReader(text.file().openTextInTask(text.encoding())).lines()));
+    }
+
+    /// Refuses options for which none of the files so far had a use.
+    public void refuseUnusedOptions() {
+        if (options.isAboutCsv() && csvColumns.isEmpty()) {
+            throw new Refusal("--separator, --decimal, --header-line, --last-line and --text need a CSV file as input");
+        }
+        if (options.encoding != null && !hasReadText) throw new Refusal("--encoding needs a text file as input");
+        for (String column : options.textColumns) {
+            if (!csvColumns.contains(column)) throw new Refusal("--text " + column + ": no CSV file has this column");
+        }
+    }
+
+    private JavaRDD<Text> texts(List<InputFile> files) {
+        hasReadText = true;
+        String given = options.encoding;
+        List<Text> texts = run.context()
+                .parallelize(files, files.size())
+                .map(file -> new Text(file, Encodings.of(file, given)))
+                .collect();
+        texts.stream()
+                .filter(text -> given == null && text.encoding().equals(Encodings.WESTERN))
+                .forEach(text -> run.note(text.file().name() + ": read with " + text.encoding()));
+        return run.context().parallelize(texts, texts.size());
+    }
+
+    private Dataset<Row> json(JavaRDD<Text> texts, String name) {
+        JavaRDD<String> surveyed = texts.flatMap(text ->
+                JsonRows.of(text.file(), text.file().openText(text.encoding())).iterator());
+        StructType schema = run.spark()
+                .read()
+                .option("mode", "FAILFAST")
+                .json(strings(surveyed))
+                .schema();
+        if (schema.isEmpty()) throw new Refusal(name + ": has no rows with a field");
+        JavaRDD<String> rows = texts.flatMap(
+                text -> text.counted(JsonRows.of(text.file(), text.file().openTextInTask(text.encoding()))));
+        return run.spark().read().option("mode", "FAILFAST").schema(schema).json(strings(rows));
+    }
+
+    private Dataset<String> strings(JavaRDD<String> rows) {
+        return run.spark().createDataset(rows.rdd(), Encoders.STRING());
+    }
+
+    private static Format format(InputFile file) {
+        String head = file.head(1024);
+        if (head.startsWith("PAR1\u0015")) return Format.PARQUET;
+        if (head.startsWith("PK\3\4") || head.startsWith("\u00d0\u00cf\u0011\u00e0")) {
+            throw file.refusal("is a workbook or a zip archive: save it as CSV, or unpack it");
+        }
+        String name = file.path().getName().toLowerCase(Locale.ROOT);
+        if (name.endsWith(".parquet")) {
+            if (head.startsWith("PAR1")) return Format.PARQUET;
+            throw file.refusal("is no Parquet file");
+        }
+        if (CSV_NAME.matcher(name).matches()) return Format.CSV;
+        return JSON_NAME.matcher(name).matches() || JSON_HEAD.matcher(head).lookingAt() ? Format.JSON : Format.CSV;
+    }
+
+    private List<InputFile> list(String name) throws IOException {
+        Path path = Locations.of(name);
+        FileSystem system = system(path);
+        FileStatus[] found =
+                system.exists(path) ? new FileStatus[] {system.getFileStatus(path)} : system.globStatus(path);
+        if (found == null || found.length == 0) throw new Refusal(name + ": no such file or folder");
+        List<Path> paths = new ArrayList<>();
+        for (FileStatus status : found) collect(status, system, paths);
+        if (paths.isEmpty()) throw new Refusal(name + ": the folder has no files");
+        var hadoop = new SerializableConfiguration(run.context().hadoopConfiguration());
+        return paths.stream()
+                .map(each -> new InputFile(
+                        each, each.equals(path) ? name : each.toUri().getPath(), hadoop))
+                .toList();
+    }
+
+    private static void collect(FileStatus status, FileSystem system, List<Path> paths) throws IOException {
+        if (!status.isDirectory()) {
+            paths.add(status.getPath());
+            return;
+        }
+        FileStatus[] children = system.listStatus(status.getPath(), child -> !Locations.isHidden(child));
+        Arrays.sort(children, Comparator.comparing(FileStatus::getPath));
+        for (FileStatus child : children) collect(child, system, paths);
+    }
+
+    private FileSystem system(Path path) throws IOException {
+        return Locations.fileSystem(path, run.context().hadoopConfiguration());
+    }
+}

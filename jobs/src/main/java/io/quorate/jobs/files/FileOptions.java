@@ -1,0 +1,89 @@
+package io.quorate.jobs.files;
+
+import io.quorate.jobs.run.Refusal;
+import java.io.Serializable;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that settle what a file itself leaves open. They hold for all input files of a job.
+public final class FileOptions implements Serializable {
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "Encoding of the input files, such as windows-1251 (default: detected).")
+    @Nullable
+    String encoding;
+
+    @Option(
+            names = "--separator",
+            paramLabel = "CHAR",
+            description = "Separator of CSV input: a character, or tab (default: detected).")
+    @Nullable
+    String separator;
+
+    @Option(
+            names = "--decimal",
+            paramLabel = "point|comma",
+            description = "Decimal mark of CSV input (default: detected).")
+    @Nullable
+    DecimalMark decimal;
+
+    @Option(
+            names = "--header-line",
+            paramLabel = "N",
+            description = "Line with the column names of CSV input; 0 for none (default: detected).")
+    @Nullable
+    Integer headerLine;
+
+    @Option(names = "--last-line", paramLabel = "N", description = "Last line with data of CSV input.")
+    @Nullable
+    Long lastLine;
+
+    @Option(
+            names = "--text",
+            paramLabel = "COLUMN",
+            split = ",",
+            description = "Columns of CSV input that stay text although they look like numbers or dates.")
+    List<String> textColumns = new ArrayList<>();
+
+    /// The options of a job that reads only plain text.
+    ///
+    /// @param encoding null to detect it
+    public static FileOptions withEncoding(@Nullable String encoding) {
+        var options = new FileOptions();
+        options.encoding = encoding;
+        return options;
+    }
+
+    /// Refuses impossible values.
+    void check() {
+        if (encoding != null && !(encoding.matches("\\w[\\w.:+-]*") && Charset.isSupported(encoding))) {
+            throw new Refusal("--encoding " + encoding + ": unknown encoding");
+        }
+        if (separator != null && !separator.matches("tab|\\\\t|[^\"\r\n]")) {
+            throw new Refusal("--separator " + separator + ": must be tab, or one character other than a quote");
+        }
+        if (headerLine != null && headerLine < 0) throw new Refusal("--header-line: must be at least 0");
+        if (lastLine != null && lastLine < Math.max(1, headerLine == null ? 0 : headerLine)) {
+            throw new Refusal("--last-line: must be at least 1, and not before --header-line");
+        }
+    }
+
+    /// True if an option is given that only CSV files have a use for.
+    boolean isAboutCsv() {
+        return separator != null || decimal != null || headerLine != null || lastLine != null || !textColumns.isEmpty();
+    }
+
+    /// The separators that a file may have.
+    String separators() {
+        if (separator == null) return ",;\t|";
+        return separator.length() == 1 ? separator : "\t";
+    }
+
+    long lastLineOrMax() {
+        return lastLine == null ? Long.MAX_VALUE : lastLine;
+    }
+}

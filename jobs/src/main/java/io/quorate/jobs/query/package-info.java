@@ -1,0 +1,7 @@
+/// SQL over tables of the store and over files.
+///
+/// Begin at [SqlCommand]; [Sources] turns a name into rows. May use `client`, `files` and `run`.
+@NullMarked
+package io.quorate.jobs.query;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/// The standard jobs of batch processing. Each runs without arguments, and shows with figures what a technique saves.
+///
+/// A class for each command. May use `files`, `query` and `run`.
+@NullMarked
+package io.quorate.jobs.standard;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package io.quorate.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `quorate batch sql` with files.
+class SqlOverFilesTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void csvAndJsonAreJoined() throws IOException {
+        Path sales = folder.resolve("sales [1].csv");
+        Files.writeString(sales, "Sales\r\n\r\nzip;total\r\n01067;1.000,50\r\n01067;2,25\r\n", StandardCharsets.UTF_16);
+        String cities = write("cities.json", "[{\"zip\": \"01067\", \"city\": \"Dresden\"}]");
+        Batch run = Batch.run(
+                "sql",
+                "WITH c AS (SELECT * FROM '" + cities + "')\nSELECT zip, city, sum(total) AS total FROM '" + sales
+                        + "' JOIN c USING (zip) WHERE city <> 'from ''x.csv''' GROUP BY ALL");
+        assertThat(run.lines()).containsExactly("zip city total", "01067 Dresden 1002.75");
+        assertThat(run.err()).contains("separator ';', decimal comma, header in line 3", "1 row; read 3 rows");
+    }
+
+    @Test
+    void aFolderIsOneTable() throws IOException {
+        write("1.csv", "day,total\n2026-12-19,1\n");
+        write("2.csv", "day;total\n2026-12-20;2,5\n");
+        assertThat(Batch.run("sql", "SELECT * FROM '" + folder + "'").lines())
+                .containsExactly("day total", "2026-12-19 1.0", "2026-12-20 2.5");
+        write("3.csv", "day,sum\n2026-12-21,1\n");
+        assertThat(Batch.run("sql", "SELECT * FROM '" + folder + "/*.csv'").refusal())
+                .contains("3.csv, line 1: has the columns [day, sum]");
+    }
+
+    @Test
+    void aResultIsOneFileThatOnlyASuccessReplaces() throws IOException {
+        String query = "SELECT id, concat('=', id) AS `a.b` FROM range(3) ORDER BY id DESC";
+        Path csv = folder.resolve("out.csv");
+        assertThat(Batch.run("sql", query, "--output", csv.toString()).err()).contains("3 rows written to");
+        assertThat(Batch.run("sql", query, "--output", csv.toString()).refusal())
+                .contains("already exists");
+        assertThat(Batch.run("sql", "SELECT 1 / id FROM range(3)", "--output", csv.toString(), "--overwrite")
+                        .refusal())
+                .contains("Division by zero");
+        assertThat(csv).hasContent("id,a.b\n2,'=2\n1,'=1\n0,'=0\n");
+        assertThat(folder.toFile().list()).containsExactly("out.csv");
+
+        String json = folder.resolve("out.jsonl.gz").toString();
+        assertThat(Batch.run("sql", query, "--output", json).status()).isZero();
+        Batch first = Batch.run("sql", "SELECT * FROM '" + json + "'", "--limit", "1");
+        assertThat(first.lines()).containsExactly("a.b id", "=2 2");
+        assertThat(first.err()).contains("the first 1 row of more");
+    }
+
+    @Test
+    void aMistakeIsOneLine() throws IOException {
+        String good = write("good.csv", "a,b\n1,2\n");
+        String bad = write("bad.csv", "a,b\n1,2\n3,4\n5\n");
+        assertThat(refusal("SELECT * FROM '" + bad + "'")).contains("bad.csv, line 4: has 1 value for 2 columns");
+        assertThat(refusal("SELECT c FROM '" + good + "'")).contains("`c` cannot be resolved", "`a`");
+        assertThat(refusal("SELECT * FROM 'none.csv'")).contains("none.csv: no such file");
+        assertThat(refusal("SELECT * FROM sales.csv")).contains("in quotes: 'sales.csv'");
+        assertThat(refusal("SELEC 1")).contains("Syntax error at or near 'SELEC'");
+        assertThat(refusal("CREATE TABLE t AS SELECT 1")).contains("only queries can run");
+        assertThat(Batch.run("sql", "SELECT 1", "--separator", ";").refusal()).contains("need a CSV file");
+    }
+
+    private static String refusal(String query) {
+        return Batch.run("sql", query).refusal();
+    }
+
+    private String write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.jobs.files;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.spark.sql.Row;
+import org.apache.spark.util.SerializableConfiguration;
+
+/// Reads files as the tasks do, without Spark.
+final class Samples {
+    private static final SerializableConfiguration HADOOP = new SerializableConfiguration(new Configuration());
+
+    private Samples() {}
+
+    static InputFile input(Path file) {
+        return new InputFile(Locations.of(file.toString()), "f", HADOOP);
+    }
+
+    /// The rows of a CSV file, read in at most this many pieces.
+    static List<Row> rows(CsvFile csv, FileOptions options, int pieces) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        for (var piece : CsvTable.pieces(csv, csv.types(), pieces, options.lastLineOrMax())) {
+            try (Reader text = csv.file().openText(csv.layout().encoding())) {
+                piece.rows(text).forEach(rows::add);
+            }
+        }
+        return rows;
+    }
+
+    static List<String> objects(InputFile file) throws IOException {
+        try (Reader text = file.openText(Encodings.of(file, null))) {
+            return JsonRows.of(file, text).toList();
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.quorate.jobs.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.quorate.jobs.run.Refusal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/// CSV and JSON as people have them: right, or refused with the cause and the line.
+class TextFilesTest {
+    private static final String PLAIN = "zip,city,total\n01067,Dresden,1234.50\n50667,Köln,7.25\n";
+    private static final String READ = "[zip, city, total] [[01067,Dresden,1234.50], [50667,Köln,7.25]]";
+
+    @TempDir
+    private Path folder;
+
+    static Stream<String> spellings() {
+        return Stream.of(
+                PLAIN,
+                PLAIN.strip(),
+                PLAIN.replace("\n", "\r\n"),
+                PLAIN.replace("\n", "\r"),
+                PLAIN.replace("\n", "\r\r\n"),
+                PLAIN.replace("\n", ",\n"),
+                PLAIN.replace(",", ", "),
+                PLAIN.replace(',', '\t'),
+                PLAIN.replace(',', '|'),
+                PLAIN.replace(',', ';').replace('.', ','),
+                PLAIN.replace("1234.50", "\"1,234.50\""),
+                "sep=;\n"
+                        + PLAIN.replace(',', ';').replace("1234.50", "1.234,50").replace("7.25", "7,25"),
+                "Sales\n\n" + PLAIN + "\n,,\n\u001a",
+                "Sales,,\nMarch,,\n" + PLAIN,
+                "Sales, March\n\n" + PLAIN,
+                "# exported\n" + PLAIN,
+                "\"zip\";\"city\";\"total\"\n\"01067\";\"Dresden\";\"1 234,50\"\n\"50667\";\"Köln\";\"7,25\"\n");
+    }
+
+    @ParameterizedTest
+    @MethodSource("spellings")
+    void everySpellingGivesTheSameRows(String text) throws IOException {
+        assertThat(read(text.getBytes(UTF_8))).isEqualTo(READ);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-32LE,true", "cp1252,false"})
+    void everyEncodingGivesTheSameRows(String encoding, boolean isMarked) throws IOException {
+        byte[] bytes = ((isMarked ? "\uFEFF" : "") + PLAIN).getBytes(Charset.forName(encoding));
+        assertThat(read(bytes)).isEqualTo(READ);
+        assertThat(read(gzip(bytes))).isEqualTo(READ);
+    }
+
+    static Stream<Arguments> refusals() {
+        return Stream.of(
+                arguments("a,b\n1,2\n3\n4,5\n", "f, line 3: has 1 value for 2 columns"),
+                arguments("a,b\n\"x\ny\",2\n3,4\n5,6,7\n", "f, line 5: has 3 values for 2 columns"),
+                arguments("a,b\n1,2\n\"3,4\n5,6\n", "f, line 3: a quoted value is not closed"),
+                arguments("a;b\nx;1.234\n", "f, line 2: '1.234' may have thousands or a fraction"),
+                arguments("a,b\nx,\"1,234\"\n", "f, line 2: '1,234' may have thousands or a fraction"),
+                arguments("1,2\n3,4\n", "f, line 1: '1' looks like data"),
+                arguments("Sales,March\nitem,count\npen,1\nink,2\n", "f, line 2: looks like a header"),
+                arguments("a,b\n-,-\n1,2\n3,4\n", "f, line 2: looks like a header"),
+                arguments("a,A\n1,2\n", "f, line 1: two columns are named 'A'"),
+                arguments("a,b\nx,1\na,b\ny,2\n", "f, line 3: repeats the header"),
+                arguments("a,b\nx,1\ny,2\nTotal,3\n", "f, line 4: looks like a row of totals"),
+                arguments("a;b,c\nx;y,z\n", "f, line 1: the separator may be"),
+                arguments("a,b\nx,y\0\nmore,text\n", "f, line 2: has a zero byte"),
+                arguments("\n\n", "f: has no rows"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusals")
+    void aRefusalNamesTheCauseAndTheLine(String text, String message) {
+        assertRefused(text.getBytes(UTF_8), message);
+    }
+
+    @Test
+    void anOptionSettlesWhatTheFileLeavesOpen() throws IOException {
+        assertThat(read("a;b\nx;1.234\n".getBytes(UTF_8), "--decimal=COMMA")).isEqualTo("[a, b] [[x,1234]]");
+        assertThat(read("1,2\n".getBytes(UTF_8), "--header-line=0")).isEqualTo("[_c0, _c1] [[1,2]]");
+        assertThat(read("\"x\r\na,b\r\nx,1\r\nTotal,1".getBytes(UTF_8), "--header-line=2", "--last-line=3"))
+                .isEqualTo("[a, b] [[x,1]]");
+        assertThat(survey("v\n1.10\n".getBytes(UTF_8), options("--text=v")).types())
+                .containsExactly(ColumnType.of(ColumnType.Kind.TEXT));
+    }
+
+    @Test
+    void anUnknownEncodingIsNotGuessed() throws IOException {
+        byte[] cyrillic = "a,b\n1,Москва\n".getBytes(Charset.forName("windows-1251"));
+        assertRefused(cyrillic, "f, line 2: is neither UTF-8 nor western text");
+        assertThat(read(cyrillic, "--encoding=windows-1251")).contains("Москва");
+
+        byte[] mixed = (PLAIN + "1,x,2\n").getBytes(UTF_8);
+        mixed[mixed.length - 4] = (byte) 0xe9;
+        assertRefused(mixed, "f, line 4: is not valid UTF-8, although line 3");
+    }
+
+    @Test
+    void aCompressedFileThatIsCutOffIsRefused() throws IOException {
+        byte[] whole = gzip(PLAIN.getBytes(UTF_8));
+        assertRefused(Arrays.copyOf(whole, whole.length - 12), "f: cannot be read");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 -2                            | bigint
+            1 007                           | string
+            +4930123                        | string
+            12345678901234567890            | string
+            192.168.100.200                 | string
+            12E3                            | string
+            1.5 100 NA                      | decimal(4,1)
+            1.5e-3 2                        | double
+            true FALSE                      | boolean
+            2026-12-20                      | date
+            2026-12-20 2026-12-20T10:00Z    | timestamp
+            2026-02-30                      | string
+            01/02/2026                      | string
+            """)
+    void aTypeLosesNothing(String values, String type) throws IOException {
+        String text = "k,v\n1," + values.replace(" ", "\n1,");
+        CsvFile csv = survey(text.getBytes(UTF_8), options());
+        assertThat(csv.types().get(1).inSpark().simpleString()).isEqualTo(type);
+    }
+
+    @Test
+    void aColumnThatIsAlmostNumbersGetsANote() throws IOException {
+        assertThat(survey("k,v\n1,5\n2,five\n".getBytes(UTF_8), options()).notes())
+                .containsExactly("f: column v is text, because of 'five' in line 3");
+    }
+
+    @Test
+    void piecesBeginBetweenRowsNotAtQuotedLineBreaks() throws IOException {
+        assertThat(read("a,b\r\n\"x\r\n2,y\",1\r\n\r\n\"say \"\"hi\"\"\",2\r\nz,3".getBytes(UTF_8)))
+                .isEqualTo("[a, b] [[x\r\n2,y,1], [say \"hi\",2], [z,3]]");
+    }
+
+    @Test
+    void jsonIsLinesOrOneArray() throws IOException {
+        List<String> rows = List.of("{\"a\":1.10}", "{\"a\":[{}]}");
+        assertThat(objects("{\"a\":1.10}\r\n\r\n{\"a\":[{}]}")).isEqualTo(rows);
+        assertThat(objects("\uFEFF[\n {\"a\": 1.10},\n {\"a\":\n [{}]}\n]")).isEqualTo(rows);
+        assertThatThrownBy(() -> objects("{}\n{\"a\":}\n")).hasMessageStartingWith("f, line 2: is no valid JSON");
+        assertThatThrownBy(() -> objects("[{},\n{}")).hasMessageStartingWith("f, line 2: is no valid JSON");
+        assertThatThrownBy(() -> objects("{\"a\":1,\"a\":2}")).hasMessageContaining("Duplicate field 'a'");
+        assertThatThrownBy(() -> objects("[{},\n5]")).hasMessage("f, line 2: a row must be an object, but is '5'");
+    }
+
+    @Test
+    void writtenTextIsNoFormula() {
+        assertThat(CsvLines.of(new String[] {"=1+1", "@a", "+49 30", "-2.5", "-2+3", "a,b"}))
+                .isEqualTo("'=1+1,'@a,'+49 30,-2.5,'-2+3,\"a,b\"");
+    }
+
+    @Test
+    void damagedFilesAreReadOrRefused() {
+        var random = new Random(1);
+        List<String> texts = spellings().toList();
+        byte[] special = "\",;\r\n .0e-{[\u00e9".getBytes(UTF_8);
+        for (int i = 0; i < 500; i++) {
+            byte[] bytes = texts.get(i % texts.size()).getBytes(UTF_8);
+            for (int j = 0; j < 2; j++) bytes[random.nextInt(bytes.length)] = special[random.nextInt(special.length)];
+            assertThatCode(() -> FilesFuzz.fuzzerTestOneInput(bytes))
+                    .as(new String(bytes, UTF_8))
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    private void assertRefused(byte[] bytes, String message) {
+        assertThatThrownBy(() -> read(bytes)).isInstanceOf(Refusal.class).hasMessageStartingWith(message);
+    }
+
+    /// The names and the rows. Each row is read as a piece of its own.
+    private String read(byte[] bytes, String... arguments) throws IOException {
+        FileOptions options = options(arguments);
+        CsvFile csv = survey(bytes, options);
+        return csv.layout().names() + " " + Samples.rows(csv, options, Integer.MAX_VALUE);
+    }
+
+    private CsvFile survey(byte[] bytes, FileOptions options) throws IOException {
+        return CsvFile.survey(Samples.input(Files.write(folder.resolve("f"), bytes)), options, 1);
+    }
+
+    private List<String> objects(String text) throws IOException {
+        return Samples.objects(Samples.input(Files.writeString(folder.resolve("f"), text)));
+    }
+
+    private static FileOptions options(String... arguments) {
+        return CommandLine.populateCommand(new FileOptions(), arguments);
+    }
+
+    private static byte[] gzip(byte[] bytes) throws IOException {
+        var packed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(packed)) {
+            out.write(bytes);
+        }
+        return packed.toByteArray();
+    }
+}
