@@ -6,6 +6,7 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.DataCommands;
 import io.quorate.core.command.Encodings;
+import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.TableCommands;
 import io.quorate.core.script.FunctionCommands;
@@ -104,6 +105,8 @@ final class ShardHost implements Figures {
     private boolean isDiskFull;
     /// True once a stream was changed since this process started.
     private boolean hasStreams;
+    /// True once a row was stamped with its arrival since this process started.
+    private boolean hasArrivals;
     /// Commands that run longer are kept in the slow log.
     private long slowNanos;
     private volatile Configuration configuration;
@@ -155,6 +158,7 @@ final class ShardHost implements Figures {
         var limits = CommandLimits.of(configuration.get(Keys.PROTO_MAX_BULK_LEN))
                 .withDatabases(configuration.count(Keys.DATABASES));
         List<Command> all = new ArrayList<>(DataCommands.all(limits, encodings));
+        all.add(Lateness.command(limits));
         all.addAll(NodeCommands.all(this));
         all.addAll(new TableCommands(this::tables, clients.keyByKey()::hint).commands());
         all.addAll(scripts.commands());
@@ -272,6 +276,12 @@ final class ShardHost implements Figures {
         @Override
         public void executedWithin(Command command, long nanos, boolean hasFailed) {
             commandStats.ranWithin(command, nanos, hasFailed);
+        }
+
+        @Override
+        public boolean allowsArrivals() {
+            if (!hasArrivals) hasArrivals = storage.stampsArrivals();
+            return hasArrivals;
         }
     }
 

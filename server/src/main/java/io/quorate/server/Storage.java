@@ -154,6 +154,19 @@ final class Storage implements AutoCloseable {
         }
     }
 
+    /// Keeps programs that know no times of arrival from opening the folder.
+    ///
+    /// @return as [#changesStreams()]
+    boolean stampsArrivals() {
+        try {
+            data.stampsArrivals();
+            return true;
+        } catch (IOException failure) {
+            NodeLog.warn("disk.format", "why", failure);
+            return false;
+        }
+    }
+
     /// True if anything was ever written to the folder.
     boolean hasData() {
         return !store.applied().isEmpty() || recovered.records().hasNext();

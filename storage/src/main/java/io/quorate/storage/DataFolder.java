@@ -32,6 +32,8 @@ public final class DataFolder implements AutoCloseable {
     /// The version of a folder whose streams were changed. Format 3 otherwise; but its programs would delete entries of
     /// trimmed streams that are still there.
     static final int STREAMS_VERSION = 4;
+    /// The version of a folder whose rows may carry the time of their arrival. Format 4 otherwise.
+    static final int ARRIVALS_VERSION = 5;
 
     /// Name of the file with the libraries of functions.
     public static final String FUNCTIONS = "FUNCTIONS";
@@ -157,17 +159,22 @@ public final class DataFolder implements AutoCloseable {
                             + " give another folder with --data",
                     e);
         }
-        if (version < FORMAT_VERSION || version > STREAMS_VERSION) {
+        if (version < FORMAT_VERSION || version > ARRIVALS_VERSION) {
             throw new UnusableStoreException(file + " says format " + version + ", and this program knows "
-                    + FORMAT_VERSION + " and " + STREAMS_VERSION
+                    + FORMAT_VERSION + " to " + ARRIVALS_VERSION
                     + ": start the version of Quorate that wrote the folder"
-                    + (version > STREAMS_VERSION ? ", or a later one" : ", or give another folder with --data"));
+                    + (version > ARRIVALS_VERSION ? ", or a later one" : ", or give another folder with --data"));
         }
     }
 
     /// Keeps programs that know no streams from opening the folder. Durable when the call returns.
     public void changesStreams() throws IOException {
-        if (!(FORMAT_WORDS + STREAMS_VERSION).equals(format())) writeFormat(STREAMS_VERSION);
+        if ((FORMAT_WORDS + FORMAT_VERSION).equals(format())) writeFormat(STREAMS_VERSION);
+    }
+
+    /// Keeps programs that know no times of arrival from opening the folder. Durable when the call returns.
+    public void stampsArrivals() throws IOException {
+        if (!(FORMAT_WORDS + ARRIVALS_VERSION).equals(format())) writeFormat(ARRIVALS_VERSION);
     }
 
     /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.

@@ -74,7 +74,9 @@ public final class Restore {
             if (manifest.functions().isPresent())
                 copy(backup, manifest.functions().get(), target);
             BackupFiles.syncFolder(target);
-            DataFolder.take(target).close();
+            try (DataFolder folder = DataFolder.take(target)) {
+                folder.stampsArrivals(); // a backup does not say which forms of rows it has
+            }
         } catch (IOException | UnusableStoreException failure) {
             try {
                 BackupFiles.delete(rows);

@@ -70,11 +70,21 @@ class DataFolderTest {
     }
 
     @Test
+    void aFolderWithArrivalsSaysSoWhateverFollows() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            folder.stampsArrivals();
+            folder.changesStreams();
+        }
+        DataFolder.open(temp).close();
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 5");
+    }
+
+    @Test
     void aNewerVersionIsRefused() throws Exception {
-        Files.writeString(temp.resolve("FORMAT"), "quorate data 5\n");
+        Files.writeString(temp.resolve("FORMAT"), "quorate data 6\n");
 
         refused(
-                "says format 5, and this program knows 3 and 4",
+                "says format 6, and this program knows 3 to 5",
                 "start the version of Quorate that wrote the folder, or a later one");
     }
 
@@ -82,7 +92,7 @@ class DataFolderTest {
     void anOlderVersionIsRefused() throws Exception {
         Files.writeString(temp.resolve("FORMAT"), "quorate data 1\n");
 
-        refused("says format 1, and this program knows 3 and 4", "start the version of Quorate that wrote the folder");
+        refused("says format 1, and this program knows 3 to 5", "start the version of Quorate that wrote the folder");
     }
 
     @Test

@@ -149,9 +149,21 @@ final class CollectionHead {
     ///
     /// @param head made only if it is written
     void save(Supplier<Head> head) {
-        if (!isChanged) return;
+        if (takeChange()) transaction.put(key, head.get());
+    }
+
+    /// As [#save], if only deadlines have changed or passed: see [Transaction#putDeadlines].
+    void saveDeadlines(Supplier<Head> head) {
+        if (takeChange()) transaction.putDeadlines(key, head.get());
+    }
+
+    /// Deletes the key if its last element was removed.
+    ///
+    /// @return whether the head must be written
+    private boolean takeChange() {
+        if (!isChanged) return false;
         isChanged = false;
         if (count == 0) transaction.remove(key);
-        else transaction.put(key, head.get());
+        return count != 0;
     }
 }

@@ -95,6 +95,23 @@ final class ElementRows {
         return found;
     }
 
+    /// As [#range], but only the elements of one page, whose bytes are bounded. Empty only if the range is.
+    List<Element> some(byte[] from, byte[] to, int countMax) {
+        RowKey end = end(to);
+        RowKey start = key.element(generation, from);
+        while (true) {
+            var wider = new Scan(start, end, Scan.wider(countMax), Scan.ALL);
+            Page page = transaction.read(new Scan(start, end, countMax, Scan.ALL), wider);
+            if (!page.rows().isEmpty() || page.next().isEmpty()) {
+                return page.rows().stream()
+                        .limit(countMax)
+                        .map(ElementRows::element)
+                        .toList();
+            }
+            start = page.next().get();
+        }
+    }
+
     private RowKey end(byte[] to) {
         return to.length == 0 ? Key.elementsOf(key.buried(generation), true) : key.element(generation, to);
     }

@@ -413,7 +413,7 @@ public final class Members {
             return transaction.head(key);
         }
         // The time alone, for the same reason.
-        if (transaction.isWriter()) transaction.put(key, stored);
+        if (transaction.isWriter()) transaction.putDeadlines(key, stored);
         return stored;
     }
 
@@ -431,7 +431,7 @@ public final class Members {
             hash.removeAll(past);
             count = past.size();
         }
-        hash.save();
+        hash.saveDeadlines();
         if (count > 0) transaction.countExpiredFields(key, count);
         return count;
     }
@@ -441,6 +441,11 @@ public final class Members {
     /// Writes the head if anything has changed; deletes the key if no members are left.
     public void save() {
         head.save(this::head);
+    }
+
+    /// As [#save()], if only deadlines of fields have changed or passed. The hash keeps its arrival.
+    public void saveDeadlines() {
+        head.saveDeadlines(this::head);
     }
 
     /// The head of a key with these members.

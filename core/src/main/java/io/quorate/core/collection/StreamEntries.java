@@ -8,6 +8,7 @@ import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// rest of the head: | 0 u8 | count varint | bytes varint | last id | first id | highest deleted id | added varint |
 ///                   | closed nodes varint | groups varint | numbers given to groups varint | last node |
-/// entry:            | 1 u8 | id |             -> (name sized | value sized) ...
+/// entry:            | 1 u8 | id |             -> (name sized | value sized) ... | arrival sized, if it has one
 /// closed node:      | 2 u8 | last id |        -> node
 /// the same:         | 3 u8 | first id, its bits inverted | -> nothing
 /// ```
@@ -158,6 +159,32 @@ public final class StreamEntries {
         return found;
     }
 
+    /// Some entries of a range, in order.
+    ///
+    /// @param next the lowest id that was not looked at; empty if the range has no further entries
+    public record Portion(List<StreamEntry> entries, Optional<StreamId> next) {}
+
+    /// As [#range], but of a few megabytes at most, however large the entries are.
+    ///
+    /// @param countMax most entries returned, at least 1
+    public Portion portion(StreamId from, StreamId to, int countMax) {
+        StreamId start = StreamId.higher(from, first);
+        if (count == 0 || to.isBelow(start)) return new Portion(List.of(), Optional.empty());
+        List<StreamEntry> found = new ArrayList<>();
+        // The scan does not end at `to`: a fetched page must serve the next attempt, even if that has a later end.
+        for (Element each : rows.some(start.behind(ENTRY), NODE, countMax)) {
+            StreamId id = StreamId.atEnd(each.key());
+            if (to.isBelow(id)) return new Portion(found, Optional.empty());
+            found.add(StreamEntry.of(id, each.value()));
+        }
+        boolean isAll = found.isEmpty()
+                || found.size() == count
+                || !found.getLast().id().isBelow(to);
+        return new Portion(
+                found,
+                isAll ? Optional.empty() : Optional.of(found.getLast().id().next()));
+    }
+
     /// Entries behind an id, in order. Those that were added lately are found without a search.
     ///
     /// @param countMax most entries returned
@@ -237,18 +264,19 @@ public final class StreamEntries {
     /// @param nodeBytesMax most bytes in a node
     public void add(StreamId id, List<byte[]> fields, long nodeCountMax, long nodeBytesMax) {
         if (!last.isBelow(id)) throw new IllegalArgumentException(id + " is not above " + last);
-        byte[] value = new StreamEntry(id, fields).encoded();
-        if (tail.count() > 0 && tail.isFullFor(value.length, nodeCountMax, nodeBytesMax)) {
+        var entry = new StreamEntry(id, fields, transaction.arrivalAt(key));
+        int entryBytes = entry.bytes();
+        if (tail.count() > 0 && tail.isFullFor(entryBytes, nodeCountMax, nodeBytesMax)) {
             put(tail);
             rows.put(reversedKey(tail), NO_BYTES);
             closedNodeCount++;
             tail = StreamNode.NONE;
         }
-        rows.put(id.behind(ENTRY), value);
-        tail = tail.with(id, value.length);
+        rows.put(id.behind(ENTRY), entry.encoded());
+        tail = tail.with(id, entryBytes);
         if (count == 0) first = id;
         count++;
-        bytes += value.length;
+        bytes += entryBytes;
         addedCount++;
         last = id;
         isChanged = true;
@@ -264,10 +292,10 @@ public final class StreamEntries {
         long before = count;
         boolean isFirst = false;
         for (StreamId id : ids) {
-            byte[] value = count == 0 || id.isBelow(first) ? null : rows.get(id.behind(ENTRY));
-            if (value == null) continue;
+            StreamEntry entry = get(id);
+            if (entry == null) continue;
             rows.remove(id.behind(ENTRY));
-            shrink(nodeOf(id), 1, value.length);
+            shrink(nodeOf(id), 1, entry.bytes());
             isFirst |= id.equals(first);
             highestDeleted = StreamId.higher(highestDeleted, id);
         }
@@ -365,7 +393,7 @@ public final class StreamEntries {
             if (fewer == fewerMax || isKept) break;
             rows.remove(next.behind(ENTRY));
             fewer++;
-            fewerBytes += entry.encoded().length;
+            fewerBytes += entry.bytes();
         }
         if (fewer == 0) return;
         shrink(node, fewer, fewerBytes);

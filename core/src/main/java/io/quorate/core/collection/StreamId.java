@@ -52,12 +52,13 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
     // ---- Bytes ----
 
     /// Writes the id in as few bytes as it needs.
-    void encode(ByteSink sink) {
+    public void encode(ByteSink sink) {
         sink.putVarint(millis);
         sink.putVarint(sequence);
     }
 
-    static StreamId decode(ByteSource source) {
+    /// Reads what [#encode] wrote.
+    public static StreamId decode(ByteSource source) {
         return new StreamId(source.getVarint(), source.getVarint());
     }
 

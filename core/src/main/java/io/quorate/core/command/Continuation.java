@@ -19,6 +19,12 @@ public interface Continuation {
     /// Receives a write that has just become part of the newest state.
     void wrote(WriteSet writeSet);
 
+    /// True if only one such command may be under way at a time. Otherwise the command takes little memory, holds no
+    /// keys and receives no writes.
+    default boolean isExclusive() {
+        return true;
+    }
+
     /// True if other commands must not write to some keys until this one is done.
     default boolean holdsKeys() {
         return false;

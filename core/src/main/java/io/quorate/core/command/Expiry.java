@@ -97,7 +97,7 @@ final class Expiry {
         if (Deadlines.hasCome(deadlineMillis, execution)) {
             execution.transaction().remove(key);
         } else {
-            execution.transaction().put(key, head.withDeadline(deadlineMillis));
+            execution.transaction().putDeadlines(key, head.withDeadline(deadlineMillis));
         }
         return Reply.ONE;
     }
@@ -106,7 +106,7 @@ final class Expiry {
         Key key = execution.key(1);
         Head head = execution.transaction().head(key);
         if (head == null || !head.expires()) return Reply.ZERO;
-        execution.transaction().put(key, head.withDeadline(Head.NO_DEADLINE));
+        execution.transaction().putDeadlines(key, head.withDeadline(Head.NO_DEADLINE));
         return Reply.ONE;
     }
 

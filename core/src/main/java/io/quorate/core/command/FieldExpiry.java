@@ -142,7 +142,8 @@ final class FieldExpiry {
             isChanged |= result > 0;
             replies.add(Reply.integer(result));
         }
-        hash.save();
+        if (isDeleting) hash.save();
+        else hash.saveDeadlines();
         if (isChanged) {
             execution.announce(KeyEvents.Type.HASH, isDeleting ? "hdel" : "hexpire", execution.key(1));
         }
@@ -174,7 +175,7 @@ final class FieldExpiry {
             }
             replies.add(Reply.integer(result));
         }
-        hash.save();
+        hash.saveDeadlines();
         if (isChanged) execution.announce(KeyEvents.Type.HASH, "hpersist", execution.key(1));
         return Reply.array(replies);
     }

@@ -45,6 +45,14 @@ public interface Layout {
     /// classes.
     List<Area> areas();
 
+    /// The partitions in which the arrivals of a table's rows are read, whichever nodes lead them.
+    ///
+    /// @param table not `default`
+    /// @throws Refusal if there is no such table, or its arrivals cannot be read now
+    default List<Area> areasOfArrivals(String table) {
+        return areas();
+    }
+
     /// True if all nodes know the current cursors of `SCAN`. During an upgrade a client may continue at an older node,
     /// which takes every cursor for an exact place.
     default boolean knowsCursors() {

@@ -16,7 +16,6 @@ final class NotBuiltYet {
             new Word("once", "a request that is applied at most once"),
             new Word("fenced", "a write that is refused if its lock has passed to another holder"),
             new Word("session", "session tokens"),
-            new Word("lateness", "how late writes arrive"),
             new Word("clocks", "the offsets of the nodes' clocks"),
             new Word("hotkeys", "the keys that are used most"),
             new Word("lock", "leases with fencing tokens"),

@@ -237,10 +237,10 @@ final class Strings {
             if (Deadlines.hasCome(deadlineMillis, execution)) {
                 execution.transaction().remove(key);
             } else {
-                execution.transaction().put(key, head.withDeadline(deadlineMillis));
+                execution.transaction().putDeadlines(key, head.withDeadline(deadlineMillis));
             }
         } else if (options.persists() && head.expires()) {
-            execution.transaction().put(key, head.withDeadline(Head.NO_DEADLINE));
+            execution.transaction().putDeadlines(key, head.withDeadline(Head.NO_DEADLINE));
         }
         return value;
     }

@@ -3,8 +3,8 @@
 /// Begin at [Command], which declares a command, and [DataCommands], which lists all of them. A command is declared
 /// once, in the file of its family ([Strings], [Keys], ...); parsing, routing, `COMMAND`, the manual and the tests read
 /// that declaration. [Execution] is the context in which a command's body runs. May use `collection`, `geo`,
-/// `partition`, `rdb`, `rule`, `store`, `table` and `wire`. Used by `shard`, `server` and `sim`. Semantics, error texts
-/// and edge cases are those of Redis 7.4.
+/// `lateness`, `partition`, `rdb`, `rule`, `store`, `table` and `wire`. Used by `shard`, `server` and `sim`. Semantics,
+/// error texts and edge cases are those of Redis 7.4.
 @NullMarked
 package io.quorate.core.command;
 

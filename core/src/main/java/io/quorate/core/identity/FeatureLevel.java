@@ -13,7 +13,7 @@ package io.quorate.core.identity;
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
-/// subscribers, which level 0 skips.
+/// subscribers, which level 0 skips. Rows carry the time of their arrival from level 1 on.
 public final class FeatureLevel {
     /// The level of nodes that publish none.
     public static final int FIRST = 0;
@@ -43,6 +43,10 @@ public final class FeatureLevel {
     /// The level that a cluster needs for watermarks: a table that moves takes its time along in the metadata. As with
     /// databases, the first use raises a cluster.
     public static final int WATERMARKS = 1;
+
+    /// The level that a cluster needs for rows with the time of their arrival, which an older program cannot read.
+    /// Until then rows are written without it. The first `LATENESS` raises a cluster.
+    public static final int ARRIVALS = 1;
 
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.

@@ -3,6 +3,7 @@ package io.quorate.core.leaderless;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.RowKey;
@@ -73,6 +74,7 @@ public final class LeaderlessCommands {
         ofMerged.putAll(new Elements(trial, named).bodies());
         ofMerged.putAll(new Together(trial).bodies());
         ofMerged.putAll(new AllKeys(trial, null).bodies());
+        for (Conflict conflict : Conflict.values()) bodies(conflict).put(Lateness.NAME, CellLateness::read);
     }
 
     private Map<String, Body> bodies(Conflict conflict) {

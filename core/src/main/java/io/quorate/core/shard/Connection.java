@@ -162,6 +162,11 @@ public final class Connection implements Caller {
         return partitions == null ? Optional.empty() : partitions.whyNoFieldTimes();
     }
 
+    @Override
+    public Optional<String> whyNoArrivals(String table, int partition) {
+        return partitions == null ? Optional.empty() : partitions.whyNoArrivals(table, partition);
+    }
+
     /// The database that `SELECT` has chosen.
     public int database() {
         return database;

@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Terms;
 import io.quorate.core.partition.HashSlot;
@@ -46,6 +47,18 @@ final class OnePartition implements Partitions {
                 .filter(listed -> listed.table().name().equals(table))
                 .findFirst()
                 .map(_ -> new TableSite(List.of(all), Optional.empty(), 0));
+    }
+
+    @Override
+    public boolean keepsArrivals(byte[] key) {
+        return tables.isOfNamed(key);
+    }
+
+    @Override
+    public Optional<String> whyNoArrivals(String table, int partition) {
+        byte[] key = Lateness.prefixOf(table);
+        boolean isThere = tables.targetOf(List.of(key)).tables().equals(table);
+        return isThere ? Optional.empty() : Optional.of(Lateness.noTable(table));
     }
 
     @Override

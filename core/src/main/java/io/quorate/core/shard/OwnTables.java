@@ -221,6 +221,11 @@ public final class OwnTables implements TableCatalog {
         return byName.isEmpty() && underWay == null;
     }
 
+    /// True if a key belongs to another table than `default`.
+    boolean isOfNamed(byte[] key) {
+        return byPrefix.find(key) != null;
+    }
+
     /// The target of a request without keys.
     Target targetOfNoKey() {
         return Objects.requireNonNull(ofNoKey);

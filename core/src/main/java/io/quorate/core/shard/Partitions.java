@@ -102,6 +102,15 @@ interface Partitions {
         return List.of();
     }
 
+    /// True if a key's value is stamped with its arrival: its table is not `default`, and all nodes can read that.
+    boolean keepsArrivals(byte[] key);
+
+    /// The reason why the arrivals of a table's rows cannot be read in a partition now; empty if they can.
+    ///
+    /// @param table not `default`
+    /// @throws Refusal while the table is being created or dropped
+    Optional<String> whyNoArrivals(String table, int partition);
+
     /// All partitions, in the order of their numbers.
     Iterable<Partition> all();
 }

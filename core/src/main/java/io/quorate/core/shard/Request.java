@@ -1,6 +1,7 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Terms;
 import io.quorate.core.store.Fetched;
@@ -59,6 +60,9 @@ final class Request {
     Fetched fetched;
     /// Number of reads under way for the request.
     int fetchesUnderWay;
+    /// The rest of a request of several pieces that runs beside others of its kind; else null: see [LongRun].
+    @Nullable
+    Continuation rest;
     /// Duration of its earlier pieces, if it runs in several.
     long spentNanos;
     /// Time when the first fetch for the rows in [#fetched] began.

@@ -16,6 +16,7 @@ import io.quorate.core.store.WriteSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ final class Runs {
     private final KeyspaceCounts keyspaceCounts;
     private final Outcomes outcomes;
     private final Shard.Observer observer;
+    /// True for the keys whose values are stamped with their arrival.
+    private final Predicate<Key> stamped;
+
     private final PartObserver partObserver;
     /// As [#partObserver], for the run of the long script.
     private final PartObserver longObserver;
@@ -56,6 +60,7 @@ final class Runs {
             InternalErrors internalErrors,
             KeyspaceCounts keyspaceCounts,
             Outcomes outcomes,
+            Partitions partitions,
             Shard.Observer observer) {
         this.env = env;
         this.transactionCommands = transactionCommands;
@@ -68,6 +73,7 @@ final class Runs {
         this.keyspaceCounts = keyspaceCounts;
         this.outcomes = outcomes;
         this.observer = observer;
+        this.stamped = key -> partitions.keepsArrivals(key.bytes()) && observer.allowsArrivals();
         this.partObserver = new Parts(longScript::begins);
         this.longObserver = new Parts(longScript::runs);
     }
@@ -119,7 +125,7 @@ final class Runs {
         if (request.shownOffset != Request.NEWEST) return partition.beginReading(request, request.shownOffset);
         // Beside a long script nothing may write, be it only the deletion of an expired key that WATCH has found.
         boolean mayWrite = !longScript.holds(request.target.number()) || longScript.isOf(connection);
-        return mayWrite ? partition.begin(request) : partition.beginReading(request, Long.MAX_VALUE);
+        return mayWrite ? partition.begin(request).stamping(stamped) : partition.beginReading(request, Long.MAX_VALUE);
     }
 
     /// Has a request run beside the shard's thread, or settles that run if it has ended.
@@ -161,7 +167,9 @@ final class Runs {
             if (request.shownOffset != Request.NEWEST) return Waiting.Reason.TURN;
             return longScript.take(connection, request, cut) ? beginAside(connection, request) : Waiting.Reason.SCRIPT;
         }
-        if (reply instanceof Reply.Continued && !longRun.take(connection)) return Waiting.Reason.PLACE;
+        if (reply instanceof Reply.Continued(Continuation rest) && rest.isExclusive() && !longRun.take(connection)) {
+            return Waiting.Reason.PLACE;
+        }
         return finish(connection, request, execution, reply, began);
     }
 
@@ -171,7 +179,7 @@ final class Runs {
             Reply known = outcomes.find(execution.transaction(), ticket);
             if (known != null) return known;
         }
-        Continuation rest = longRun.restOf(connection, epochOf(request));
+        Continuation rest = request.rest != null ? request.rest : longRun.restOf(connection, epochOf(request));
         if (rest != null) return request.command.run(execution, () -> rest.run(execution));
         List<Key> keys = keysOf(request);
         if (request.command.readsValues()) execution.transaction().require(keys);
@@ -254,7 +262,8 @@ final class Runs {
         }
         request.spentNanos += env.monotonicNanos() - began;
         if (reply instanceof Reply.Continued(Continuation rest)) {
-            longRun.goOn(rest, epochOf(request));
+            if (rest.isExclusive()) longRun.goOn(rest, epochOf(request));
+            else request.rest = rest;
             request.overtakenCount = 0; // the next piece reads something else
             return Waiting.Reason.TURN;
         }

@@ -129,6 +129,14 @@ final class ScatterGather {
         }
 
         @Override
+        public List<Area> areasOfArrivals(String table) {
+            List<Area> areas = all.areasOfArrivals(table);
+            if (areas.stream()
+                    .noneMatch(area -> PartitionId.of(area.partition()).isLeaderless())) return areas;
+            throw Databases.withoutLeaders(table);
+        }
+
+        @Override
         public boolean knowsCursors() {
             return all.knowsCursors();
         }

@@ -47,6 +47,13 @@ public final class Shard {
 
         /// Receives a command that a transaction or a script has run. The transaction or script follows.
         default void executedWithin(Command command, long nanos, boolean hasFailed) {}
+
+        /// Prepares for a row that is stamped with its arrival, which older programs cannot read.
+        ///
+        /// @return false if the row must be written without its stamp
+        default boolean allowsArrivals() {
+            return true;
+        }
     }
 
     /// Receives each write to a partition that the shard leads, right after it has become part of the newest state.
@@ -202,6 +209,7 @@ public final class Shard {
                 internalErrors,
                 keyspaceCounts,
                 new Outcomes(elsewhere, rules),
+                home.partitions(),
                 observer);
         bulkPace = new Pace(env::monotonicNanos);
         var leaderlessCommands =

@@ -83,6 +83,12 @@ public interface SlotMap {
         return true;
     }
 
+    /// True if a key's table is not `default`, and the cluster is raised to [FeatureLevel#ARRIVALS]. Does not ask for
+    /// that level, so ordinary writes leave the way back to the previous release open.
+    default boolean keepsArrivals(byte[] key) {
+        return false;
+    }
+
     /// A number that changes with the data behind the other answers, which must then be looked up again.
     long version();
 

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
+import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Levels;
 import io.quorate.core.command.Refusal;
@@ -380,6 +381,28 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public boolean keepsArrivals(byte[] key) {
+        return map.keepsArrivals(key);
+    }
+
+    @Override
+    public Optional<String> whyNoArrivals(String table, int partition) {
+        if (areasOfArrivals(table).stream().anyMatch(area -> area.partition() == partition)) return Optional.empty();
+        return Optional.of("TRYAGAIN table " + table + " has moved to other partitions: try again");
+    }
+
+    private List<Layout.Area> areasOfArrivals(String name) {
+        Table table = map.tableOf(Lateness.prefixOf(name));
+        if (!table.name().equals(name)) throw new Refusal(Lateness.noTable(name));
+        if (!map.isRaisedTo(FeatureLevel.ARRIVALS)) {
+            throw new Refusal("TRYAGAIN the cluster keeps no times of arrival until all its nodes run this version");
+        }
+        return map.partitions().stream()
+                .filter(area -> map.partitionOf(table, area.firstSlot()) == area.partition())
+                .toList();
+    }
+
+    @Override
     public Optional<Layout> layout(Connection.Kind kind) {
         List<Layout.Area> all = map.partitions();
         List<Layout.Area> areas = kind == Connection.Kind.DIRECT ? shownHere(all) : all;
@@ -392,6 +415,11 @@ final class SlotPartitions implements Partitions {
             @Override
             public List<Area> areas() {
                 return areas;
+            }
+
+            @Override
+            public List<Area> areasOfArrivals(String table) {
+                return SlotPartitions.this.areasOfArrivals(table);
             }
 
             @Override

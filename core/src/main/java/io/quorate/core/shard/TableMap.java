@@ -77,6 +77,12 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
+    public boolean keepsArrivals(byte[] key) {
+        refresh();
+        return known.level() >= FeatureLevel.ARRIVALS && byPrefix.find(key) != null;
+    }
+
+    @Override
     public Table tableOf(byte[] key) {
         refresh();
         if (defaultTable == null) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /// The head row of a key: type, deadline, and the value of a string.
 ///
-/// `| type u8, upper bit set if there is a deadline | deadline u64 if there is one | payload |`. The payload of
+/// `| type u8 | deadline u64 if bit 7 of the type is set | arrival u64 if bit 6 is set | payload |`. The payload of
 /// a string is its value. The payload of a collection is `| generation u64 | rest |`: its elements have rows of
 /// their own under the generation. If the generation is 0, the elements are few and lie in the rest. A long
 /// string is stored in rows in the same way, under a type number of its own.
@@ -30,10 +30,14 @@ public final class Head {
     /// Deadline of a key that never expires.
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    /// Most bytes in front of the content: type, deadline, generation and the first deadline of a field.
-    public static final int PREFIX_BYTES_MAX = 1 + Long.BYTES + Long.BYTES + Long.BYTES;
+    /// Arrival of a value that was written without one.
+    public static final long NO_ARRIVAL = 0;
+
+    /// Most bytes in front of the content: type, deadline, arrival, generation and the first deadline of a field.
+    public static final int PREFIX_BYTES_MAX = 1 + 4 * Long.BYTES;
 
     private static final int DEADLINE_FLAG = 0x80;
+    private static final int ARRIVAL_FLAG = 0x40;
     /// Stored instead of [#STRING] if the bytes lie in rows of their own.
     private static final int STRING_IN_ROWS = 6;
     /// Stored instead of [#HASH] if fields expire.
@@ -71,7 +75,7 @@ public final class Head {
     /// @param length in bytes
     /// @param filler called once; bytes that it does not write are 0
     public static Head string(int length, long deadlineMillis, Filler filler) {
-        Head head = withPrefix(STRING, deadlineMillis, length);
+        Head head = withPrefix(STRING, deadlineMillis, NO_ARRIVAL, length);
         filler.fill(head.row, head.valueOffset());
         return head;
     }
@@ -101,18 +105,19 @@ public final class Head {
     }
 
     private static Head of(int form, long deadlineMillis, byte[] from, int offset, int length) {
-        Head head = withPrefix(form, deadlineMillis, length);
+        Head head = withPrefix(form, deadlineMillis, NO_ARRIVAL, length);
         System.arraycopy(from, offset, head.row, head.valueOffset(), length);
         return head;
     }
 
     /// A head with zeros for its payload.
-    private static Head withPrefix(int form, long deadlineMillis, int length) {
+    private static Head withPrefix(int form, long deadlineMillis, long arrival, int length) {
         boolean expires = deadlineMillis != NO_DEADLINE;
-        int prefix = prefix(expires);
-        byte[] row = new byte[prefix + length];
-        row[0] = (byte) (expires ? form | DEADLINE_FLAG : form);
-        for (int i = 1; i < prefix; i++) row[i] = (byte) (deadlineMillis >>> 64 - 8 * i);
+        boolean hasArrival = arrival != NO_ARRIVAL;
+        byte[] row = new byte[prefix(expires) + (hasArrival ? Long.BYTES : 0) + length];
+        row[0] = (byte) (form | (expires ? DEADLINE_FLAG : 0) | (hasArrival ? ARRIVAL_FLAG : 0));
+        if (expires) putLong(row, 1, deadlineMillis);
+        if (hasArrival) putLong(row, prefix(expires), arrival);
         return new Head(row, row.length, deadlineMillis);
     }
 
@@ -130,7 +135,7 @@ public final class Head {
     /// @param rowLength length of the whole row in bytes
     /// @return a head with its type, its deadline and the length of its value
     /// @throws MalformedException if the row is not a head row
-    static Head decode(byte[] row, int rowLength) {
+    public static Head decode(byte[] row, int rowLength) {
         if (row.length == 0) throw new MalformedException("an empty head row");
         if ((row[0] & DEADLINE_FLAG) == 0) return new Head(row, rowLength, NO_DEADLINE);
         if (row.length < prefix(true)) throw new MalformedException("a head row of " + row.length + " bytes");
@@ -152,7 +157,7 @@ public final class Head {
     }
 
     private int form() {
-        return row[0] & ~DEADLINE_FLAG & 0xff;
+        return row[0] & ~(DEADLINE_FLAG | ARRIVAL_FLAG) & 0xff;
     }
 
     /// Milliseconds since 1970, or [#NO_DEADLINE].
@@ -163,6 +168,25 @@ public final class Head {
     /// True if the key has a deadline.
     public boolean expires() {
         return deadlineMillis != NO_DEADLINE;
+    }
+
+    /// The hybrid time of the last write to the value, or [#NO_ARRIVAL]: see [Transaction#stamping].
+    public long arrival() {
+        return hasArrival() ? number(prefix(expires())) : NO_ARRIVAL;
+    }
+
+    private boolean hasArrival() {
+        return (row[0] & ARRIVAL_FLAG) != 0;
+    }
+
+    /// True for a value that may have named fields: a hash, or a string that may be a JSON object.
+    public boolean mayHaveFields() {
+        int form = form();
+        if (form != STRING) return form == HASH || form == HASH_WITH_TIMES || form == STRING_IN_ROWS;
+        for (int i = valueOffset(); i < row.length; i++) {
+            if (row[i] != ' ' && row[i] != '\t' && row[i] != '\n' && row[i] != '\r') return row[i] == '{';
+        }
+        return row.length < rowLength;
     }
 
     /// The generation of the rows that hold a collection's elements or a string's bytes; [#NO_GENERATION] if
@@ -182,7 +206,7 @@ public final class Head {
     }
 
     private long number(int from) {
-        if (row.length < from + Long.BYTES) throw new MalformedException("the head row of a collection is cut off");
+        if (row.length < from + Long.BYTES) throw new MalformedException("a head row is cut off");
         long number = 0;
         for (int i = from; i < from + Long.BYTES; i++) number = number << 8 | row[i] & 0xff;
         return number;
@@ -204,13 +228,25 @@ public final class Head {
     ///
     /// @param millis milliseconds since 1970, or [#NO_DEADLINE]
     public Head withDeadline(long millis) {
-        if (millis == deadlineMillis) return this;
-        return of(form(), millis, row, valueOffset(), valueLength());
+        return millis == deadlineMillis ? this : with(millis, arrival());
+    }
+
+    /// The same value with another arrival.
+    ///
+    /// @param time a hybrid time, or [#NO_ARRIVAL]
+    Head withArrival(long time) {
+        return time == arrival() ? this : with(deadlineMillis, time);
+    }
+
+    private Head with(long millis, long arrival) {
+        Head head = withPrefix(form(), millis, arrival, valueLength());
+        System.arraycopy(row, valueOffset(), head.row, head.valueOffset(), valueLength());
+        return head;
     }
 
     /// Index in [#row()] at which the value begins.
     public int valueOffset() {
-        return prefix(expires());
+        return prefix(expires()) + (hasArrival() ? Long.BYTES : 0);
     }
 
     /// Length of the value in bytes.

@@ -53,6 +53,11 @@ abstract sealed class RowTransaction permits Transaction {
         return rules;
     }
 
+    /// The hybrid time of the transaction.
+    final long time() {
+        return time;
+    }
+
     // ---- Single rows ----
 
     /// The value of a row that is not the head of a key; empty if there is no such row.

@@ -26,6 +26,8 @@ public final class Transaction extends RowTransaction {
     private KeyEvents events = KeyEvents.NONE;
     /// Keys whose values must not change, because a command copies them in pieces.
     private Predicate<Key> held = _ -> false;
+    /// Keys whose values carry the time of their arrival.
+    private Predicate<Key> stamped = _ -> false;
     /// The changes of keys since [#takeChanges()]; unused while no events are wanted.
     private @Nullable KeyChanges changes;
 
@@ -60,6 +62,20 @@ public final class Transaction extends RowTransaction {
     public Transaction sparing(Predicate<Key> keys) {
         held = keys;
         return this;
+    }
+
+    /// Has the transaction stamp the values of some keys with its time, which is their arrival. Only values that
+    /// [may have fields][Head#mayHaveFields] and entries of streams are stamped, because only these name an event.
+    ///
+    /// @param keys true for these keys; asked only about a value that is being written
+    public Transaction stamping(Predicate<Key> keys) {
+        stamped = keys;
+        return this;
+    }
+
+    /// The arrival of what this transaction writes to a key: its hybrid time, or [Head#NO_ARRIVAL].
+    public long arrivalAt(Key key) {
+        return stamped.test(key) ? time() : Head.NO_ARRIVAL;
     }
 
     /// The events that are wanted.
@@ -188,6 +204,17 @@ public final class Transaction extends RowTransaction {
     /// the new head does not have, its elements are buried: they are deleted later, some at a time.
     public void put(Key key, Head head) {
         Head former = storedPrefix(key);
+        put(key, former, head.withArrival(head.mayHaveFields() ? arrivalAt(key) : Head.NO_ARRIVAL));
+    }
+
+    /// As [#put(Key, Head)], for a head that differs only by deadlines, or by fields that have expired. The value
+    /// keeps its arrival.
+    public void putDeadlines(Key key, Head head) {
+        Head former = storedPrefix(key);
+        put(key, former, head.withArrival(former == null ? Head.NO_ARRIVAL : former.arrival()));
+    }
+
+    private void put(Key key, @Nullable Head former, Head head) {
         boolean wasPast = former != null && isPast(former);
         if (wasPast) expiredCount++; // the former key has expired; this is a new key
         if (!events.isOff()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.DataCommands;
+import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Transcript;
 import io.quorate.core.merge.Cell;
@@ -34,7 +35,10 @@ final class Story {
 
     private final Replicas replicas;
     private final LeaderlessCommands commands = new LeaderlessCommands(
-            new CommandTable(DataCommands.all(CommandLimits.of(BYTES_MAX)), LeaderlessCommands.commands()),
+            new CommandTable(
+                    DataCommands.all(CommandLimits.of(BYTES_MAX)),
+                    LeaderlessCommands.commands(),
+                    List.of(Lateness.command(CommandLimits.of(BYTES_MAX)))),
             BYTES_MAX,
             BYTES_MAX);
     private final LeaderlessCommands.Terms terms;

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.DataCommands;
+import io.quorate.core.command.Lateness;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
@@ -78,6 +79,7 @@ final class Node {
             throw new AssertionError(e);
         }
         List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS));
+        commands.add(Lateness.command(LIMITS));
         commands.addAll(List.of(more));
         shard = new Shard(
                 env,

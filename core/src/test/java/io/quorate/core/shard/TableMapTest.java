@@ -84,6 +84,22 @@ class TableMapTest {
         assertThat(asking.isRaisedTo(FeatureLevel.DATABASES)).isTrue();
     }
 
+    @Test
+    void onlyNamedTablesOfARaisedClusterKeepArrivals() {
+        byte[] key = "t:1".getBytes(StandardCharsets.UTF_8);
+        form();
+        create(Preset.STRONG.table("t"));
+        for (long id = 1; id <= 3; id++) {
+            Description newer = newcomer(id).description().at(FeatureLevel.ARRIVALS);
+            make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), newer)));
+        }
+        assertThat(map.keepsArrivals(key)).isFalse();
+        make(new Change.Raised(FeatureLevel.ARRIVALS));
+        assertThat(map.keepsArrivals(key)).isTrue();
+        assertThat(map.keepsArrivals("other:1".getBytes(StandardCharsets.UTF_8)))
+                .isFalse();
+    }
+
     private void create(Table table) {
         make(new Change.TableCreated(table, metadata.index(), 1));
     }
