@@ -3,12 +3,14 @@ package io.quorate.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ final class LargeValues {
     /// Fields or entries of a piece.
     private static final int PIECE = 250;
 
+    /// Bytes that count as one row for the node's pace: about those of an entry or of a small hash.
+    private static final int ROW_BYTES = 64;
+
     private record Piece(PageDecoder.Alone of, Reply reply) {}
 
     private final Failover failover;
@@ -30,6 +35,9 @@ final class LargeValues {
     private final Deque<Piece> pieces = new ArrayDeque<>();
     private final Deque<Row> rows = new ArrayDeque<>();
     private long byteCount;
+
+    /// Bytes that the node's pace does not know of yet.
+    private long unbookedBytes;
 
     /// @param level see [Split#level()]
     LargeValues(Failover failover, @Nullable Level level, Projection projection) {
@@ -163,13 +171,17 @@ final class LargeValues {
             if (level != null) sent.add(request.at(level));
             else sent.addAll(Write.transaction(List.of(request)).requests());
         }
+        sent.add(Request.of("BULK", "PACE", unbookedBytes / ROW_BYTES));
         List<Reply> all = failover.read(sent);
+        Failover.pause(Duration.ofNanos(
+                TimeUnit.MICROSECONDS.toNanos(all.get(all.size() - 1).number())));
         List<Reply> replies = level != null
-                ? all
+                ? all.subList(0, requests.size())
                 : IntStream.range(0, requests.size())
                         .mapToObj(i -> all.get(3 * i + 2).list().get(0))
                         .toList();
-        for (Reply reply : replies) byteCount += reply.byteCount();
+        unbookedBytes = replies.stream().mapToLong(Reply::byteCount).sum();
+        byteCount += unbookedBytes;
         return replies;
     }
 }

@@ -38,7 +38,12 @@ final class Pages {
         this.failover = failover;
         this.split = split;
         pageKeys = read.pageKeys();
-        options.addAll(List.of("SLOTS", split.firstSlot(), split.lastSlot()));
+        options.addAll(List.of(
+                "SLOTS",
+                split.firstSlot(),
+                split.lastSlot(),
+                "MATCH",
+                split.selection().pattern()));
         List<String> fields = read.fields();
         if (!hasValues) {
             options.add("NOVALUES");

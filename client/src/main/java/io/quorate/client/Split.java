@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A piece of a bulk read: a run of hash slots in one partition. Any client of the same cluster can read it.
 ///
+/// @param selection that of the plan, or the same with a narrower pattern
 /// @param token names the partition, its tables and the position that a copy must have applied; opaque
 /// @param keyCountEstimate about the number of keys in these slots, selected or not; -1 if unknown
 /// @param copies the nodes that have the partition, the leader first; empty if the client's addresses are used

@@ -169,6 +169,19 @@ abstract class BulkReadContract {
         assertThat(read(selection, odd.where("n", "3").withFields(List.of("absent", "n"))))
                 .containsExactly("{chosen}:3 {n=3}");
         assertThat(count(selection, odd, RowCounts::total)).isEqualTo(5);
+
+        Split all = client().plan(selection, 1).splits().getFirst();
+        var narrower = new Split(
+                Selection.keys("*:4"),
+                all.partition(),
+                all.firstSlot(),
+                all.lastSlot(),
+                all.token(),
+                -1,
+                all.copies(),
+                all.level());
+        assertThat(read(client(), new ReadPlan(List.of(narrower)), SMALL_PAGES))
+                .containsExactly("{chosen}:4 {n=4, parity=0}");
     }
 
     @Test

@@ -69,6 +69,12 @@ class ClusterBulkReadTest extends BulkReadContract {
                     .sum();
             assertThat(count).isEqualTo(rows.size());
         }
+        // Any copy may answer, and may lack writes.
+        ReadPlan eventual = client().planEventual(Selection.table(table).matching("*:1?"), 1);
+        assertThat(eventual.splits())
+                .isNotEmpty()
+                .allMatch(split -> split.copies().isEmpty());
+        assertThat(read(client(), eventual, SMALL_PAGES)).isSubsetOf(rows);
         assertThat(count(Selection.table(table), ReadOptions.ALL.where("parity", "1"), RowCounts::hashes))
                 .isEqualTo(50);
         client().tables().dropWithKeys(table).orThrow();

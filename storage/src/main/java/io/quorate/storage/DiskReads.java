@@ -20,6 +20,9 @@ final class DiskReads implements AutoCloseable {
     /// A scan of more rows than this takes some ten milliseconds.
     private static final int SHORT_SCAN_ROWS_MAX = 10_000;
 
+    /// Longest key or value that a scan reads through its own buffer.
+    private static final int COPIED_BYTES_MAX = 1_024;
+
     private final RocksDB db;
     private final ReadOptions ordinary = new ReadOptions();
 
@@ -27,9 +30,9 @@ final class DiskReads implements AutoCloseable {
         this.db = db;
     }
 
-    /// True if a scan needs a thread of its own: it may take long, or is one of many.
+    /// True if a scan may take so long that it needs a thread of its own.
     static boolean isLong(Scan scan) {
-        return scan.rowCountMax() > SHORT_SCAN_ROWS_MAX || scan.filter().isBulk();
+        return scan.rowCountMax() > SHORT_SCAN_ROWS_MAX;
     }
 
     /// @return the value or [OrderedStore#ABSENT]
@@ -68,9 +71,13 @@ final class DiskReads implements AutoCloseable {
         List<Page.Row> rows = new ArrayList<>();
         iterator.seek(run.keyOf(scan.from()));
         long bytes = 0;
+        // An array that native code allocates costs more than a copy from this one.
+        byte[] room = new byte[COPIED_BYTES_MAX];
         for (int seen = 0; iterator.isValid() && seen < scan.rowCountMax() && !scan.isFull(bytes); seen++) {
-            byte[] key = iterator.key();
-            byte[] value = iterator.value();
+            int keyLength = iterator.key(room);
+            byte[] key = keyLength <= room.length ? Arrays.copyOf(room, keyLength) : iterator.key();
+            int valueLength = iterator.value(room);
+            byte[] value = valueLength <= room.length ? Arrays.copyOf(room, valueLength) : iterator.value();
             scan.keep(run.rowOf(key), value, rows);
             bytes += key.length + (long) value.length;
             iterator.next();

@@ -58,6 +58,10 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final ThreadPoolExecutor ahead;
     /// A separate thread, so that reads of single rows do not wait for a long scan.
     private final ThreadPoolExecutor longScans;
+
+    /// Reads the pages of bulk reads, on half of the processors at most.
+    private final ThreadPoolExecutor bulkScans;
+
     /// Reads views and releases their snapshots. One thread for both: no view is read after its release.
     private final ThreadPoolExecutor viewer;
     private final ThreadPoolExecutor writer;
@@ -91,6 +95,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         ahead = threads("rows-ahead", AHEAD_THREADS, WAITING_AHEAD_MAX);
         ahead.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         longScans = threads("rows-scan", 1, waitingReadsMax);
+        bulkScans = threads("rows-bulk", Math.max(1, Runtime.getRuntime().availableProcessors() / 2), waitingReadsMax);
         viewer = threads("rows-view", 1, WAITING_WRITES_MAX);
         writer = threads("rows-write", 1, WAITING_WRITES_MAX);
         flusher = threads("rows-flush", 1, WAITING_WRITES_MAX);
@@ -161,7 +166,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public void fetch(int partition, Scan scan, Consumer<Fetched<Page>> then) {
         Run run = runs.get(partition);
-        Executor thread = DiskReads.isLong(scan) ? longScans : readers;
+        Executor thread = scan.filter().isBulk() ? bulkScans : DiskReads.isLong(scan) ? longScans : readers;
         read(thread, () -> run == null ? new Page(List.of(), Optional.empty()) : diskReads.page(run, scan), then);
     }
 
@@ -265,8 +270,9 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         open.readLock().lock();
         try {
             return isOpen
-                    ? Optional.of(database.estimates(
-                            readers.getQueue().size() + longScans.getQueue().size()))
+                    ? Optional.of(database.estimates(readers.getQueue().size()
+                            + longScans.getQueue().size()
+                            + bulkScans.getQueue().size()))
                     : Optional.empty();
         } finally {
             open.readLock().unlock();
@@ -293,7 +299,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// commit log.
     @Override
     public void close() {
-        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, viewer, writer, flusher)) threads.close();
+        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher))
+            threads.close();
         open.writeLock().lock();
         try {
             if (!isOpen) return;

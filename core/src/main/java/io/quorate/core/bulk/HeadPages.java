@@ -63,7 +63,7 @@ public final class HeadPages {
         if (request.isEnd()) return PageWriter.confirmed();
         RowKey end = Key.headsOfSlot(0, request.lastSlot() + 1);
         RowKey from = request.from(Key.headsOfSlot(0, request.firstSlot()), end);
-        var wanted = new Wanted(new KeyMatcher(request.token().selection(), tables.tables()), request);
+        var wanted = new Wanted(new KeyMatcher(request, tables.tables()), request);
         Transaction transaction = execution.transaction();
         Page page = transaction.scan(new Scan(from, end, request.count(), wanted));
         var writer = new PageWriter(request, bytesOf(page, request));

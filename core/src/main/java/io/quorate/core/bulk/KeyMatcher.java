@@ -3,9 +3,9 @@ package io.quorate.core.bulk;
 import io.quorate.core.command.Glob;
 import io.quorate.core.table.TableName;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +18,20 @@ public final class KeyMatcher {
     /// Names of the tables whose keys are left out.
     private final SortedSet<String> excluded = new TreeSet<>();
 
-    /// Null if every key matches.
-    private final @Nullable Glob glob;
+    /// The patterns that a key must match; none for `*`.
+    private final List<Glob> globs = new ArrayList<>();
 
     /// @param tables gives the names of all tables, if the selection is of `default`
-    public KeyMatcher(Selection selection, List<KnownTables.Entry> tables) {
+    public KeyMatcher(PageRequest request, List<KnownTables.Entry> tables) {
+        Selection selection = request.token().selection();
         boolean isDefault = selection.table().equals(TableName.DEFAULT);
         String start = isDefault || selection.table().isEmpty() ? "" : selection.table() + ":";
         prefix = start.getBytes(StandardCharsets.ISO_8859_1);
         if (isDefault) for (KnownTables.Entry entry : tables) if (!entry.isDefault()) excluded.add(entry.name());
-        glob = Arrays.equals(selection.pattern(), Selection.ANY) ? null : new Glob(selection.pattern());
+        for (byte[] pattern : List.of(request.pattern(), selection.pattern())) {
+            var glob = new Glob(pattern);
+            if (!Arrays.equals(pattern, Selection.ANY) && !globs.contains(glob)) globs.add(glob);
+        }
     }
 
     /// @param from index of the key's first byte
@@ -35,7 +39,8 @@ public final class KeyMatcher {
         int end = from + prefix.length;
         if (end > key.length || !Arrays.equals(key, from, end, prefix, 0, prefix.length)) return false;
         if (!excluded.isEmpty() && isExcluded(key, from)) return false;
-        return glob == null || glob.matches(key, from, key.length);
+        for (Glob glob : globs) if (!glob.matches(key, from, key.length)) return false;
+        return true;
     }
 
     private boolean isExcluded(byte[] key, int from) {
@@ -50,7 +55,7 @@ public final class KeyMatcher {
         return other instanceof KeyMatcher its
                 && Arrays.equals(prefix, its.prefix)
                 && excluded.equals(its.excluded)
-                && Objects.equals(glob, its.glob);
+                && globs.equals(its.globs);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// @param cursor the row at which the page begins; empty for the first page, and for [#END]
 /// @param isEnd true if all rows are read, and the leader has to confirm that the tables are unchanged
+/// @param pattern one that keys must match besides the token's
 /// @param count most keys to look at
 /// @param fields the chosen fields of hashes; empty for all
 /// @param conditions values that fields of hashes must have
@@ -22,6 +23,7 @@ public record PageRequest(
         boolean isEnd,
         int firstSlot,
         int lastSlot,
+        byte[] pattern,
         int count,
         Optional<List<byte[]>> fields,
         List<Condition> conditions,
@@ -52,6 +54,7 @@ public record PageRequest(
         Token token = Token.decode(arguments[2]);
         int firstSlot = 0;
         int lastSlot = HashSlot.COUNT - 1;
+        byte[] pattern = Selection.ANY;
         int count = COUNT_DEFAULT;
         Optional<List<byte[]>> fields = Optional.empty();
         List<Condition> conditions = new ArrayList<>();
@@ -63,6 +66,7 @@ public record PageRequest(
                     firstSlot = words.number("the first slot", 0, HashSlot.COUNT - 1);
                     lastSlot = words.number("the last slot", firstSlot, HashSlot.COUNT - 1);
                 }
+                case "MATCH" -> pattern = words.next();
                 case "COUNT" -> count = Math.min(COUNT_MAX, words.number("COUNT", 1, Integer.MAX_VALUE));
                 case "FIELDS" -> fields = Optional.of(words.next(words.number("the number of fields", 0, FIELDS_MAX)));
                 case "WHERE" -> conditions.add(new Condition(words.next(), words.next()));
@@ -80,6 +84,7 @@ public record PageRequest(
                 word.equals(END),
                 firstSlot,
                 lastSlot,
+                pattern,
                 count,
                 hasValues ? fields : Optional.of(List.of()),
                 conditions,

@@ -51,7 +51,7 @@ final class CellPages {
         this.request = request;
         this.asked = asked;
         this.strings = strings;
-        matcher = new KeyMatcher(asked.token().selection(), List.of());
+        matcher = new KeyMatcher(asked, List.of());
         writer = new PageWriter(asked, USUAL_BYTES);
         end = CellRow.startOf(asked.lastSlot() + 1);
     }

@@ -46,6 +46,8 @@ public final class Connection implements Caller {
     final ArrayDeque<Incoming> incoming = new ArrayDeque<>();
     /// Number of the first of these that [LookAhead] has seen.
     int lookedAheadCount;
+    /// True once it has sent a request of a bulk read.
+    boolean readsInBulk;
     /// Keys of its requests under way on tables without leaders: see [LeaderlessRequests#mayBegin].
     final SortedSet<RowKey> openKeys = new TreeSet<>();
     /// Replies that may not leave yet, oldest first.

@@ -168,7 +168,9 @@ final class Requests {
             gate.answer(connection, Held.receiptOfTheLast());
             return;
         }
-        if (!command.keys().isEmpty()) bulkPace.onRequest();
+        // The large values that a bulk reader fetches one by one do not make the node busy.
+        if (command.keys().isEmpty()) connection.readsInBulk |= BulkTargets.hasToken(command);
+        else if (!connection.readsInBulk) bulkPace.onRequest();
         Course course;
         Target target = null;
         try {

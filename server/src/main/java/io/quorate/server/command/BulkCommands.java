@@ -25,9 +25,11 @@ final class BulkCommands {
     private static final String HELP = """
         PLAN [TABLE <name>] [MATCH <pattern>] [EVENTUAL]
             Return the partitions that have these keys, each with its copies and a token.
-        READ <token> <cursor> [SLOTS <first> <last>] [COUNT <count>] [FIELDS <count> <field> ...]
-             [WHERE <field> <value> ...] [NOVALUES]
+        READ <token> <cursor> [SLOTS <first> <last>] [MATCH <pattern>] [COUNT <count>]
+             [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES]
             Return the next cursor, a page of rows, and a pause in microseconds. Cursor 0 begins and ends.
+        PACE <rows>
+            Count rows that were read by other commands, and return a pause in microseconds.
         POSITION <token>
             Return the newest offset of the partition at its leader, and its number of keys.\
         """;
@@ -45,7 +47,7 @@ final class BulkCommands {
                 .since("0.1.0")
                 .complexity("Depends on subcommand.")
                 .summary("A container for commands that read a table partition by partition.")
-                .subcommand(named("bulk|plan", -2)
+                .subcommand(reading("bulk|plan", -2)
                         .complexity("O(N) where N is the number of partitions")
                         .summary("Returns the partitions that have the keys of a table or a pattern, each with its"
                                 + " slots, its copies and a token. Pages of that token show every write that was"
@@ -53,14 +55,20 @@ final class BulkCommands {
                         .syntax("[TABLE name] [MATCH pattern] [EVENTUAL]")
                         .apart((arguments, _, _) -> planning(arguments))
                         .does(this::planAlone))
-                .subcommand(named(PageRequest.COMMAND, -4)
+                .subcommand(reading(PageRequest.COMMAND, -4)
                         .complexity("O(N) where N is the `COUNT`")
                         .summary("Returns the next cursor, a page of keys with their content as one string, and the"
                                 + " microseconds to wait before the next page. Cursor 0 begins and ends.")
-                        .syntax("token cursor [SLOTS first last] [COUNT count] [FIELDS numfields [field [field ...]]]"
+                        .syntax("token cursor [SLOTS first last] [MATCH pattern] [COUNT count]"
+                                + " [FIELDS numfields [field [field ...]]]"
                                 + " [WHERE field value [WHERE field value ...]] [NOVALUES]")
                         .does(this::read))
-                .subcommand(named(Planning.POSITION, 3)
+                .subcommand(named("bulk|pace", 3)
+                        .summary("Counts rows that a bulk read has fetched by other commands, and returns the"
+                                + " microseconds to wait before it goes on.")
+                        .syntax("rows")
+                        .does(this::pace))
+                .subcommand(reading(Planning.POSITION, 3)
                         .summary("Returns the newest offset of a token's partition at its leader, and its number of"
                                 + " keys.")
                         .syntax("token")
@@ -69,11 +77,14 @@ final class BulkCommands {
                 .does(execution -> Reply.error(Errors.unknownSubcommand("bulk", execution.argument(1))));
     }
 
+    private static Command.Declaration reading(String name, int arity) {
+        return named(name, arity).flags(READONLY).categories(Command.Category.KEYSPACE);
+    }
+
     private static Command.Declaration named(String name, int arity) {
         return Command.named(name)
                 .arity(arity)
-                .flags(READONLY, NOSCRIPT, NO_MULTI)
-                .categories(Command.Category.KEYSPACE)
+                .flags(NOSCRIPT, NO_MULTI)
                 .tips("nondeterministic_output")
                 .group("tables")
                 .since("0.1.0");
@@ -82,6 +93,12 @@ final class BulkCommands {
     private Reply read(Execution execution) {
         return HeadPages.read(
                 execution, host.shard().knownTables(), host.shard().bulkPace());
+    }
+
+    private Reply pace(Execution execution) {
+        long rows = execution.integer(2);
+        if (rows < 0 || rows > Integer.MAX_VALUE) throw new Refusal(Errors.NOT_AN_INTEGER);
+        return Reply.integer(host.shard().bulkPace().afterPage((int) rows));
     }
 
     private Reply planAlone(Execution execution) {
