@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Switches one rule off at a time: the simulator must then find a violation. A simulator that finds nothing proves
 /// nothing.
 class MutationTest {
-    private static final int SEEDS_MAX = 500;
 
     static Stream<Rule> simulated() {
         return Rule.of(Rule.Part.NODE).stream().filter(rule -> !Simulation.UNIT_TESTED.containsKey(rule));
@@ -20,12 +19,7 @@ class MutationTest {
     @ParameterizedTest
     @MethodSource("simulated")
     void aDroppedRuleIsCaught(Rule rule) {
-        for (long seed = 1; seed <= SEEDS_MAX; seed++) {
-            if (Simulation.runWithout(rule, seed).violation().isPresent()) return;
-        }
-        assertThat(rule)
-                .as("escaped in %d seeds: %s", SEEDS_MAX, rule.mutation())
-                .isNull();
+        KnownSeeds.assertCaught("node", rule, Simulation::runWithout);
     }
 
     @Test

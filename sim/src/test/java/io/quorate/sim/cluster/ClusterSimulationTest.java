@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -15,8 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClusterSimulationTest {
     /// Few enough for a test; `./quorate sim` runs more.
     private static final int FRESH_SEEDS = 100;
-    /// Number of seeds within which a planted bug must be caught.
-    private static final int MUTANT_SEEDS_MAX = 500;
 
     @Test
     void theSameSeedTwiceIsTheSameRun() {
@@ -63,12 +62,7 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @MethodSource("simulated")
     void aDroppedRuleIsCaught(Rule rule) {
-        for (long seed = 1; seed <= MUTANT_SEEDS_MAX; seed++) {
-            if (ClusterSimulation.runWithout(rule, seed).violation().isPresent()) return;
-        }
-        assertThat(rule)
-                .as("escaped in %d seeds: %s", MUTANT_SEEDS_MAX, rule.mutation())
-                .isNull();
+        KnownSeeds.assertCaught("log", rule, ClusterSimulation::runWithout);
     }
 
     @Test

@@ -3,16 +3,14 @@ package io.quorate.sim.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CommandSimulationTest {
     private static final int SEEDS = 20;
-    /// Number of seeds within which a planted bug must be caught.
-    private static final int MUTATION_SEEDS_MAX = 500;
 
     @Test
     void noSeedFindsAnythingWrong() {
@@ -45,11 +43,6 @@ class CommandSimulationTest {
                 "EARLY_DROP_IS_REPEATED"
             })
     void aPlantedBugIsFound(Rule rule) {
-        assertThat(LongStream.rangeClosed(1, MUTATION_SEEDS_MAX)
-                        .anyMatch(seed -> CommandSimulation.runWithout(rule, seed)
-                                .violation()
-                                .isPresent()))
-                .as(rule.mutation())
-                .isTrue();
+        KnownSeeds.assertCaught("commands", rule, CommandSimulation::runWithout);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,8 +13,6 @@ class QuorumSimulationTest {
     /// Few enough for a test, and the same ones each time until the protocol is in use; `./quorate sim` runs fresh
     /// ones.
     private static final int SEEDS = 40;
-    /// Number of seeds within which a planted bug must be caught.
-    private static final int MUTANT_SEEDS_MAX = 500;
 
     @Test
     void theSameSeedTwiceIsTheSameRun() {
@@ -39,11 +38,6 @@ class QuorumSimulationTest {
     @ParameterizedTest
     @MethodSource("simulated")
     void aDroppedRuleIsCaught(Rule rule) {
-        for (long seed = 1; seed <= MUTANT_SEEDS_MAX; seed++) {
-            if (QuorumSimulation.runWithout(rule, seed).violation().isPresent()) return;
-        }
-        assertThat(rule)
-                .as("escaped in %d seeds: %s", MUTANT_SEEDS_MAX, rule.mutation())
-                .isNull();
+        KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::runWithout);
     }
 }

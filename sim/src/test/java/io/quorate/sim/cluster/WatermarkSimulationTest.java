@@ -3,7 +3,7 @@ package io.quorate.sim.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
-import java.util.stream.LongStream;
+import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,8 +11,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class WatermarkSimulationTest {
     private static final int SEEDS = 6;
-    /// Number of seeds of one kind of table within which a planted bug must be caught.
-    private static final int MUTANT_SEEDS_MAX = 200;
 
     @Test
     void noSeedFindsAnything() {
@@ -36,11 +34,6 @@ class WatermarkSimulationTest {
     @ParameterizedTest
     @MethodSource("simulated")
     void aDroppedRuleIsCaught(Rule rule) {
-        long first = rule == Rule.WATERMARK_BINDS_ALL_REPLICAS ? 2 : 1;
-        LongStream seeds = LongStream.iterate(first, seed -> seed + 2).limit(MUTANT_SEEDS_MAX);
-        assertThat(seeds.anyMatch(seed ->
-                        WatermarkSimulation.runWithout(rule, seed).violation().isPresent()))
-                .as(rule.mutation())
-                .isTrue();
+        KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation::runWithout);
     }
 }
