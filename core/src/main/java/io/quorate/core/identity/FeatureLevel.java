@@ -10,16 +10,17 @@ package io.quorate.core.identity;
 /// | --- | --- | --- |
 /// | 0 | the first release, which publishes none | |
 /// | 1 | the second | the level itself, and changes that need one |
+/// | 2 | the third | watermarks, rows with the time of their arrival, bulk reads |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
-/// subscribers, which level 0 skips. Rows carry the time of their arrival from level 1 on.
+/// subscribers, which level 0 skips.
 public final class FeatureLevel {
     /// The level of nodes that publish none.
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition after a release.
-    public static final int NEWEST = 1;
+    public static final int NEWEST = 2;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -28,8 +29,8 @@ public final class FeatureLevel {
     /// cluster to it.
     public static final int ONE_PARTITION = 1;
 
-    /// The level that a cluster needs for databases above 0. A cluster whose founders know it has it from the
-    /// start; the first use raises others.
+    /// The level that a cluster needs for databases above 0. A new cluster has the level of its founders; the first use
+    /// raises others.
     public static final int DATABASES = 1;
 
     /// The level that a cluster needs for streams: an older leader would sweep too much of a stream that was trimmed.
@@ -42,18 +43,18 @@ public final class FeatureLevel {
 
     /// The level that a cluster needs for watermarks: a table that moves takes its time along in the metadata. As with
     /// databases, the first use raises a cluster.
-    public static final int WATERMARKS = 1;
+    public static final int WATERMARKS = 2;
 
     /// The level that a cluster needs for rows with the time of their arrival, which an older program cannot read.
     /// Until then rows are written without it. The first `LATENESS` raises a cluster.
-    public static final int ARRIVALS = 1;
+    public static final int ARRIVALS = 2;
 
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;
 
     /// The level of nodes that answer forwarded requests of bulk reads. No cluster is raised for it.
-    public static final int BULK_READS = 1;
+    public static final int BULK_READS = 2;
 
     /// The level to which a cluster is raised once all its nodes know it; from then on, older programs are refused.
     /// Only as high as this program's own decisions need: until a cluster is raised, every node can return to the

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Clusters whose nodes run programs of different levels.
 class FeatureLevelTest {
-    private static final int NEW = 2;
+    private static final int NEW = FeatureLevel.NEWEST + 1;
 
     private static Newcomer newcomer(ProcessId process, int level) {
         Newcomer usual = Samples.newcomer(process, "");
@@ -73,7 +73,7 @@ class FeatureLevelTest {
         Metadata raised = apply(all, new Change.Raised(NEW));
         assertThat(raised.level()).isEqualTo(NEW);
         assertThat(raises(raised, NEW)).isEmpty();
-        assertThat(refusal(raised, new Change.Raised(NEW))).isEqualTo("the cluster is at level 2 already");
+        assertThat(refusal(raised, new Change.Raised(NEW))).isEqualTo("the cluster is at level " + NEW + " already");
     }
 
     @Test
@@ -85,7 +85,7 @@ class FeatureLevelTest {
     @Test
     void aRaisedClusterRefusesOlderPrograms() {
         Metadata raised = apply(cluster(NEW, NEW), new Change.Raised(NEW));
-        String reason = " knows level 1, but the cluster is at level 2: start it with a newer version";
+        String reason = " knows level 1, but the cluster is at level " + NEW + ": start it with a newer version";
         assertThat(refusal(raised, new Change.Joined(newcomer(process(3), 1)))).isEqualTo("node n3" + reason);
         assertThat(refusal(raised, new Change.Started(newcomer(new ProcessId(node(2), 2), 1))))
                 .isEqualTo("node n2" + reason);
