@@ -66,9 +66,22 @@
               <outputFile>${project.build.directory}/quorate-spark-all.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
-                <excludes>
-                  <exclude>org.slf4j:*</exclude>
-                </excludes>
+                <includes>
+                  <include>io.quorate:*</include>
+                  <include>io.lettuce:*</include>
+                  <include>io.projectreactor:*</include>
+                  <include>org.reactivestreams:*</include>
+                  <include>redis.clients.authentication:*</include>
+                  <include>io.netty:netty-buffer</include>
+                  <include>io.netty:netty-codec-base</include>
+                  <include>io.netty:netty-codec-dns</include>
+                  <include>io.netty:netty-common</include>
+                  <include>io.netty:netty-handler</include>
+                  <include>io.netty:netty-resolver</include>
+                  <include>io.netty:netty-resolver-dns</include>
+                  <include>io.netty:netty-transport</include>
+                  <include>io.netty:netty-transport-native-unix-common</include>
+                </includes>
               </artifactSet>
               <filters>
                 <filter>
