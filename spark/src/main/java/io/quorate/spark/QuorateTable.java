@@ -56,7 +56,8 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
 
     @Override
     public ScanBuilder newScanBuilder(CaseInsensitiveStringMap options) {
-        return new Pushdown(Options.ofRead(with(options)), schema, sample);
+        Map<String, String> given = with(options);
+        return new Pushdown(sample == null ? Options.ofRead(given, schema) : Options.ofRead(given), schema, sample);
     }
 
     @Override

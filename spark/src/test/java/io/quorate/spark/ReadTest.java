@@ -115,7 +115,10 @@ class ReadTest {
         rig.client.writeAll(IntStream.range(0, 500)
                 .mapToObj(i -> Request.of("HSET", "wide:" + i, "n", i, "text", "x".repeat(500)))
                 .toList());
-        Dataset<Row> wide = rig.reader("wide").option("key-column", "id").schema("id long, n int, text string").load();
+        Dataset<Row> wide = rig.reader("wide")
+                .option("key-column", "id")
+                .schema("id long, n int, text string")
+                .load();
 
         BatchScanExec all = scan(wide);
         assertThat(all.inputPartitions().size()).isEqualTo(64);
@@ -147,7 +150,8 @@ class ReadTest {
                         "iso,2020-12-19T23:59:59Z", "millis,2020-12-19T23:59:59.999Z", "seconds,2020-12-19T23:59:59Z");
         assertThat(day.count()).isEqualTo(3);
         rig.run("HSET", "logins:none", "other", "1");
-        assertThatThrownBy(day::count).hasStackTraceContaining("key 'logins:none': field 'at': the event time is missing");
+        assertThatThrownBy(day::count)
+                .hasStackTraceContaining("key 'logins:none': field 'at': the event time is missing");
     }
 
     @Test
@@ -156,7 +160,10 @@ class ReadTest {
         rig.run("XADD", "clicks:a", "1608422399999-0", "page", "in");
         rig.run("XADD", "clicks:a", "1608422400000-0", "page", "out");
 
-        assertThat(lines(rig.reader("clicks").option("complete-up-to", "2020-12-20").load().select("page")))
+        assertThat(lines(rig.reader("clicks")
+                        .option("complete-up-to", "2020-12-20")
+                        .load()
+                        .select("page")))
                 .containsExactly("in");
     }
 
@@ -171,6 +178,7 @@ class ReadTest {
     }
 
     private static BatchScanExec scan(Dataset<Row> rows) {
-        return (BatchScanExec) rows.queryExecution().executedPlan().collectLeaves().head();
+        return (BatchScanExec)
+                rows.queryExecution().executedPlan().collectLeaves().head();
     }
 }

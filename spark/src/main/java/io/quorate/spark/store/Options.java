@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /// The options of one read or write (docs/spark.md). A null stands for an option that is not given.
@@ -82,6 +84,20 @@ public record Options(
         check(
                 !Names.ID.equals(options.eventTime) || options.row == null || options.row == RowKind.STREAM,
                 "event-time=" + Names.ID + " is the id of a stream entry, and contradicts row=" + options.row);
+        return options;
+    }
+
+    /// As [#of], for a read with a given schema.
+    public static Options ofRead(Map<String, String> given, StructType schema) {
+        Options options = ofRead(given);
+        check(!given.containsKey("sample-rows"), "option 'sample-rows' contradicts a given schema");
+        String eventTime = options.eventTime;
+        if (eventTime != null && !eventTime.equals(Names.ID) && options.completeUpTo == null) {
+            check(
+                    schema.getFieldIndex(eventTime).isDefined()
+                            && schema.apply(eventTime).dataType().equals(DataTypes.TimestampType),
+                    "event-time: the given schema has no timestamp column '" + eventTime + "'");
+        }
         return options;
     }
 

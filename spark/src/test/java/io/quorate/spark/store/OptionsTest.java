@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,18 @@ class OptionsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Options.ofWrite(of(options)))
                 .withMessageContaining(reason);
+    }
+
+    @Test
+    void optionsThatAGivenSchemaWouldLeaveWithoutEffectAreRefused() {
+        StructType schema = new StructType().add("at", DataTypes.LongType);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Options.ofRead(of("table=t sample-rows=5"), schema))
+                .withMessageContaining("contradicts a given schema");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Options.ofRead(of("table=t event-time=at"), schema))
+                .withMessageContaining("no timestamp column 'at'");
     }
 
     @Test
