@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
+            BenchCommand.Batch.class,
             BenchCommand.Costs.class,
             BenchCommand.PartsOfARequest.class
         },
@@ -39,6 +40,20 @@ final class BenchCommand implements Runnable {
     @Override
     public void run() {
         spec.commandLine().usage(spec.commandLine().getOut());
+    }
+
+    /// `quorate bench batch`. The script `quorate` of a checkout starts it on Spark's class path, and not here.
+    @Command(name = "batch", description = "Compares Spark on Quorate with Spark on Redis and on Parquet.")
+    static final class Batch implements Runnable {
+        @CommandLine.Unmatched
+        @SuppressWarnings("UnusedVariable") // takes any arguments, so that the refusal names the real cause
+        private String[] arguments = {};
+
+        @Override
+        public void run() {
+            throw new UnsupportedOperationException("needs Apache Spark, which this installation does not contain:"
+                    + " run ./quorate bench batch in a checkout of Quorate");
+        }
     }
 
     /// `quorate bench parts`: the costs of the parts of a request.

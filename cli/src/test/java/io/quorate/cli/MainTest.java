@@ -94,6 +94,11 @@ class MainTest {
     }
 
     @Test
+    void theBatchBenchmarkWithoutSparkSaysWhereItRuns() {
+        assertThat(run("bench", "batch", "--rows", "5").err()).contains("needs Apache Spark", "./quorate bench batch");
+    }
+
+    @Test
     void theDoctorReportsOnALogAndDrawsIt(@TempDir Path folder) throws IOException {
         String events = """
                 {"Event":"SparkListenerApplicationStart","App Name":"nightly","Timestamp":1000}
