@@ -68,7 +68,8 @@ public final class BatchBench implements Callable<Integer> {
         try (var servers = new Servers(folder)) {
             // Redis does not sync while it is filled: only its reads are measured.
             int redisPort = servers.start(
-                    "redis", List.of(redis, "--bind", "127.0.0.1", "--port", "{port}", "--dir", "{data}", "--save", ""));
+                    "redis",
+                    List.of(redis, "--bind", "127.0.0.1", "--port", "{port}", "--dir", "{data}", "--save", ""));
             int port = servers.start(
                     "quorate",
                     List.of(launcher, "start", "--port", "{port}", "--data", "{data}", "--set", "admin-port=-1"));
@@ -77,7 +78,9 @@ public final class BatchBench implements Callable<Integer> {
                     .config("spark.ui.enabled", false)
                     .config("spark.driver.bindAddress", "127.0.0.1")
                     .config("spark.driver.host", "127.0.0.1")
-                    .config("spark.sql.warehouse.dir", servers.folder().resolve("warehouse").toString())
+                    .config(
+                            "spark.sql.warehouse.dir",
+                            servers.folder().resolve("warehouse").toString())
                     .getOrCreate()) {
                 Report report = new Comparison(spark, port, redisPort, servers.folder(), progress).run(rows, repeats);
                 spec.commandLine().getOut().println(report);

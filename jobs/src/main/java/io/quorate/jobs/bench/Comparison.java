@@ -78,7 +78,8 @@ final class Comparison {
             for (Source source : Source.values()) {
                 double seconds = seconds(() -> scan(source, digest));
                 say((round == 0 ? "warm-up" : "scan " + round) + ": " + source.title + ", " + Report.time(seconds));
-                if (round > 0) scans.computeIfAbsent(source, first -> new ArrayList<>()).add(seconds);
+                if (round > 0)
+                    scans.computeIfAbsent(source, first -> new ArrayList<>()).add(seconds);
             }
         }
         say("timing a client");
@@ -128,7 +129,9 @@ final class Comparison {
         List<Row> orders = Orders.make(spark, count).collectAsList();
         try (QuorateClient client = QuorateClient.connect("127.0.0.1:" + port)) {
             client.tables().create("single").orThrow();
-            return count / seconds(() -> orders.forEach(row -> client.write(Orders.write("single", row)).orThrow()));
+            return count
+                    / seconds(() -> orders.forEach(
+                            row -> client.write(Orders.write("single", row)).orThrow()));
         }
     }
 
@@ -141,7 +144,8 @@ final class Comparison {
             System.gc();
             long live = 0;
             for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-                if (pool.getType() == MemoryType.HEAP) live += pool.getCollectionUsage().getUsed();
+                if (pool.getType() == MemoryType.HEAP)
+                    live += pool.getCollectionUsage().getUsed();
             }
             most = Math.max(most, live);
         } while (!scans.isDone());

@@ -70,7 +70,8 @@ final class Probe implements AutoCloseable {
             var replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
             LongStream.Builder window = LongStream.builder();
             for (long count = 0; ; count++) {
-                byte[] request = ("HGET " + arguments[1] + random.nextLong(keyCount) + " status\r\n").getBytes(US_ASCII);
+                byte[] request =
+                        ("HGET " + arguments[1] + random.nextLong(keyCount) + " status\r\n").getBytes(US_ASCII);
                 long start = System.nanoTime();
                 socket.getOutputStream().write(request);
                 String head = replies.readLine();

@@ -61,15 +61,33 @@ record Report(
         TextTable client = new TextTable("a client's HGET", "p99, microseconds")
                 .add("alone", Figures.count(latencies.idle()))
                 .add("while Spark reads Parquet", Figures.count(latencies.busy()))
-                .add("while Spark scans the node, at " + rate(latencies.scanRate()) + " rows a second", Figures.count(latencies.scanning()));
+                .add(
+                        "while Spark scans the node, at " + rate(latencies.scanRate()) + " rows a second",
+                        Figures.count(latencies.scanning()));
         TextTable memory = new TextTable("scan of", "Spark's live heap")
                 .add(Figures.count(rows / 10, "row"), Figures.bytes(smallHeapBytes))
                 .add(Figures.count(rows, "row"), Figures.bytes(heapBytes));
         TextTable ratios = new TextTable("ratio", "times", "target", "")
-                .add("speed of a scan to the faster Redis", format("%.2f", speed()), "at least 3", verdict(speed() >= SPEED_MIN))
-                .add("time of a scan to Parquet", format("%.2f", median(Source.QUORATE) / median(Source.PARQUET)), "", "")
-                .add("p99 during a scan to p99 alone", format("%.2f", latency()), "at most 2", verdict(latency() <= LATENCY_MAX))
-                .add("heap for ten times the rows", format("%.2f", heap()), "at most 1.25", verdict(heap() <= HEAP_MAX));
+                .add(
+                        "speed of a scan to the faster Redis",
+                        format("%.2f", speed()),
+                        "at least 3",
+                        verdict(speed() >= SPEED_MIN))
+                .add(
+                        "time of a scan to Parquet",
+                        format("%.2f", median(Source.QUORATE) / median(Source.PARQUET)),
+                        "",
+                        "")
+                .add(
+                        "p99 during a scan to p99 alone",
+                        format("%.2f", latency()),
+                        "at most 2",
+                        verdict(latency() <= LATENCY_MAX))
+                .add(
+                        "heap for ten times the rows",
+                        format("%.2f", heap()),
+                        "at most 1.25",
+                        verdict(heap() <= HEAP_MAX));
         return String.join(
                 "\n\n",
                 Figures.count(rows) + " hashes of " + Orders.SCHEMA.length() + " fields on one node; " + versions,
@@ -78,7 +96,7 @@ record Report(
                 client.toString(),
                 memory.toString(),
                 ratios.toString(),
-                "Cassandra is not measured: its connector 3.5.1 is built for Spark 3.5, and there is none for Spark 4.");
+                "Cassandra is not measured: its connector 3.5.1 is for Spark 3.5, and there is none for Spark 4.");
     }
 
     private double speed() {
@@ -94,7 +112,8 @@ record Report(
     }
 
     private double median(Source source) {
-        List<Double> sorted = scans.getOrDefault(source, List.of()).stream().sorted().toList();
+        List<Double> sorted =
+                scans.getOrDefault(source, List.of()).stream().sorted().toList();
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 

@@ -45,7 +45,8 @@ final class Servers implements AutoCloseable {
                 .map(word -> word.replace("{port}", Integer.toString(port)).replace("{data}", data.toString()))
                 .toList());
         builder.environment().remove("QUORATE_JAVA_OPTS"); // they are Spark's
-        Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process =
+                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         processes.add(process);
         long start = System.nanoTime();
         while (!serves(port)) {
