@@ -36,4 +36,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The tests are too short for the optimizing compiler to pay off. -->
+          <argLine>-Xmx768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${quorate.jvm.flags}</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +100,22 @@ class QuorateClientTest {
         } catch (IOException failed) {
             throw new IllegalStateException(failed);
         }
+    }
+
+    @Test
+    void aJobWaitsForCompletenessAndLearnsHowLateItsRowsWere() {
+        client.tables().create("events").orThrow();
+        client.write("HSET", "events:1", "at", "2020-01-02T03:04:05Z").orThrow();
+        Instant written = Instant.now();
+
+        assertThat(client.awaitComplete("events", written, Duration.ofSeconds(30))
+                        .covers(written))
+                .isTrue();
+        assertThatThrownBy(() -> client.awaitComplete("events", written.plus(Duration.ofDays(1)), Duration.ZERO))
+                .hasMessageContaining("table 'events' is not complete up to");
+        Lateness lateness = client.lateness("events", "at");
+        assertThat(lateness.max()).isGreaterThan(Duration.ofDays(365));
+        assertThat(lateness.days()).map(Lateness.Day::day).containsExactly(LocalDate.of(2020, 1, 2));
     }
 
     @Test
