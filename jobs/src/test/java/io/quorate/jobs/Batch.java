@@ -15,6 +15,7 @@ record Batch(int status, String out, String err) {
                 .config("spark.ui.enabled", false)
                 .config("spark.driver.bindAddress", "127.0.0.1")
                 .config("spark.driver.host", "127.0.0.1")
+                .config("spark.sql.warehouse.dir", System.getProperty("java.io.tmpdir"))
                 .getOrCreate();
         var out = new StringWriter();
         var err = new StringWriter();

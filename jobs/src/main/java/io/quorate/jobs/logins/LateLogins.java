@@ -72,9 +72,10 @@ final class LateLogins {
             reader.awaitComplete(TABLE, cutOff, Duration.ofSeconds(1));
             throw new Refusal("the watermark has passed writes that n3 lacks");
         } catch (QuorateException incomplete) {
-            line(
-                    "with the watermark",
-                    "no count: " + String.valueOf(incomplete.getMessage()).replaceFirst("; .*", "; ..."));
+            String reason = String.valueOf(incomplete.getMessage())
+                    .replaceFirst(".*, and it waits", "it waits")
+                    .replaceFirst("; .*", "; ...");
+            line("with the watermark", "no count: " + reason);
         }
         cluster.command("heal");
         verdict("the same, once n3 is back", users(job.update(run, cutOff, PATIENCE), yesterday), truth);

@@ -1,5 +1,8 @@
 package io.quorate.jobs.query;
 
+import static org.apache.spark.sql.functions.count;
+import static org.apache.spark.sql.functions.lit;
+
 import io.quorate.jobs.files.Cells;
 import io.quorate.jobs.files.OutputFile;
 import io.quorate.jobs.run.Bounds;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Observation;
 import org.apache.spark.sql.Row;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,7 +68,7 @@ public final class SqlCommand implements Callable<Integer> {
     private SparkOptions spark;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         checkOptions();
         OutputFile file = output == null ? null : new OutputFile(output, overwrites);
         if (into != null) inputs.store.connect().close(); // fails before the work, not after it
@@ -73,7 +77,7 @@ public final class SqlCommand implements Callable<Integer> {
             Dataset<Row> rows = Query.rows(query, run.spark(), sources);
             sources.refuseUnusedOptions();
             if (file != null) run.report(file.write(rows, run).line());
-            else if (into != null) run.report(store(rows, into, Objects.requireNonNull(keyColumn), run));
+            else if (into != null) run.report(store(rows, into, Objects.requireNonNull(keyColumn)));
             else run.report(show(rows, run));
         }
         return 0;
@@ -92,16 +96,18 @@ public final class SqlCommand implements Callable<Integer> {
         if (isWrong) throw new ParameterException(spec.commandLine(), message);
     }
 
-    private String store(Dataset<Row> rows, String table, String key, Run run) {
-        Figures before = run.figures();
-        rows.write()
+    private String store(Dataset<Row> rows, String table, String key) throws InterruptedException {
+        var observed = new Observation();
+        rows.observe(observed, count(lit(1)).as("rows"))
+                .write()
                 .format("quorate")
                 .options(inputs.store.forConnector())
                 .option("table", table)
                 .option("key-column", key)
                 .mode(overwrites ? "overwrite" : "append")
                 .save();
-        return Figures.count(run.figures().minus(before).writtenRows(), "row") + " written to table " + table;
+        long written = (Long) observed.getAsJava().getOrDefault("rows", 0L);
+        return Figures.count(written, "row") + " written to table " + table;
     }
 
     private String show(Dataset<Row> rows, Run run) {

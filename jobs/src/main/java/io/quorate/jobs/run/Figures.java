@@ -9,7 +9,7 @@ import java.util.Locale;
 /// @param shuffledRows rows that tasks wrote for other tasks
 /// @param shuffledBytes their bytes, compressed
 /// @param broadcastBytes size in memory of the tables that joins sent to each executor
-/// @param writtenRows rows written to files and tables
+/// @param writtenRows rows written to files
 /// @param nanos time on the wall clock
 public record Figures(
         long readRows,

@@ -61,6 +61,8 @@ public final class SparkOptions {
                 .set("spark.ui.showConsoleProgress", "false")
                 .set("spark.sql.session.timeZone", "UTC")
                 .set("spark.sql.datetime.java8API.enabled", "true")
+                // No job writes there, but Spark would create the folder in the working folder.
+                .set("spark.sql.warehouse.dir", System.getProperty("java.io.tmpdir"))
                 // Spark's own readers of CSV and JSON take a malformed row for an empty row.
                 .set("spark.sql.runSQLOnFiles", "false")
                 // Hadoop does not count the bytes of vectored reads.
@@ -73,7 +75,8 @@ public final class SparkOptions {
         if (eventLog != null) {
             if (Files.isRegularFile(eventLog)) throw new Refusal("--event-log " + eventLog + ": is no folder");
             Files.createDirectories(eventLog);
-            conf.set("spark.eventLog.enabled", "true").set("spark.eventLog.dir", "file:" + eventLog.toAbsolutePath());
+            conf.set("spark.eventLog.enabled", "true")
+                    .set("spark.eventLog.dir", eventLog.toUri().toString());
         }
         settings.forEach(conf::set);
         return conf;

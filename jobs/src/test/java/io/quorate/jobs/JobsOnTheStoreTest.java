@@ -1,0 +1,100 @@
+package io.quorate.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.server.QuorateCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The jobs that read and write tables.
+class JobsOnTheStoreTest {
+    private static QuorateCluster cluster;
+    private static QuorateClient client;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        cluster = QuorateCluster.start(1, folder);
+        client = QuorateClient.connect(address());
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void sqlWritesATableAndReadsIt() {
+        String squares = "SELECT id, id * id AS square FROM range(%d)";
+        assertThat(run("sql", squares.formatted(5), "--into", "squares", "--key-column", "id")
+                        .err())
+                .startsWith("5 rows written to table squares");
+        assertThat(run("sql", squares.formatted(4), "--into", "squares", "--key-column", "id", "--overwrite")
+                        .status())
+                .isZero();
+        client.write("HSET", "cart:1", "square", 9).orThrow();
+        assertThat(run(
+                                "sql",
+                                "SELECT count(*) AS n, max(c.square) AS m FROM squares LEFT JOIN 'cart:*' c USING (square)")
+                        .lines())
+                .containsExactly("n m", "4 9");
+        assertThat(run("sql", "SELECT * FROM sqares").refusal()).contains("there is no table 'sqares'", "squares");
+    }
+
+    @Test
+    void activeUsersCountsOnlyTheDaysThatChanged() {
+        client.tables().create("logins").orThrow();
+        logIn(1, "ann", "2026-03-01T10:00:00Z");
+        logIn(2, "ann", "2026-03-01T23:59:59Z");
+        logIn(3, "ann", "2026-03-02T00:00:00Z");
+        logIn(4, "bob", "2026-03-03T08:00:00Z");
+        assertThat(activeUsers("user").lines())
+                .endsWith("2026-03-01 1 counted", "2026-03-02 1 counted", "2026-03-03 1 counted");
+
+        logIn(5, "bob", "2026-03-01T23:59:00Z");
+        client.write("DEL", "logins:4").orThrow();
+        assertThat(activeUsers("user").lines())
+                .containsExactly("day users this run", "2026-03-01 2 counted", "2026-03-02 1 unchanged");
+        assertThat(client.read("HGET", "active_users:2026-03-01", "users").text())
+                .isEqualTo("2");
+        assertThat(client.read("EXISTS", "active_users:2026-03-03").number()).isZero();
+        assertThat(activeUsers("name").refusal()).contains("has rows of another job");
+    }
+
+    /// Starts `quorate dev`, so the module `cli` must have been built.
+    @Test
+    void lateLoginsAreMissedWithoutTheWatermarkAndTheLookBack() {
+        System.setProperty("quorate.launcher", System.getProperty("quorate.root") + "/quorate");
+        List<String> lines = Batch.run("active-users").lines();
+        assertThat(lines)
+                .containsSubsequence(
+                        "its own copy, no watermark 1,000 users: wrong, 40 missing",
+                        "the same, once n3 is back 1,040 users: right",
+                        "the stored report 1,000 users: wrong, 25 missing",
+                        "look-back, 1 of 3 days 1,025 users: right");
+        assertThat(lines).anyMatch(line -> line.startsWith("with the watermark no count: "));
+    }
+
+    private static Batch activeUsers(String field) {
+        return run("active-users", "logins", "--event-time", "time", "--user-column", field);
+    }
+
+    private static void logIn(int id, String user, String time) {
+        client.write("HSET", "logins:" + id, "user", user, "time", time).orThrow();
+    }
+
+    private static Batch run(String... arguments) {
+        return Batch.run(Stream.concat(Stream.of(arguments), Stream.of("--address", address()))
+                .toArray(String[]::new));
+    }
+
+    private static String address() {
+        return "127.0.0.1:" + cluster.port(0);
+    }
+}
