@@ -32,6 +32,7 @@
     <module>cli</module>
     <module>jobs</module>
     <module>examples/packages/java</module>
+    <module>examples/daily-report</module>
   </modules>
 
   <properties>

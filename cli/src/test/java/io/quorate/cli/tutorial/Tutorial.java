@@ -11,6 +11,8 @@ import java.util.List;
 final class Tutorial {
     private static final String INDENT = "    ";
     private static final String PROMPT = "$ ";
+    /// The last section needs Spark, so a test of examples/daily-report plays it.
+    private static final String ON_SPARK = "## The daily report";
 
     /// A command.
     ///
@@ -24,7 +26,7 @@ final class Tutorial {
         List<Step> steps = new ArrayList<>();
         List<String> lines = Files.readAllLines(document);
         boolean isOutput = false;
-        for (int i = 0; i < lines.size(); i++) {
+        for (int i = 0; i < lines.size() && !lines.get(i).equals(ON_SPARK); i++) {
             String line = lines.get(i);
             if (!line.startsWith(INDENT)) {
                 isOutput = false;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Runs every command of docs/tutorial.md, and compares the output.
+/// Runs the commands of docs/tutorial.md that need no Spark, and compares the output.
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class TutorialTest {
     private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs", "tutorial.md");
