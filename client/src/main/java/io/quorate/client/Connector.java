@@ -11,6 +11,7 @@ import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +76,9 @@ final class Connector implements AutoCloseable {
             return new Connection(address, lettuce.connect(ByteArrayCodec.INSTANCE, uri.build()), settings.timeout());
         } catch (RedisException failed) {
             Throwable cause = Connection.rootOf(failed);
+            if (cause instanceof NotSslRecordException) {
+                throw new QuorateException(address + ": tls is set, but this port does not speak TLS", false);
+            }
             String reason = Connection.reasonOf(failed);
             boolean isRefused = cause instanceof RedisCommandExecutionException && !Outcomes.isTransient(reason);
             throw new QuorateException(address + ": " + reason, !isRefused);

@@ -7,6 +7,7 @@ import io.quorate.server.Node;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -65,5 +66,11 @@ class SingleNodeBulkReadTest extends BulkReadContract {
                 .isInstanceOfSatisfying(
                         QuorateException.class,
                         failed -> assertThat(failed.isTransient()).isFalse());
+    }
+
+    @Test
+    void tlsToAPortThatDoesNotSpeakItFailsWithTheAddress() {
+        assertThatThrownBy(() -> QuorateClient.connect(otherNode().withTls(true).withTimeout(Duration.ofSeconds(1))))
+                .hasMessageStartingWith("cannot connect to 127.0.0.1:" + node.port());
     }
 }
