@@ -75,8 +75,8 @@ public abstract class OrderedStoreContract {
 
     @Test
     void aPrefixScanReadsThePrefixAndTheLengthOfARow() {
-        apply(1, put("a", "0123456789abcdefghijklmnopqrs"), put("b", "1"), put("c", ""));
-        assertThat(prefix("a")).containsExactly("0123456789abcdefghijklmno of 29");
+        apply(1, put("a", "0123456789abcdefghijklmnopqrstuvwxyz."), put("b", "1"), put("c", ""));
+        assertThat(prefix("a")).containsExactly("0123456789abcdefghijklmnopqrstuvw of 37");
         assertThat(prefix("b")).containsExactly("1 of 1");
         assertThat(prefix("c")).containsExactly(" of 0");
         assertThat(prefix("d")).isEmpty();
@@ -152,16 +152,16 @@ public abstract class OrderedStoreContract {
                 put("a", "row"),
                 put("b", "key"),
                 put("c", "nothing"),
-                put("d", "prefix of everything there is"),
+                put("d", "prefix of everything there is, or was"),
                 put("e", "prefix"));
         Scan.Filter byValue = (key, value) -> switch (text(value)) {
             case "row" -> Scan.Keep.ROW;
             case "key" -> Scan.Keep.KEY;
-            case "prefix", "prefix of everything there is" -> Scan.Keep.PREFIX;
+            case "prefix", "prefix of everything there is, or was" -> Scan.Keep.PREFIX;
             default -> Scan.Keep.NOTHING;
         };
         assertThat(texts(scan(new Scan(key("a"), key("z"), Scan.UNBOUNDED, byValue))))
-                .containsExactly("a=row", "b=", "d=prefix of everything ther", "e=prefix");
+                .containsExactly("a=row", "b=", "d=prefix of everything there is, or", "e=prefix");
     }
 
     @Test
