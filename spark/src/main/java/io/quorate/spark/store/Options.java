@@ -49,6 +49,10 @@ public record Options(
     ///
     /// @throws IllegalArgumentException if an option is unknown, malformed or missing, or contradicts another
     public static Options of(Map<String, String> given) {
+        // Spark's catalog passes the options of a table under this prefix.
+        check(
+                !given.containsKey("option.address"),
+                "CREATE TABLE is not supported: use CREATE TEMPORARY VIEW ... USING quorate");
         given.forEach((name, value) -> {
             check(NAMES.contains(name), "unknown option '" + name + "' (known: " + String.join(", ", NAMES) + ")");
             check(value != null && !value.isEmpty(), "option '" + name + "' is empty");

@@ -16,6 +16,7 @@ class OptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             table=t keycolumn=id                   | unknown option 'keycolumn'
+            table=t option.address=h:1             | use CREATE TEMPORARY VIEW
             row=hash                               | option 'table' or 'keys' is missing
             table=t keys=t:*                       | contradict each other
             table=t:*                              | a pattern belongs in keys
