@@ -49,7 +49,8 @@ class WriteTest {
             assertThatThrownBy(job::get).isNotNull();
             assertThat(wire.isTripped()).isTrue();
         }
-        assertThat(rig.keys("killed:*")).hasSizeBetween(2001, 2999);
+        assertThat(rig.keys("killed:*")).contains("killed:0").hasSizeBetween(2000, 2999);
+        assertThat(rig.keys("killed:100?")).anyMatch(key -> rig.hash(key).containsValue("new"));
         assertThat(rig.keys("_spark-staging:*")).isNotEmpty();
 
         rig.writer(sql, "killed").save();
