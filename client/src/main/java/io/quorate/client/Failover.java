@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection to the first of several addresses that answers, and to the next one when it breaks. Thread-safe.
 final class Failover implements AutoCloseable {
-    /// Pauses between the attempts of a read. They add up to more than an election takes.
-    private static final List<Integer> PAUSES_MILLIS = List.of(0, 50, 200, 500, 1_000, 2_000, 3_000);
+    /// Pauses between the attempts of a read. The last one is repeated until the time is over.
+    private static final List<Integer> PAUSES_MILLIS = List.of(0, 50, 200, 500, 1_000);
 
     private final Connector connector;
     private final List<String> addresses;
@@ -58,7 +58,7 @@ final class Failover implements AutoCloseable {
     /// Sends requests that write nothing, and repeats them at the next address after a failure that may pass.
     ///
     /// @return no errors
-    /// @throws QuorateException if a request is refused, or the attempts or the time are used up
+    /// @throws QuorateException if a request is refused, or the time is used up
     List<Reply> read(List<Request> requests) {
         long start = System.nanoTime();
         for (int attempt = 0; ; attempt++) {
@@ -69,8 +69,8 @@ final class Failover implements AutoCloseable {
                 boolean isLate = attempt + 1 >= addresses.size()
                         && System.nanoTime() - start
                                 > connector.settings().timeout().toNanos();
-                if (!failed.isTransient() || isLate || attempt == PAUSES_MILLIS.size()) throw failed;
-                pause(Duration.ofMillis(PAUSES_MILLIS.get(attempt)));
+                if (!failed.isTransient() || isLate) throw failed;
+                pause(Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1))));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The meaning of replies to writes (docs/guarantees.md).
 final class Outcomes {
@@ -11,8 +12,11 @@ final class Outcomes {
 
     private static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "FCALL");
 
-    /// Errors with which a script is refused before it runs.
-    private static final Set<String> BEFORE_SCRIPTS = Set.of("NOSCRIPT", "CROSSSLOT", "NOAUTH");
+    /// Errors with which a node refuses a script before it runs. The code alone proves nothing: a script may answer
+    /// with any error, after it has written.
+    private static final Pattern BEFORE_SCRIPTS = Pattern.compile(
+            "(TRYAGAIN|CLUSTERDOWN|NOQUORUM|OVERLOADED|MISCONF) .*nothing was (done|written).*|MOVED \\d+ \\S+"
+                    + "|(BUSY Redis is busy|LOADING Quorate|NOSCRIPT No matching|CROSSSLOT Keys|NOAUTH Authentication).*");
 
     private Outcomes() {}
 
@@ -20,10 +24,10 @@ final class Outcomes {
         if (reply.error().isEmpty()) return new Outcome.Applied(reply);
         String error = reply.error().get();
         if (isUncertain(error)) return new Outcome.Uncertain(error);
-        if (isTransient(error)) return new Outcome.NotApplied(error, true);
         // A script that fails keeps what it has written until then.
-        boolean mayHaveWritten = SCRIPTS.contains(request.command()) && !BEFORE_SCRIPTS.contains(codeOf(error));
-        return mayHaveWritten ? new Outcome.Uncertain(error) : new Outcome.NotApplied(error, false);
+        boolean mayHaveWritten = SCRIPTS.contains(request.modifiedCommand())
+                && !BEFORE_SCRIPTS.matcher(error).matches();
+        return mayHaveWritten ? new Outcome.Uncertain(error) : new Outcome.NotApplied(error, isTransient(error));
     }
 
     /// @param replies those of `MULTI`, of each command, and of `EXEC`

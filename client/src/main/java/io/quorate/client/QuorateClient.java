@@ -115,7 +115,13 @@ public final class QuorateClient implements AutoCloseable {
     public Watermark awaitComplete(String table, Instant instant, Duration timeout) {
         long start = System.nanoTime();
         while (true) {
-            Watermark watermark = watermark(table);
+            Watermark watermark;
+            try {
+                watermark = watermark(table);
+            } catch (QuorateException failed) {
+                if (!failed.isTransient() || System.nanoTime() - start >= timeout.toNanos()) throw failed;
+                continue; // the read has paused between its attempts
+            }
             if (watermark.covers(instant)) return watermark;
             Duration left = timeout.minusNanos(System.nanoTime() - start);
             if (left.isNegative() || left.isZero()) {

@@ -50,6 +50,18 @@ public final class Request {
         return new String(words[0], UTF_8);
     }
 
+    /// The name of the command behind `AT level` and `WITHRECEIPT`, in capitals; empty if there is none.
+    String modifiedCommand() {
+        int place = 0;
+        while (place < words.length) {
+            String word = new String(words[place], UTF_8).toUpperCase(Locale.ROOT);
+            if (word.equals("AT")) place += 2;
+            else if (word.equals("WITHRECEIPT")) place++;
+            else return word;
+        }
+        return "";
+    }
+
     /// The first argument in capitals; empty if there is none.
     String subcommand() {
         return words.length < 2 ? "" : new String(words[1], UTF_8).toUpperCase(Locale.ROOT);

@@ -70,6 +70,15 @@ class QuorateClientTest {
     }
 
     @Test
+    void aScriptsOwnErrorIsUncertainWhateverItsCode() {
+        String script = "redis.call('INCR', KEYS[1]) return redis.error_reply('BUSY locked')";
+        assertThat(client.write("EVAL", script, 1, "locked")).isInstanceOf(Outcome.Uncertain.class);
+        assertThat(client.write("WITHRECEIPT", "EVAL", script, 1, "locked")).isInstanceOf(Outcome.Uncertain.class);
+        assertThat(client.write("EVALSHA", "0".repeat(40), 1, "locked")).isInstanceOf(Outcome.NotApplied.class);
+        assertThat(client.read("GET", "locked").number()).isEqualTo(2);
+    }
+
+    @Test
     void aWriteWhoseReplyIsLostIsUncertainAndIsNotSentAgain() throws Exception {
         try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var relay = CompletableFuture.runAsync(() -> relayUntil(proxy, ":1\r\n"));
