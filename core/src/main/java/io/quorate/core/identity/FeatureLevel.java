@@ -10,7 +10,7 @@ package io.quorate.core.identity;
 /// | --- | --- | --- |
 /// | 0 | the first release, which publishes none | |
 /// | 1 | the second | the level itself, and changes that need one |
-/// | 2 | the third | watermarks, rows with the time of their arrival, bulk reads |
+/// | 2 | the second, with batch work | watermarks, rows with the time of their arrival, bulk reads |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -19,7 +19,7 @@ public final class FeatureLevel {
     /// The level of nodes that publish none.
     public static final int FIRST = 0;
 
-    /// The level of this program. Raised by one with the first addition after a release.
+    /// The level of this program. Raised by one with the first addition once clusters may run with it.
     public static final int NEWEST = 2;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.

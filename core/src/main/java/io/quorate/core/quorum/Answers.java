@@ -14,17 +14,23 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Answers the questions of other replicas from this node's copy.
 final class Answers {
     private static final String CHANGED = "the replica set has changed";
     private static final String UNKNOWN = "the change of the replica set is not known here yet";
+    /// Time between two looks at writes that are under way.
+    private static final long LOOK_NANOS = 5_000_000;
 
     private final Site site;
     private final Ranges ranges;
+    private final Supplier<List<Spread>> open;
 
-    Answers(Site site, Ranges ranges) {
+    /// @param open the rows that are on their way to other replicas
+    Answers(Site site, Ranges ranges, Supplier<List<Spread>> open) {
+        this.open = open;
         this.site = site;
         this.ranges = ranges;
     }
@@ -73,7 +79,10 @@ final class Answers {
                     then.accept(new Reply.Refused("the process has ended"));
                 }
             }
-            case Ask.Now _ -> then.accept(new Reply.Time(site.stamps.next().time()));
+            case Ask.Now _ ->
+                afterWrites(
+                        open.get(),
+                        () -> then.accept(new Reply.Time(site.stamps.next().time())));
             case Ask.Closed(long time) -> {
                 site.closed(time);
                 then.accept(done());
@@ -107,6 +116,12 @@ final class Answers {
                         refused.accept(new Reply.Refused(why));
                     }
                 });
+    }
+
+    private void afterWrites(List<Spread> writes, Runnable then) {
+        List<Spread> left = writes.stream().filter(write -> !write.isDone()).toList();
+        if (left.isEmpty()) then.run();
+        else site.env.schedule(LOOK_NANOS, () -> afterWrites(left, then));
     }
 
     private void compare(long digest, Consumer<Reply> then) {

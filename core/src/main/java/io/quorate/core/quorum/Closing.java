@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Closing {
     /// Longest time that a caller waits. The round goes on without it.
     private static final long PATIENCE_NANOS = 2_000_000_000L;
-    /// Time that the rows of clients' writes have to arrive, before they are refused as too old.
+    /// Time that rows have to reach the replicas which no client waits for, before they are refused as too old.
     private static final long GRACE_NANOS = 200_000_000;
 
     private static final class Caller {
@@ -94,7 +94,7 @@ final class Closing {
         round = its;
         Runnable done = () -> closed(nodes, its.time());
         Runnable again = site.rules.hold(Rule.WATERMARK_INCLUDES_LATE_ROWS) ? () -> its.share(done) : done;
-        Runnable forget = () -> site.env.schedule(GRACE_NANOS, () -> its.forget(again));
+        Runnable forget = () -> site.env.schedule(GRACE_NANOS, () -> its.awaitWrites(() -> its.forget(again)));
         its.followSlowest(() -> its.promise(() -> its.share(forget)));
     }
 

@@ -78,7 +78,8 @@ public sealed interface QuorumMessage {
         /// Every replica has everything stamped at or below a time: what is removed may be forgotten.
         record Forget(long stable) implements Ask {}
 
-        /// Asks for a time above all that the receiver has promised.
+        /// Asks for a time above all that the receiver has promised. Answered once the clients' writes that it has
+        /// under way have ended.
         record Now() implements Ask {}
 
         /// A time is closed: see [ClosedTime].

@@ -76,7 +76,7 @@ public final class QuorumReplica {
         var rows = new OwnRows(copy, new Leaves(firstSlot, slotCount), rules, concurrent, env);
         site = new Site(self, env, config, rules, stamps, rows, seats);
         ranges = new Ranges(env, rows);
-        answers = new Answers(site, ranges);
+        answers = new Answers(site, ranges, () -> open);
         site.answers(answers);
         site.uninformed(true);
         site.staleness.terms(readers, writers);

@@ -89,6 +89,17 @@ final class Round {
         compare(() -> compare(() -> each(node -> new Ask.Sync(time, starts.getOrDefault(node, 0L)), then)));
     }
 
+    /// Waits for the clients' writes that replicas have under way, which [#forget] would refuse.
+    void awaitWrites(Runnable then) {
+        inTurn(
+                nodes,
+                (node, next) -> site.ask(node, new Ask.Now(), reply -> {
+                    if (reply.isPresent() && reply.get() instanceof Reply.Time) next.run();
+                    else fail(reply);
+                }),
+                then);
+    }
+
     /// Has all replicas forget the removals up to T, and refuse rows that were sent before [#share].
     void forget(Runnable then) {
         each(_ -> new Ask.Forget(time), then);

@@ -116,8 +116,11 @@ final class Watermarks {
 
     /// On a single node, the command's own reply waits for the record.
     private Reply closeAlone(Execution execution) {
-        siteOf(Errors.quoted(execution.argument(1)));
-        return WatermarkCourse.reply(Math.min(closeIn(execution), env.wallMillis()), List.of());
+        String table = Errors.quoted(execution.argument(1));
+        TableSite site = siteOf(table);
+        long closed = Math.min(closeIn(execution), env.wallMillis());
+        execution.effect(() -> note(table, site, closed));
+        return WatermarkCourse.reply(Math.max(closed, note(table, site, 0)), List.of());
     }
 
     private TableSite siteOf(String table) {

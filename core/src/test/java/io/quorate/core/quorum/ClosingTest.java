@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +77,41 @@ class ClosingTest {
         replicas.pass(QuorumConfig.DEFAULT.forgetTime().toMillis());
         replicas.cutOff(3);
         assertThat(close(replicas, 2).time()).isGreaterThan(before);
+    }
+
+    @Test
+    void aSlowWriteIsNotRefusedBecauseOfARound() {
+        List<String> outcomes = new ArrayList<>();
+        Replicas.Member writer = replicas.member(2);
+        replicas.delays = (from, to) -> from.value() == 2 && to.value() == 3 ? 900_000_000 : Replicas.DELAY_NANOS;
+        writer.replica.write(
+                cells -> {
+                    writer.edits.set(cells, ROW, KEY, 0);
+                    return "done";
+                },
+                3,
+                new Answer<String>() {
+                    @Override
+                    public void done(String result, SortedSet<NodeId> holders) {
+                        outcomes.add(result);
+                    }
+
+                    @Override
+                    public void uncertain(String why) {
+                        outcomes.add(why);
+                    }
+
+                    @Override
+                    public void refused(String why) {
+                        outcomes.add(why);
+                    }
+                });
+        replicas.member(2)
+                .replica
+                .close(closed -> outcomes.add(closed.whyStill().orElse("closed")));
+        replicas.delays = (_, _) -> Replicas.DELAY_NANOS;
+        replicas.pass(4_000);
+        assertThat(outcomes).containsExactly("done", "closed");
     }
 
     @Test
