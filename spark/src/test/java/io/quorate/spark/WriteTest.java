@@ -31,6 +31,7 @@ class WriteTest {
     @Test
     void aJobThatWasKilledAndRunAgainLeavesTheSameResult() throws Exception {
         String sql = "select id, 'new' state from range(1000, 3000)";
+        rig.run("TABLE", "CREATE", "killed");
         rig.writer("select id, 'old' state, 1 gone from range(2000)", "killed").save();
 
         // The job dies while it replaces rows: nothing that it sends afterwards arrives, not even its clean-up.
@@ -62,8 +63,7 @@ class WriteTest {
     }
 
     @Test
-    void aSmallOverwriteOfOnePartitionIsOneTransaction() throws Exception {
-        rig.create("whole");
+    void aSmallOverwriteOfItsOwnTableIsOneTransaction() throws Exception {
         rig.writer("select id, 'old' state from range(300)", "whole").save();
         List<String> old = lines(rig.reader("whole").load());
 
@@ -87,6 +87,18 @@ class WriteTest {
         assertThat(lines(rig.reader("whole").load())).isEqualTo(old);
         rig.writer("select 1 id, 'new' state", "whole").save();
         assertThat(lines(rig.reader("whole").load())).containsExactly("1,1,new");
+    }
+
+    @Test
+    void aFieldThatTheKeyWouldHideIsReportedWithAGivenSchemaToo() {
+        rig.run("HSET", "hiding:7", "id", "A-991", "n", "1");
+        var reader = rig.reader()
+                .option("keys", "hiding:*")
+                .option("key-column", "id")
+                .schema("id string, n int");
+        assertThatThrownBy(() -> reader.load().collectAsList())
+                .hasStackTraceContaining("hiding:7")
+                .hasStackTraceContaining("differs from the key");
     }
 
     @Test

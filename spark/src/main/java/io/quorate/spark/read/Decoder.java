@@ -79,8 +79,7 @@ final class Decoder {
     /// The fields that nodes send, and the filters that they apply.
     ReadOptions request() {
         ReadOptions request = ReadOptions.ALL;
-        if (!wantsAllFields)
-            request = request.withFields(names.stream().filter(this::isField).toList());
+        if (!wantsAllFields) request = request.withFields(fieldsToRead());
         for (Condition condition : query.conditions()) {
             if (isForNodes(condition))
                 request = request.where(
@@ -93,6 +92,14 @@ final class Decoder {
                 && !isFiltered
                 && options.keys().table() != null;
         return isShort ? request.withPageKeys((int) Math.max(query.limit(), request.pageKeys() / 20)) : request;
+    }
+
+    /// The needed fields. Beside others also one that is named like the key column, which must not hide it.
+    private List<String> fieldsToRead() {
+        List<String> fields =
+                new ArrayList<>(names.stream().filter(this::isField).toList());
+        if (keyIndex >= 0 && !fields.isEmpty()) fields.add(options.keyColumn());
+        return fields;
     }
 
     /// Whether each hash and entry that a node sends for [#request] is a row of the result.
@@ -133,26 +140,30 @@ final class Decoder {
     /// Fills `raw`, and returns the name of a field that is not needed, if there is one.
     private @Nullable String load(Row row) {
         Arrays.fill(raw, null);
+        byte[] id = keyIndex < 0 ? null : Arrays.copyOfRange(row.key(), prefixBytes, row.key().length);
         String unknown = null;
-        if (row instanceof Row.Hash hash) unknown = load(hash.fields());
+        if (row instanceof Row.Hash hash) unknown = load(hash.fields(), id);
         if (row instanceof Row.Text text) {
             for (var member : Source.members(text).entrySet()) {
                 if (member.getValue().equals(Json.Literal.NULL)) continue;
+                if (id != null && member.getKey().equals(options.keyColumn()))
+                    KeyField.check(member.getKey(), id, member.getValue());
                 Integer index = indexes.get(member.getKey());
                 if (index != null) raw[index] = member.getValue();
                 else if (!member.getKey().equals(options.keyColumn())) unknown = member.getKey();
             }
         }
         if (row instanceof Row.Entry entry) {
-            unknown = load(entry.fields());
+            unknown = load(entry.fields(), id);
             if (idIndex >= 0) raw[idIndex] = entry.id().getBytes(UTF_8);
             if (timeIndex >= 0) raw[timeIndex] = timeOf(entry).toString().getBytes(UTF_8);
         }
-        if (keyIndex >= 0) raw[keyIndex] = Arrays.copyOfRange(row.key(), prefixBytes, row.key().length);
+        if (keyIndex >= 0) raw[keyIndex] = id;
         return unknown;
     }
 
-    private @Nullable String load(Fields fields) {
+    /// @param id the key without its prefix; null if the query does not need it
+    private @Nullable String load(Fields fields, byte @Nullable [] id) {
         if (!Arrays.deepEquals(fields.names(), lastNames)) {
             lastNames = fields.names();
             lastIndexes = new int[lastNames.length];
@@ -163,8 +174,10 @@ final class Decoder {
         }
         String unknown = null;
         for (int i = 0; i < lastIndexes.length; i++) {
-            if (lastIndexes[i] >= 0) raw[lastIndexes[i]] = fields.values()[i];
+            byte[] value = fields.values()[i];
+            if (lastIndexes[i] >= 0) raw[lastIndexes[i]] = value;
             else if (lastIndexes[i] == -1) unknown = new String(lastNames[i], UTF_8);
+            else if (id != null && value != null) KeyField.check(options.keyColumn(), id, value);
         }
         return unknown;
     }

@@ -16,7 +16,6 @@ import io.quorate.spark.store.RowKind;
 import io.quorate.spark.value.Json;
 import io.quorate.spark.value.Misfit;
 import io.quorate.spark.value.Shape;
-import io.quorate.spark.value.Values;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -116,7 +115,7 @@ public final class Sample {
                 String batch = options.batch();
                 if (batch != null && !new Json.Text(batch).equals(members.get(Names.BATCH))) return;
                 members.forEach((name, value) -> {
-                    if (name.equals(options.keyColumn())) checkIsKey(id, value);
+                    if (name.equals(options.keyColumn())) KeyField.check(options.keyColumn(), id, value);
                     else shapeOf(name).add(value);
                 });
             }
@@ -133,19 +132,8 @@ public final class Sample {
             byte[] value = row.values()[i];
             if (value == null) continue;
             if (!name.equals(options.keyColumn())) shapeOf(name).add(value);
-            else if (!Arrays.equals(id, value)) throw hiddenByKey();
+            else KeyField.check(name, id, value);
         }
-    }
-
-    private void checkIsKey(byte[] id, Json value) {
-        String text = String.valueOf(Values.fromJson(value, DataTypes.StringType, true));
-        boolean isBinaryKey = value.equals(Values.toJson(id, DataTypes.BinaryType));
-        if (!text.equals(new String(id, UTF_8)) && !isBinaryKey) throw hiddenByKey();
-    }
-
-    private Misfit hiddenByKey() {
-        return new Misfit("differs from the key, which would hide it; give key-column another name")
-                .in(options.keyColumn());
     }
 
     private Shape shapeOf(String name) {

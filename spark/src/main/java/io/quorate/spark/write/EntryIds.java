@@ -20,7 +20,13 @@ final class EntryIds {
                     entry -> entry.change().arguments().toArray(byte[][]::new),
                     (one, other) -> Arrays.compare(one, other, Arrays::compareUnsigned));
 
+    /// Bounds of the entries of one stream and millisecond, which are in memory together.
+    private static final int GROUP_ENTRIES_MAX = 200_000;
+
+    private static final long GROUP_BYTES_MAX = 64 << 20;
+
     private final Sink sink;
+    private long groupBytes;
     /// The entries of one stream and millisecond.
     private final List<Entry> group = new ArrayList<>();
 
@@ -42,6 +48,12 @@ final class EntryIds {
                 && !(id.startsWith(start) && id.substring(start.length()).matches("\\d{1,18}"))) {
             throw new IllegalArgumentException("key " + Misfit.quote(change.key()) + ": '" + id
                     + "' is no id for the time of its entry (must be " + start + "N)");
+        }
+        groupBytes += change.byteCount();
+        if (group.size() == GROUP_ENTRIES_MAX || !group.isEmpty() && groupBytes > GROUP_BYTES_MAX) {
+            throw new IllegalArgumentException("key " + Misfit.quote(change.key()) + ": more than " + GROUP_ENTRIES_MAX
+                    + " entries or " + (GROUP_BYTES_MAX >> 20) + " MiB have the millisecond " + micros / 1000
+                    + "; give event-time a column with finer times");
         }
         group.add(new Entry(change, micros, id.isEmpty() ? -1 : Long.parseLong(id.substring(start.length()))));
     }
@@ -65,5 +77,6 @@ final class EntryIds {
             sink.add(new Change(change.key(), arguments, List.of()));
         }
         group.clear();
+        groupBytes = 0;
     }
 }

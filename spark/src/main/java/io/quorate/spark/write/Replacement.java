@@ -57,13 +57,18 @@ final class Replacement {
     }
 
     void run() {
+        long stagedBytes = tasks.stream().mapToLong(Staged::byteCount).sum();
+        Target.create(client, options, isSmall(rowCount, stagedBytes));
         try (var stale = new KeyFiles(1)) {
             findStale(stale);
-            long byteCount = tasks.stream().mapToLong(Staged::byteCount).sum() + stale.byteCount();
-            boolean isSmall = rowCount + stale.keyCount() <= ATOMIC_ROWS_MAX && byteCount <= ATOMIC_BYTES_MAX;
+            boolean isSmall = isSmall(rowCount + stale.keyCount(), stagedBytes + stale.byteCount());
             if (!(isSmall && target.hasTransactions() && replaceAtOnce(stale))) replaceKeyByKey(stale);
         }
         Staging.clear(client, options);
+    }
+
+    private static boolean isSmall(long rowCount, long byteCount) {
+        return rowCount <= ATOMIC_ROWS_MAX && byteCount <= ATOMIC_BYTES_MAX;
     }
 
     /// Finds the old keys that have no new row.

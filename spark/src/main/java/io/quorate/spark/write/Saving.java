@@ -69,7 +69,9 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
     @Override
     public BatchWrite toBatch() {
         try (Lease lease = Lease.of(options)) {
-            return new Job(new TaskWriter.Factory(Target.prepare(lease.client(), options), schema, overwrites));
+            // An overwrite creates its table once it knows how many rows there are.
+            if (!overwrites) Target.create(lease.client(), options, false);
+            return new Job(new TaskWriter.Factory(Target.of(lease.client(), options), schema, overwrites));
         }
     }
 

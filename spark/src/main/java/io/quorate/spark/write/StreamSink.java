@@ -42,7 +42,11 @@ final class StreamSink implements Sink {
         }
         entries.add(entry);
         byteCount += entry.byteCount();
-        if (entries.size() >= ENTRIES_MAX || byteCount >= BYTES_MAX) finish();
+        if (isFull()) finish();
+    }
+
+    private boolean isFull() {
+        return entries.size() >= ENTRIES_MAX || byteCount >= BYTES_MAX;
     }
 
     @Override
@@ -52,7 +56,7 @@ final class StreamSink implements Sink {
         if (replaces && isFirstOfKey) requests.add(Request.of("DEL", key));
         int first = requests.size();
         for (Change entry : entries) requests.addAll(entry.requests(RowKind.STREAM, false));
-        List<Reply> replies = transaction(requests);
+        List<Reply> replies = first > 0 && isFull() ? deletion(requests) : transaction(requests);
         var refused = new ArrayList<Change>();
         for (int i = 0; i < entries.size(); i++) {
             String error = replies.get(first + i).error().orElse(null);
@@ -91,6 +95,18 @@ final class StreamSink implements Sink {
                         + ", and grows only at its end");
             }
         }
+    }
+
+    /// As [#transaction], for one that deletes a stream which gets more entries later. An uncertain attempt fails the
+    /// job: it could still arrive, and delete those.
+    private List<Reply> deletion(List<Request> requests) {
+        Outcome outcome = Writes.repeat(() -> {
+            Outcome attempt = client.transaction(requests);
+            if (attempt instanceof Outcome.Uncertain) throw Writes.failure(key, attempt);
+            return attempt;
+        });
+        if (outcome instanceof Outcome.Applied applied) return applied.reply().list();
+        throw Writes.failure(key, outcome);
     }
 
     private List<Reply> transaction(List<Request> requests) {

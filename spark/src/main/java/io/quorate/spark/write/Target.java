@@ -2,30 +2,31 @@ package io.quorate.spark.write;
 
 import io.quorate.client.Outcome;
 import io.quorate.client.QuorateClient;
-import io.quorate.spark.store.Keys;
 import io.quorate.spark.store.Options;
 import io.quorate.spark.store.RowKind;
 import java.io.Serializable;
-import java.util.List;
 
 /// The keys that a job writes, and the abilities of their table.
 ///
 /// @param hasTransactions false for a table without leaders
 record Target(Options options, boolean hasTransactions) implements Serializable {
-    /// Looks at the table, and creates it if it is missing.
-    static Target prepare(QuorateClient client, Options options) {
-        Keys keys = options.keys();
-        String table = keys.table();
-        List<String> tables = client.tables().list();
-        if (table != null && !tables.contains(table)) {
-            Outcome outcome = Writes.repeat(() -> client.tables().create(table));
-            tables = client.tables().list();
-            // No table can take keys that `default` has. Then the new rows join them there.
-            if (!tables.contains(table) && !Writes.describe(outcome).contains("default has keys")) {
-                throw new IllegalStateException("cannot create " + keys + ": " + Writes.describe(outcome));
-            }
+    /// Creates the table if it is missing.
+    ///
+    /// @param isWhole whether a new table gets a single partition, in which one transaction can replace all rows
+    static void create(QuorateClient client, Options options, boolean isWhole) {
+        String table = options.keys().table();
+        if (table == null || client.tables().list().contains(table)) return;
+        String[] its = isWhole ? new String[] {"partition=one"} : new String[0];
+        Outcome outcome = Writes.repeat(() -> client.tables().create(table, its));
+        // No table can take keys that `default` has. Then the new rows join them there.
+        if (!client.tables().list().contains(table) && !Writes.describe(outcome).contains("default has keys")) {
+            throw new IllegalStateException("cannot create " + options.keys() + ": " + Writes.describe(outcome));
         }
-        boolean hasTransactions = keys.among(tables).stream()
+    }
+
+    /// Looks at the tables that have the keys.
+    static Target of(QuorateClient client, Options options) {
+        boolean hasTransactions = options.keys().among(client.tables().list()).stream()
                 .noneMatch(
                         name -> "quorum".equals(client.tables().describe(name).get("replication")));
         return new Target(options, hasTransactions);
