@@ -67,7 +67,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The tests run too briefly for the optimizing compiler to pay off. -->
-          <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m @${maven.multiModuleProjectDirectory}/jobs/jvm.options</argLine>
+          <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m "@${maven.multiModuleProjectDirectory}/jobs/jvm.options"</argLine>
           <!-- Spark logs through Log4j. -->
           <classpathDependencyExcludes>org.slf4j:slf4j-jdk14</classpathDependencyExcludes>
         </configuration>

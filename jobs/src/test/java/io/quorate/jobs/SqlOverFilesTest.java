@@ -66,6 +66,7 @@ class SqlOverFilesTest {
         assertThat(refusal("SELECT c FROM '" + good + "'")).contains("`c` cannot be resolved", "`a`");
         assertThat(refusal("SELECT * FROM 'none.csv'")).contains("none.csv: no such file");
         assertThat(refusal("SELECT * FROM sales.csv")).contains("in quotes: 'sales.csv'");
+        assertThat(Batch.run("sql", "SELECT 1", "--master", "yarn").refusal()).contains("spark://HOST:PORT");
         assertThat(refusal("SELEC 1")).contains("Syntax error at or near 'SELEC'");
         assertThat(refusal("CREATE TABLE t AS SELECT 1")).contains("only queries can run");
         assertThat(Batch.run("sql", "SELECT 1", "--separator", ";").refusal()).contains("need a CSV file");

@@ -32,9 +32,8 @@ class StandardJobsTest {
         List<Double> shuffle = sizes(run.lines().get(1));
         List<Double> broadcast = sizes(run.lines().get(2));
         assertThat(shuffle.get(0)).isGreaterThan(500_000);
-        assertThat(shuffle.get(1)).isZero();
         assertThat(broadcast.get(0)).isLessThan(1_000);
-        assertThat(broadcast.get(1)).isPositive();
+        assertThat(broadcast.get(1)).isBetween(shuffle.get(1) + 100_000, shuffle.get(0));
         assertThat(run.err()).startsWith("20,000 joined rows");
     }
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 /// @param readBytes bytes from files and tables
 /// @param shuffledRows rows that tasks wrote for other tasks
 /// @param shuffledBytes their bytes, compressed
-/// @param broadcastBytes size in memory of the tables that joins sent to each executor
+/// @param broadcastBytes compressed bytes sent to each executor: the small sides of joins, and the code of tasks
 /// @param writtenRows rows written to files
 /// @param nanos time on the wall clock
 public record Figures(

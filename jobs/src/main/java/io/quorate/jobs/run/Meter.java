@@ -4,20 +4,15 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.spark.executor.TaskMetrics;
 import org.apache.spark.scheduler.SparkListener;
-import org.apache.spark.scheduler.SparkListenerEvent;
+import org.apache.spark.scheduler.SparkListenerBlockUpdated;
 import org.apache.spark.scheduler.SparkListenerStageSubmitted;
 import org.apache.spark.scheduler.SparkListenerTaskEnd;
-import org.apache.spark.sql.execution.SparkPlanInfo;
-import org.apache.spark.sql.execution.ui.SparkListenerDriverAccumUpdates;
-import org.apache.spark.sql.execution.ui.SparkListenerSQLAdaptiveExecutionUpdate;
-import org.apache.spark.sql.execution.ui.SparkListenerSQLExecutionStart;
-import scala.jdk.javaapi.CollectionConverters;
 
-/// Sums the figures of all tasks and broadcast joins. Thread-safe.
+/// Sums the figures of all tasks and broadcasts. Thread-safe.
 final class Meter extends SparkListener {
     private final long beganNanos = System.nanoTime();
-    /// The accumulators that hold the size of a broadcast table.
-    private final Set<Long> broadcastSizes = new HashSet<>();
+    /// The stored pieces of broadcasts. A piece that moves to disk is reported again.
+    private final Set<String> pieces = new HashSet<>();
 
     /// The stages that work on cached data, which Spark counts as input each time.
     private final Set<Integer> stagesOnCache = new HashSet<>();
@@ -59,25 +54,14 @@ final class Meter extends SparkListener {
         if (end.taskInfo().successful()) writtenRows += task.outputMetrics().recordsWritten();
     }
 
+    /// Counts the pieces of a broadcast as the driver stores them. The size in a join's own metrics is that of its
+    /// hash table in memory, which may be 64 MB for one row.
     @Override
-    public synchronized void onOtherEvent(SparkListenerEvent event) {
-        if (event instanceof SparkListenerSQLExecutionStart start) {
-            findBroadcasts(start.sparkPlanInfo());
-        } else if (event instanceof SparkListenerSQLAdaptiveExecutionUpdate update) {
-            findBroadcasts(update.sparkPlanInfo());
-        } else if (event instanceof SparkListenerDriverAccumUpdates updates) {
-            for (var update : CollectionConverters.asJava(updates.accumUpdates())) {
-                if (broadcastSizes.remove((Long) update._1())) broadcastBytes += (Long) update._2();
-            }
-        }
-    }
-
-    private void findBroadcasts(SparkPlanInfo plan) {
-        if (plan.nodeName().equals("BroadcastExchange")) {
-            for (var metric : CollectionConverters.asJava(plan.metrics())) {
-                if (metric.name().equals("data size")) broadcastSizes.add(metric.accumulatorId());
-            }
-        }
-        CollectionConverters.asJava(plan.children()).forEach(this::findBroadcasts);
+    public synchronized void onBlockUpdated(SparkListenerBlockUpdated updated) {
+        var block = updated.blockUpdatedInfo();
+        String name = block.blockId().name();
+        if (!block.blockId().isBroadcast() || !block.blockManagerId().isDriver()) return;
+        if (!block.storageLevel().isValid()) pieces.remove(name);
+        else if (pieces.add(name)) broadcastBytes += Math.max(block.memSize(), block.diskSize());
     }
 }

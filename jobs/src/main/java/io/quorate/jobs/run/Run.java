@@ -56,7 +56,11 @@ public final class Run implements AutoCloseable {
             long cores = spark.sparkContext().defaultParallelism();
             spark.conf().set(SHUFFLE_PARTITIONS, cores * PARTITIONS_PER_CORE);
         }
-        return new Run(spark, isFirst, command);
+        var run = new Run(spark, isFirst, command);
+        if (!options.isLocal()) {
+            run.note("submitted as " + spark.sparkContext().applicationId() + "; tasks wait for free executors");
+        }
+        return run;
     }
 
     public SparkSession spark() {

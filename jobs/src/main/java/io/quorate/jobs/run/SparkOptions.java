@@ -2,6 +2,9 @@ package io.quorate.jobs.run;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,6 +21,8 @@ public final class SparkOptions {
     private static final Pattern SHIPPED = Pattern.compile(
             "(quorate-|lettuce-|reactor-|reactive-streams-|redis-authx-|netty-(resolver|codec)-dns-|commons-csv-"
                     + "|picocli-).*\\.jar");
+
+    private static final int CONNECT_MILLIS = 10_000;
 
     @Option(
             names = "--master",
@@ -70,6 +75,7 @@ public final class SparkOptions {
         if (isLocal()) {
             conf.set("spark.driver.bindAddress", "127.0.0.1").set("spark.driver.host", "127.0.0.1");
         } else {
+            refuseSilentMaster();
             conf.setJars(shippedJars());
         }
         if (eventLog != null) {
@@ -80,6 +86,25 @@ public final class SparkOptions {
         }
         settings.forEach(conf::set);
         return conf;
+    }
+
+    /// Fails at once if no master listens. Spark itself tries for a minute, and then names no cause.
+    private void refuseSilentMaster() {
+        if (!master.matches("spark://[^,]+:\\d{1,5}(,[^,]+:\\d{1,5})*")) {
+            throw new Refusal("--master " + master + ": must be local[N], local[*] or spark://HOST:PORT");
+        }
+        String cause = "";
+        for (String address : master.substring("spark://".length()).split(",", -1)) {
+            int colon = address.lastIndexOf(':');
+            try (var socket = new Socket()) {
+                int port = Integer.parseInt(address.substring(colon + 1));
+                socket.connect(new InetSocketAddress(address.substring(0, colon), port), CONNECT_MILLIS);
+                return;
+            } catch (IOException failure) {
+                cause = failure instanceof UnknownHostException ? "unknown host" : String.valueOf(failure.getMessage());
+            }
+        }
+        throw new Refusal("--master " + master + ": no master answers: " + cause);
     }
 
     private static String[] shippedJars() {

@@ -77,9 +77,7 @@ public final class PageRankCommand implements Callable<Integer> {
             run.print(table.toString());
             run.report(Figures.count(ranks.length, "package") + " with " + Figures.count(rank.links(), "link") + ", "
                     + (rank.isStable() ? "stable" : "still changing") + " after "
-                    + Figures.count(rank.rounds(), "round") + " with "
-                    + Figures.bytes((long) Double.BYTES * ranks.length)
-                    + " of ranks to each executor");
+                    + Figures.count(rank.rounds(), "round"));
         }
         return 0;
     }
