@@ -41,7 +41,7 @@ class JobsOnTheStoreTest {
         client.write("HSET", "cart:1", "square", 9).orThrow();
         assertThat(run(
                                 "sql",
-                                "SELECT count(*) AS n, max(c.square) AS m FROM squares LEFT JOIN 'cart:*' c USING (square)")
+                                "SELECT count(*) AS n, max(c.square) AS m FROM squares LEFT JOIN 'cart:?' c USING (square)")
                         .lines())
                 .containsExactly("n m", "4 9");
         assertThat(run("sql", "SELECT * FROM sqares").refusal()).contains("there is no table 'sqares'", "squares");

@@ -28,6 +28,24 @@ class SqlOverFilesTest {
     }
 
     @Test
+    void numbersOfJsonKeepTheirDigits() throws IOException {
+        String file = write("n.json", "{\"n\": 12345678901234567.89}\n{\"n\": 1E+3}\n{\"n\": 7}\n{\"n\": NaN}");
+        assertThat(Batch.run("sql", "SELECT * FROM '" + file + "'").lines())
+                .containsExactly("n", "12345678901234567.89", "1000.00", "7.00", "NULL");
+    }
+
+    @Test
+    void parquetIsReadFromAllFoldersBelow() throws IOException {
+        Path deep = Files.createDirectory(folder.resolve("deep"));
+        for (Path each : new Path[] {folder, deep}) {
+            assertThat(Batch.run("sql", "SELECT 1 AS n", "--output", each + "/a.parquet")
+                            .status())
+                    .isZero();
+        }
+        assertThat(Batch.run("sql", "SELECT * FROM '" + folder + "'").lines()).containsExactly("n", "1", "1");
+    }
+
+    @Test
     void aFolderIsOneTable() throws IOException {
         write("1.csv", "day,total\n2026-12-19,1\n");
         write("2.csv", "day;total\n2026-12-20;2,5\n");
@@ -67,6 +85,7 @@ class SqlOverFilesTest {
         assertThat(refusal("SELECT * FROM 'none.csv'")).contains("none.csv: no such file");
         assertThat(refusal("SELECT * FROM sales.csv")).contains("in quotes: 'sales.csv'");
         assertThat(Batch.run("sql", "SELECT 1", "--master", "yarn").refusal()).contains("spark://HOST:PORT");
+        assertThat(refusal("SELECT * FROM 'a.csv', 'A.csv'")).contains("differs only in case");
         assertThat(refusal("SELEC 1")).contains("Syntax error at or near 'SELEC'");
         assertThat(refusal("CREATE TABLE t AS SELECT 1")).contains("only queries can run");
         assertThat(Batch.run("sql", "SELECT 1", "--separator", ";").refusal()).contains("need a CSV file");

@@ -66,12 +66,7 @@ public final class DataFiles {
     public Dataset<Row> table(String name) throws IOException {
         List<InputFile> files = list(name);
         Format format = format(files.get(0));
-        if (format == Format.PARQUET) {
-            Path path = Locations.of(name);
-            String pattern = system(path).exists(path) ? Locations.escaped(path) : path.toString();
-            // Without merging, the columns that the first file lacks would be left out.
-            return run.spark().read().option("mergeSchema", true).parquet(pattern);
-        }
+        if (format == Format.PARQUET) return parquet(name, files);
         for (InputFile file : files) {
             if (format(file) != format)
                 throw file.refusal("is no " + format + ", as " + files.get(0).name() + " is");
@@ -102,6 +97,24 @@ public final class DataFiles {
         }
     }
 
+    private Dataset<Row> parquet(String name, List<InputFile> files) throws IOException {
+        Path path = Locations.of(name);
+        // Folders such as day=2026-12-20 are columns. Spark looks into other folders only if it is told to.
+        boolean isPartitioned = files.stream()
+                .anyMatch(file -> file.path().depth() > path.depth() + 1
+                        && file.path().getParent().getName().contains("="));
+        Dataset<Row> rows = run.spark()
+                .read()
+                .option("recursiveFileLookup", !isPartitioned)
+                // Without merging, the columns that the first file lacks would be left out.
+                .option("mergeSchema", true)
+                .parquet(system(path).exists(path) ? Locations.escaped(path) : path.toString());
+        if (rows.inputFiles().length < files.size()) {
+            throw new Refusal(name + ": Spark would leave out some of its files: name each folder by itself");
+        }
+        return rows;
+    }
+
     private JavaRDD<Text> texts(List<InputFile> files) {
         hasReadText = true;
         String given = options.encoding;
@@ -121,6 +134,7 @@ public final class DataFiles {
         StructType schema = run.spark()
                 .read()
                 .option("mode", "FAILFAST")
+                .option("prefersDecimal", true) // a double would lose digits
                 .json(strings(surveyed))
                 .schema();
         if (schema.isEmpty()) throw new Refusal(name + ": has no rows with a field");

@@ -10,7 +10,9 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.math.BigDecimal;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +21,11 @@ final class JsonRows {
     /// Bounds the memory for a file that is one large object.
     private static final int ROW_CHARS_MAX = 64_000_000;
 
+    private static final Pattern LONG_EXPONENT = Pattern.compile("[eE][-+]?\\d{4}");
+
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN for a missing value
             .build();
 
     private final InputFile file;
@@ -74,8 +78,7 @@ final class JsonRows {
                 JsonToken token = parser.nextToken();
                 if (token.isStructStart()) depth++;
                 if (token.isStructEnd()) depth--;
-                // A number is copied as text, so that it keeps all its digits.
-                if (token.isNumeric()) copy.writeNumber(parser.getText());
+                if (token == JsonToken.VALUE_NUMBER_FLOAT) copyFraction(copy);
                 else copy.copyCurrentEvent(parser);
                 if (text.getBuffer().length() > ROW_CHARS_MAX) {
                     throw file.refusal(objectLine, "the object has over 64 million characters: write one for each row");
@@ -83,6 +86,20 @@ final class JsonRows {
             }
         }
         return text.toString();
+    }
+
+    /// Copies a number with all its digits, and without an exponent, with which Spark cannot infer a decimal.
+    private void copyFraction(JsonGenerator copy) throws IOException {
+        String text = parser.getText();
+        if (text.equals("NaN")) {
+            copy.writeNull();
+        } else if (parser.isNaN()
+                || LONG_EXPONENT.matcher(text).find()
+                || Double.isInfinite(Double.parseDouble(text))) {
+            throw file.refusal(line(), "the number " + InputFile.quote(text) + " is out of range");
+        } else {
+            copy.writeNumber(new BigDecimal(text).toPlainString());
+        }
     }
 
     private int line() {

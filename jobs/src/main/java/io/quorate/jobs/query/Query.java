@@ -38,6 +38,7 @@ final class Query {
                 if (!"TABLE_OR_VIEW_NOT_FOUND".equals(failure.getCondition())) throw refusal(failure);
                 String name = missingName(failure, spark);
                 if (!opened.add(name)) throw refusal(failure);
+                refuseOtherCase(name, sql);
                 sources.open(name).createOrReplaceTempView(inBackticks(name));
             }
         }
@@ -93,6 +94,16 @@ final class Query {
             throw new Refusal("put the name of a file in quotes: '" + String.join(".", parts) + "'");
         } catch (ParseException unexpected) {
             throw refusal(failure);
+        }
+    }
+
+    /// Spark ignores the case of names, and would read one input for both.
+    private static void refuseOtherCase(String name, String sql) {
+        String quoted = inBackticks(name);
+        Matcher same = Pattern.compile(Pattern.quote(quoted), Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                .matcher(sql);
+        if (same.results().anyMatch(found -> !found.group().equals(quoted))) {
+            throw new Refusal("a query cannot read both '" + name + "' and a name that differs only in case");
         }
     }
 

@@ -58,6 +58,6 @@ public final class Sources {
     }
 
     private static boolean isPattern(String name) {
-        return name.matches("[^/]*:(?!//).*\\*|[^./]*\\*");
+        return name.matches(".*[*?\\[].*") && name.matches("[^./]*(:(?!//).*)?");
     }
 }

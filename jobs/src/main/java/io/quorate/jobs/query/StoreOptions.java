@@ -48,12 +48,15 @@ public final class StoreOptions {
     /// @throws Refusal if no node answers
     public QuorateClient connect() {
         try {
-            return QuorateClient.connect(
-                    ClientSettings.of(address()).withLogin(user, password()).withTls(usesTls));
+            return QuorateClient.connect(settings());
         } catch (QuorateException failure) {
             if (address != null) throw failure;
             throw new Refusal(failure.getMessage() + " (start ./quorate dev, or name a node with --address)", failure);
         }
+    }
+
+    public ClientSettings settings() {
+        return ClientSettings.of(address()).withLogin(user, password()).withTls(usesTls);
     }
 
     /// The same, as options of the connector.

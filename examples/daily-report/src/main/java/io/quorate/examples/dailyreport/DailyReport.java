@@ -7,6 +7,7 @@ import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.sum;
 import static org.apache.spark.sql.functions.to_date;
 
+import io.quorate.client.ClientSettings;
 import io.quorate.client.Lateness;
 import io.quorate.client.QuorateClient;
 import java.time.Duration;
@@ -33,6 +34,8 @@ final class DailyReport {
     private static final String UNFINISHED = "unfinished";
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /// `LATENESS` reads the whole table, so it gets longer than other commands.
+    private static final Duration LATENESS_TIMEOUT = Duration.ofMinutes(30);
 
     private final SparkSession spark;
     private final QuorateClient client;
@@ -51,6 +54,7 @@ final class DailyReport {
     void update(Instant upTo, Consumer<String> progress) {
         // 1. Every order that was written up to that instant must be visible.
         client.awaitComplete("orders", upTo, PATIENCE);
+        createReportIfMissing();
 
         // 2. Orders of any day may have arrived since the last run. The digests say of which.
         LocalDate end = LocalDate.ofInstant(upTo, ZoneOffset.UTC);
@@ -64,6 +68,13 @@ final class DailyReport {
         // 3. Each changed day is replaced as a whole.
         if (!changed.isEmpty()) rewrite(changed, present, progress);
         progress.accept(changed.size() + " of " + days + " days written");
+    }
+
+    private void createReportIfMissing() {
+        if (client.tables().list().contains("report")) return;
+        client.write("DEL", DIGESTS).orThrow(); // those of a report that was dropped
+        // In one partition, one transaction replaces a day: readers see its old rows or its new rows.
+        client.tables().create("report", "partition=one").orThrow();
     }
 
     private void rewrite(SortedSet<LocalDate> days, SortedMap<LocalDate, String> before, Consumer<String> progress) {
@@ -109,7 +120,10 @@ final class DailyReport {
     }
 
     private SortedMap<LocalDate, String> presentDigests() {
-        Lateness lateness = client.lateness("orders", "time");
+        Lateness lateness;
+        try (var patient = QuorateClient.connect(ClientSettings.of(address).withTimeout(LATENESS_TIMEOUT))) {
+            lateness = patient.lateness("orders", "time");
+        }
         if (lateness.withoutEventTime() > 0) {
             throw new IllegalArgumentException(
                     "orders without a valid field 'time': " + lateness.withoutEventTime() + "; they belong to no day");

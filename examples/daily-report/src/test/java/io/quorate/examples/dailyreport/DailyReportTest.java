@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,6 +55,9 @@ class DailyReportTest {
         store.client().write("DEL", "orders:5").orThrow();
         assertThat(run()).containsExactly("2026-03-01 written", "2026-03-03 written", "2 of 4 days written");
         assertThat(report()).containsExactly("2026-03-01 pen 3 7.50", REPORT.get(2), REPORT.get(4));
+
+        store.client().tables().dropWithKeys("report").orThrow();
+        assertThat(run()).endsWith("3 of 3 days written");
     }
 
     @Test
@@ -60,9 +65,10 @@ class DailyReportTest {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), StuckRun.class.getName()));
         command.addAll(List.of(store.address(), UP_TO));
         Process job = new ProcessBuilder(command).redirectErrorStream(true).start();
+        CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(job::destroyForcibly); // ends a hang
         try (var output = job.inputReader(StandardCharsets.UTF_8)) {
             List<String> lines = new ArrayList<>();
             boolean hasBegun = output.lines().peek(lines::add).anyMatch("2026-03-01 written"::equals);
@@ -71,8 +77,9 @@ class DailyReportTest {
             job.destroyForcibly();
         }
         assertThat(job.waitFor()).isEqualTo(KILLED);
+        assertThat(report()).isEqualTo(REPORT.subList(0, 2));
 
-        assertThat(run()).doesNotContain("2026-03-01 written");
+        assertThat(run()).endsWith("3 of 4 days written");
         assertThat(report()).isEqualTo(REPORT);
     }
 
@@ -82,6 +89,18 @@ class DailyReportTest {
         assertThatThrownBy(this::run).hasStackTraceContaining("orders:8");
         order(8, "yesterday", "pen", "2");
         assertThatThrownBy(this::run).hasMessageContaining("without a valid field 'time'");
+    }
+
+    /// The job in a process of its own. It stands still after its first day, until it is killed.
+    static final class StuckRun {
+        private StuckRun() {}
+
+        public static void main(String[] args) {
+            Main.run(args, line -> {
+                System.out.println(line);
+                ProcessHandle.current().parent().orElseThrow().onExit().join();
+            });
+        }
     }
 
     private void order(int id, String time, String product, String total) {
