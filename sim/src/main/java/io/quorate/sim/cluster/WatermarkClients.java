@@ -57,6 +57,9 @@ final class WatermarkClients {
     /// Number of answers that waited for no partition that is silent.
     private int movedCount;
 
+    /// The last answer to `WATERMARK`.
+    private Reply last = Reply.NULL;
+
     WatermarkClients(ClusterRun<TableProcess> run) {
         this.run = run;
         chance = run.chance().split();
@@ -134,6 +137,7 @@ final class WatermarkClients {
     }
 
     private void take(Reply reply) {
+        last = reply;
         if (!(reply instanceof Reply.Pairs(List<Reply> pairs))) return;
         watermarkMillis = Math.max(watermarkMillis, Replies.number(pairs.get(3)));
         boolean isMoving = ((Reply.Array) pairs.get(5))
@@ -169,7 +173,8 @@ final class WatermarkClients {
             if (!client.isWaiting() && isCreated) askWatermark(client);
             else if (!client.isWaiting()) define(client);
             run.runUntil(run.nowNanos() + THINK_NANOS_MAX);
-            if (run.nowNanos() > deadline) run.violate("the watermark stands still in the calm");
+            if (run.nowNanos() > deadline)
+                run.violate("the watermark stands still in the calm: " + Replies.toString(last));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,11 +29,20 @@ public final class WatermarkSimulation {
     public static final List<Rule> RULES = Rule.of(Rule.Part.WATERMARK);
 
     /// Rules that storms do not show to be needed soon enough, each with the test that fails without the rule. A late
-    /// frame would have to outlive its sender's restart, and then arrive within one step of a round.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.singletonMap(
-            Rule.WATERMARK_INCLUDES_LATE_ROWS, "ClosingTest.withoutTheRuleOneReplicaAloneHasALateRow");
+    /// frame would have to outlive its sender's restart, and arrive within one step of a round. A node that has
+    /// missed a move and still reaches the old partitions does harm in one of some hundred seeds.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
 
     private WatermarkSimulation() {}
+
+    private static Map<Rule, String> unitTested() {
+        Map<Rule, String> tests = new EnumMap<>(Rule.class);
+        tests.put(Rule.WATERMARK_INCLUDES_LATE_ROWS, "ClosingTest.withoutTheRuleOneReplicaAloneHasALateRow");
+        tests.put(
+                Rule.WATERMARK_IS_OF_ITS_TABLE,
+                "WatermarkStoryTest.withoutTheRuleTheyCloseATimeThatTheNewPartitionsDoNotKnow");
+        return tests;
+    }
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
     public static SeedResult run(long seed) {
