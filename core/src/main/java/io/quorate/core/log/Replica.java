@@ -260,6 +260,11 @@ public final class Replica {
         if (promise.epoch() == epoch && leadership.isFollowing()) following.beginAnew();
     }
 
+    /// True if this replica has no entry, and no part of a snapshot.
+    public boolean isEmpty() {
+        return log.end().equals(Position.START) && receipt.isAtRest();
+    }
+
     /// Number of appends and snapshot offers that this process has received from leaders of the partition.
     public long heardCount() {
         return following.heardCount();

@@ -2,7 +2,6 @@ package io.quorate.core.node;
 
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placements;
-import io.quorate.core.log.Position;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -74,7 +73,7 @@ final class Retirees {
     }
 
     private static boolean isEmpty(HostedReplica hosted) {
-        return hosted.replica().log().end().equals(Position.START) && hosted.storedOffset() == 0;
+        return hosted.replica().isEmpty() && hosted.storedOffset() == 0;
     }
 
     /// Drops this node's copies of partitions that no longer exist. Repeated even for empty copies, because a

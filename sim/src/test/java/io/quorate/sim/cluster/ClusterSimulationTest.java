@@ -24,6 +24,12 @@ class ClusterSimulationTest {
         }
     }
 
+    /// The node restarts with half a snapshot and an empty log, and may not promise yet when it learns of its removal.
+    @Test
+    void aRemovedLearnerDropsItsPartOfASnapshot() {
+        assertThat(ClusterSimulation.run(347957740847200382L).violation()).isEmpty();
+    }
+
     @Test
     void twoSeedsAreTwoRuns() {
         assertThat(ClusterSimulation.run(1).traceHash())
