@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// One connection to one node. It never connects again, and sends nothing twice. Thread-safe.
+/// A connection to a node. It never connects again, and sends nothing twice. Thread-safe.
 final class Connection {
     /// The name of a command. Its text is none that Lettuce knows, so Lettuce keeps no state about transactions.
     private record Name(byte[] bytes) implements ProtocolKeyword {

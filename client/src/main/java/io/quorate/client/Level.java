@@ -6,7 +6,7 @@ public enum Level {
     LINEARIZABLE,
     /// Any copy may answer. For tables with leaders.
     EVENTUAL,
-    /// One replica answers. For tables without leaders.
+    /// The answer of a single replica. For tables without leaders.
     ONE,
     /// A majority of the replicas answers. For tables without leaders.
     QUORUM,

@@ -18,7 +18,7 @@ public sealed interface Row {
     /// A string.
     record Text(byte[] key, byte[] value) implements Row {}
 
-    /// One entry of a stream. The entries of a stream follow each other in the order of their ids.
+    /// An entry of a stream. The entries of a stream follow each other in the order of their ids.
     record Entry(byte[] key, String id, Fields fields) implements Row {}
 
     /// A key of another type, without its content.

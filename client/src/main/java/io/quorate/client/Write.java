@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// One command or one transaction, on its way to an [Outcome].
+/// A command or a transaction, on its way to an [Outcome].
 ///
 /// @param requests as they are sent: a transaction's begin with `MULTI` and end with `EXEC`
 record Write(List<Request> requests) {

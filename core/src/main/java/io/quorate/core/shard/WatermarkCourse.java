@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One `WATERMARK` in a cluster: has each partition of the table close a time, and answers the least one.
+/// The course of `WATERMARK` in a cluster: each partition closes a time, and the least one is the answer.
 ///
 /// The leaders then learn the result. So other nodes, too, can say where the watermark stands once it cannot go on.
 final class WatermarkCourse implements Course {

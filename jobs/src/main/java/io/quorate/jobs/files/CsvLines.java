@@ -11,7 +11,7 @@ final class CsvLines {
 
     private CsvLines() {}
 
-    /// One line, without its end. Text that begins like a formula gets an apostrophe in front.
+    /// A line, without its end. Text that begins like a formula gets an apostrophe in front.
     static String of(@Nullable String[] cells) {
         @Nullable Object[] guarded = new Object[cells.length];
         for (int i = 0; i < cells.length; i++) {

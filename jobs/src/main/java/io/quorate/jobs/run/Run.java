@@ -9,7 +9,7 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.sql.SparkSession;
 import picocli.CommandLine;
 
-/// One run of a job. Results go to standard output; notes, the progress bar and the report go to standard error.
+/// The run of a job. Results go to standard output; notes, the progress bar and the report go to standard error.
 public final class Run implements AutoCloseable {
     /// The system property with the level of Spark's log; log4j2.properties reads it.
     static final String LOG_LEVEL = "quorate.spark.log";

@@ -1,4 +1,4 @@
-/// One run of a job: its Spark session, its progress bar, its figures, and the wording of its failures.
+/// The run of a job: its Spark session, its progress bar, its figures, and the wording of its failures.
 ///
 /// Begin at [Run]. May use nothing.
 @NullMarked
