@@ -298,6 +298,24 @@ class QuorateClusterTest {
         }
     }
 
+    @Test
+    void aBackupGoesOnWhenATableWithoutLeadersLosesTheCopiesThatItReads() throws Exception {
+        Path backup = folder.resolve("backup");
+        try (var cluster = QuorateCluster.start(3, folder)) {
+            assertThat(ask(cluster, "TABLE CREATE loose replication=quorum", 0)).isEqualTo("+OK\r\n");
+            for (int i = 0; i < KEYS; i++) {
+                assertThat(ask(cluster, "SET loose:" + i + " v", i % 3)).isEqualTo("+OK\r\n");
+            }
+            assertThat(ask(cluster, "TABLE ALTER loose n=2", 0)).isEqualTo("+OK\r\n");
+            assertThat(ask(cluster, "BACKUP " + backup, 0)).isEqualTo("+OK\r\n");
+        }
+        Restore.run(backup, folder.resolve("again/n1"));
+        try (var cluster = QuorateCluster.start(3, folder.resolve("again"))) {
+            for (int i = 0; i < KEYS; i++)
+                assertThat(ask(cluster, "GET loose:" + i, 0)).isEqualTo("$1\r\nv\r\n");
+        }
+    }
+
     private interface Asked {
         String ask(String request) throws IOException;
     }

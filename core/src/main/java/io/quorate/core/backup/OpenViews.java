@@ -54,6 +54,10 @@ final class OpenViews {
         OrderedStore.@Nullable View rows;
         boolean isReading;
 
+        /// The copy of an open view of a partition without a leader.
+        @Nullable
+        LeaderlessCopy copy;
+
         Shown(SnapshotId id, long sinceNanos) {
             this.id = id;
             this.sinceNanos = sinceNanos;
@@ -104,10 +108,15 @@ final class OpenViews {
         long now = env.monotonicNanos();
         for (Map.Entry<Request, Shown> each : List.copyOf(shown.entrySet())) {
             Shown its = each.getValue();
-            if (now - its.askedNanos > IDLE_NANOS) close(each.getKey(), its);
+            if (now - its.askedNanos > IDLE_NANOS || hasLostItsCopy(its)) close(each.getKey(), its);
             else if (its.rows == null && !its.isOpening) openIfComplete(each.getKey(), its);
         }
         if (!shown.isEmpty()) env.schedule(TICK_NANOS, this::tick);
+    }
+
+    /// True if this node has lost its seat since. The view is then no longer confirmed, so another node is asked.
+    private static boolean hasLostItsCopy(Shown its) {
+        return its.copy != null && its.copy.view().isEmpty();
     }
 
     private void close(Request request, Shown its) {
@@ -119,6 +128,7 @@ final class OpenViews {
         int number = request.subject().partition();
         if (replicas.find(number) instanceof LeaderlessCopy copy) {
             copy.view().ifPresent(rows -> {
+                its.copy = copy;
                 its.rows = rows;
                 tell(request, its, rows);
             });
