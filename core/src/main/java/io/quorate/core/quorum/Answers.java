@@ -224,8 +224,9 @@ final class Answers {
     }
 
     private void floor(Question question, long time, Consumer<Reply> then) {
-        if (site.env.isTableLeaving()) {
-            then.accept(new Reply.Refused("the table is being altered or dropped"));
+        Optional<String> whyNot = site.env.whyNoTime();
+        if (whyNot.isPresent()) {
+            then.accept(new Reply.Refused(whyNot.get()));
             return;
         }
         if (site.rules.hold(Rule.CLOCK_FOLLOWS_OTHERS) && !site.stamps.follow(time) && time > site.stamps.now()) {

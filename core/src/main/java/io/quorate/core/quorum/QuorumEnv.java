@@ -3,6 +3,7 @@ package io.quorate.core.quorum;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.store.RowKey;
+import java.util.Optional;
 
 /// The surroundings of a replica without a leader: time, timers, and the way to other replicas of its partition.
 public interface QuorumEnv {
@@ -21,9 +22,9 @@ public interface QuorumEnv {
         return false;
     }
 
-    /// True while the table is being moved away or dropped: no later time may be closed than the one it takes along.
-    default boolean isTableLeaving() {
-        return false;
+    /// The reason why this replica promises no time now, such as a table that leaves with its time; empty if it does.
+    default Optional<String> whyNoTime() {
+        return Optional.empty();
     }
 
     /// A cell that is not removed was written here, by a client or for another replica.

@@ -83,15 +83,6 @@ final class LeaderlessDuties {
         return first.filter(ports.self().node()::equals).isPresent();
     }
 
-    /// True while the table is being moved away or dropped.
-    boolean isTableLeaving() {
-        return map.tablesOf(ports.partition()).stream()
-                .findFirst()
-                .flatMap(table -> map.siteOf(table.name()))
-                .map(site -> site.whyClosed().isPresent())
-                .orElseGet(map::keepsTimes);
-    }
-
     private static boolean mustBeEmpty(TableEntry entry) {
         return entry.phase() == TableEntry.Phase.DROPPING || entry.phase() == TableEntry.Phase.MOVING;
     }

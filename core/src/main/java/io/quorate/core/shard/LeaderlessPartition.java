@@ -453,8 +453,8 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         }
 
         @Override
-        public boolean isTableLeaving() {
-            return duties.isTableLeaving();
+        public Optional<String> whyNoTime() {
+            return map.whyNoTime(ports.partition(), ports.self());
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,11 @@ public interface SlotMap {
     /// True if a table that moves takes its time along: the cluster may have answered `WATERMARK`.
     default boolean keepsTimes() {
         return false;
+    }
+
+    /// The reason why a process must not promise a time for a partition without a leader; empty if it may.
+    default Optional<String> whyNoTime(int partition, ProcessId process) {
+        return Optional.empty();
     }
 
     /// The name of a node.

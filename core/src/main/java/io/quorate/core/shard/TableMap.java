@@ -15,6 +15,7 @@ import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.control.Tables;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
@@ -215,6 +216,21 @@ public final class TableMap implements SlotMap {
     @Override
     public boolean keepsTimes() {
         return newest.get().level() >= FeatureLevel.WATERMARKS;
+    }
+
+    /// A table that leaves takes a time along, which no later promise may pass. Metadata that lacks the start of a
+    /// process may be older than what the process before it knew about that.
+    @Override
+    public Optional<String> whyNoTime(int partition, ProcessId process) {
+        if (!newest.get().members().isRunning(process)) {
+            return Optional.of("it has started, and has not caught up with the cluster's metadata yet");
+        }
+        boolean isLeaving = tablesOf(partition).stream()
+                .findFirst()
+                .flatMap(table -> siteOf(table.name()))
+                .map(site -> site.whyClosed().isPresent())
+                .orElseGet(this::keepsTimes);
+        return isLeaving ? Optional.of("the table is being altered or dropped") : Optional.empty();
     }
 
     @Override

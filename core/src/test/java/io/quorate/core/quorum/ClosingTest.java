@@ -15,6 +15,7 @@ import io.quorate.core.time.HybridTime;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.IntStream;
@@ -61,6 +62,24 @@ class ClosingTest {
         assertThat(still.node()).contains(new NodeId(3));
         replicas.heal();
         assertThat(close(replicas, 2).time()).isGreaterThan(before);
+    }
+
+    @Test
+    void aReplicaWhoseTableLeavesLetsNoLaterTimeBeClosed() {
+        close(replicas, 1);
+        replicas.member(3).whyNoTime = Optional.of("the table leaves");
+        long takenAlong = replicas.member(3).replica.nowMillis();
+        replicas.pass(1_000);
+        ClosedTime still = close(replicas, 1);
+        assertThat(HybridTime.millis(still.time())).isPositive().isLessThanOrEqualTo(takenAlong);
+        assertThat(still.whyStill().orElseThrow()).contains("the table leaves");
+    }
+
+    @Test
+    void aReplicaStampsAboveTheTimeThatItsTableHasBroughtAlong() {
+        long brought = HybridTime.of(replicas.member(1).wallMillis() + 600_000, 0);
+        replicas.member(1).replica.stampAbove(brought);
+        assertThat(replicas.member(1).stamps.next().time()).isGreaterThan(brought);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,6 +44,8 @@ public final class Replicas {
         public final QuorumReplica replica;
         /// How far this node's wall clock is ahead.
         public long aheadMillis;
+
+        Optional<String> whyNoTime = Optional.empty();
 
         Member(NodeId id, Seats seats, int firstSlot, int slotCount, int writers, QuorumConfig config, Rules rules) {
             this.id = id;
@@ -81,6 +84,11 @@ public final class Replicas {
         @Override
         public boolean isGone(NodeId node) {
             return gone.contains(node);
+        }
+
+        @Override
+        public Optional<String> whyNoTime() {
+            return whyNoTime;
         }
 
         @Override

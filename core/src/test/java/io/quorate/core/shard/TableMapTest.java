@@ -100,6 +100,31 @@ class TableMapTest {
                 .isFalse();
     }
 
+    @Test
+    void noTimeIsPromisedWhileATableLeavesNorByAProcessThatMayHaveForgottenThat() {
+        form();
+        for (long id = 1; id <= 3; id++) {
+            Description newer = newcomer(id).description().at(FeatureLevel.WATERMARKS);
+            make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), newer)));
+        }
+        make(new Change.Raised(FeatureLevel.WATERMARKS));
+        Table loose = Preset.AVAILABLE.table("loose");
+        create(loose);
+        var all = new ReplicaSet(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
+        make(new Change.LeaderlessPlaced("loose", Collections.nCopies(PARTITIONS, all)));
+        for (int number = 0; number < PARTITIONS; number++) close("loose", number);
+        int partition = map.partitionOf(loose, 0);
+        var running = new ProcessId(new NodeId(1), 2);
+        assertThat(map.whyNoTime(partition, running)).isEmpty();
+        assertThat(map.whyNoTime(partition, new ProcessId(new NodeId(1), 3)).orElseThrow())
+                .contains("has not caught up");
+
+        make(new Change.TableDropped("loose", false, version("loose"), 2));
+        assertThat(map.whyNoTime(partition, running)).contains("the table is being altered or dropped");
+        for (int number = 0; number < PARTITIONS; number++) close("loose", number);
+        assertThat(map.whyNoTime(partition, running)).as("after it has left").isPresent();
+    }
+
     private void create(Table table) {
         make(new Change.TableCreated(table, metadata.index(), 1));
     }
