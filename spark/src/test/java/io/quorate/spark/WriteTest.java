@@ -138,6 +138,20 @@ class WriteTest {
     }
 
     @Test
+    void anUncertainDeletionOfAStreamThatGrowsAgainFailsTheJob() throws IOException {
+        rig.run("TABLE", "CREATE", "cut");
+        rig.run("XADD", "cut:s", "1-1", "n", "old");
+        rig.run("XADD", "cut:t", "1-1", "n", "old"); // of another slot, so that no transaction covers the job
+        String sql = "select 's' id, timestamp_millis(id + 5) _time, id n from range(600)";
+        try (var wire = new Tripwire(rig.cluster.port(0), "DEL\r\n$5\r\ncut:s\r\n", _ -> {})) {
+            var writer = rig.writer(sql, "cut").option("row", "stream").option("address", wire.address());
+            assertThatThrownBy(writer::save).hasStackTraceContaining("key 'cut:s': uncertain");
+        }
+        rig.writer(sql, "cut").option("row", "stream").save();
+        assertThat(rig.client.read("XLEN", "cut:s").number()).isEqualTo(600);
+    }
+
+    @Test
     void nullAndDuplicateKeysLeaveTheOldRows() {
         rig.create("strict");
         rig.run("HSET", "strict:old", "n", "1");
