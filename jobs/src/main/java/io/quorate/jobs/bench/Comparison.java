@@ -90,6 +90,8 @@ final class Comparison {
             var paced = new ArrayList<Double>();
             long scanning =
                     probe.p99Micros(() -> forAWindow(() -> paced.add(seconds(() -> scan(Source.QUORATE, digest)))));
+            // A disturbed window would flatter the scan, so the better one of two counts.
+            idle = Math.min(idle, probe.p99Micros(() -> pause(WINDOW)));
             latencies = new Report.Latencies(idle, busy, scanning, rows / paced.get(paced.size() - 1));
         }
         say("measuring the heap");
