@@ -17,7 +17,7 @@ final class Pages {
     private static final byte[] END = {'e', 'n', 'd'};
 
     /// Keys of a page while the node is busy: its other clients wait for one page at most.
-    private static final int BUSY_PAGE_KEYS = 200;
+    private static final int BUSY_PAGE_KEYS = 20;
 
     private record Ahead(Connection connection, CompletableFuture<Reply> reply) {}
 
