@@ -107,6 +107,9 @@ final class ShardHost implements Figures {
     private boolean hasStreams;
     /// True once a row was stamped with its arrival since this process started.
     private boolean hasArrivals;
+
+    /// True once the data folder is marked for locks and tokens of `ONCE`.
+    private boolean hasKeptRows;
     /// Commands that run longer are kept in the slow log.
     private long slowNanos;
     private volatile Configuration configuration;
@@ -282,6 +285,12 @@ final class ShardHost implements Figures {
         public boolean allowsArrivals() {
             if (!hasArrivals) hasArrivals = storage.stampsArrivals();
             return hasArrivals;
+        }
+
+        @Override
+        public boolean allowsKeptRows() {
+            if (!hasKeptRows) hasKeptRows = storage.keepsRows();
+            return hasKeptRows;
         }
     }
 

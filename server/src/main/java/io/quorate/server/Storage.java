@@ -167,6 +167,19 @@ final class Storage implements AutoCloseable {
         }
     }
 
+    /// Keeps programs that know no locks and no `ONCE` from opening the folder.
+    ///
+    /// @return as [#changesStreams()]
+    boolean keepsRows() {
+        try {
+            data.keepsRows();
+            return true;
+        } catch (IOException failure) {
+            NodeLog.warn("disk.format", "why", failure);
+            return false;
+        }
+    }
+
     /// True if anything was ever written to the folder.
     boolean hasData() {
         return !store.applied().isEmpty() || recovered.records().hasNext();

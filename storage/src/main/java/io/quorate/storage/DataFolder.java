@@ -35,6 +35,9 @@ public final class DataFolder implements AutoCloseable {
     /// The version of a folder whose rows may carry the time of their arrival. Format 4 otherwise.
     static final int ARRIVALS_VERSION = 5;
 
+    /// The version of a folder that may have locks and tokens of `ONCE`. Format 5 otherwise.
+    static final int KEPT_ROWS_VERSION = 6;
+
     /// Name of the file with the libraries of functions.
     public static final String FUNCTIONS = "FUNCTIONS";
 
@@ -159,22 +162,35 @@ public final class DataFolder implements AutoCloseable {
                             + " give another folder with --data",
                     e);
         }
-        if (version < FORMAT_VERSION || version > ARRIVALS_VERSION) {
+        if (version < FORMAT_VERSION || version > KEPT_ROWS_VERSION) {
             throw new UnusableStoreException(file + " says format " + version + ", and this program knows "
-                    + FORMAT_VERSION + " to " + ARRIVALS_VERSION
+                    + FORMAT_VERSION + " to " + KEPT_ROWS_VERSION
                     + ": start the version of Quorate that wrote the folder"
-                    + (version > ARRIVALS_VERSION ? ", or a later one" : ", or give another folder with --data"));
+                    + (version > KEPT_ROWS_VERSION ? ", or a later one" : ", or give another folder with --data"));
         }
     }
 
     /// Keeps programs that know no streams from opening the folder. Durable when the call returns.
     public void changesStreams() throws IOException {
-        if ((FORMAT_WORDS + FORMAT_VERSION).equals(format())) writeFormat(STREAMS_VERSION);
+        raise(STREAMS_VERSION);
     }
 
     /// Keeps programs that know no times of arrival from opening the folder. Durable when the call returns.
     public void stampsArrivals() throws IOException {
-        if (!(FORMAT_WORDS + ARRIVALS_VERSION).equals(format())) writeFormat(ARRIVALS_VERSION);
+        raise(ARRIVALS_VERSION);
+    }
+
+    /// Keeps programs that know no locks and no `ONCE` from opening the folder. Durable when the call returns.
+    public void keepsRows() throws IOException {
+        raise(KEPT_ROWS_VERSION);
+    }
+
+    private void raise(int version) throws IOException {
+        String format = format();
+        for (int known = version; known <= KEPT_ROWS_VERSION; known++) {
+            if ((FORMAT_WORDS + known).equals(format)) return;
+        }
+        writeFormat(version);
     }
 
     /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.

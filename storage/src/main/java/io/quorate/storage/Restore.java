@@ -75,7 +75,7 @@ public final class Restore {
                 copy(backup, manifest.functions().get(), target);
             BackupFiles.syncFolder(target);
             try (DataFolder folder = DataFolder.take(target)) {
-                folder.stampsArrivals(); // a backup does not say which forms of rows it has
+                folder.keepsRows(); // a backup does not say which forms of rows it has
             }
         } catch (IOException | UnusableStoreException failure) {
             try {

@@ -107,8 +107,9 @@ class ReleasedCodecsTest {
     void repliesAreReadByBoth(int level) throws Exception {
         try (URLClassLoader old = program(level)) {
             var codec = new Codec("route.ReplyCodec", "", "", "command.Reply");
+            var present = new Codec("command.ReplyCodec", "", "", "command.Reply");
             for (Reply reply : REPLIES) {
-                byte[] here = encode(getClass().getClassLoader(), codec, reply);
+                byte[] here = encode(getClass().getClassLoader(), present, reply);
                 byte[] there = encode(old, codec, decode(old, codec, here));
                 assertThat(there).as("%s", reply).isEqualTo(here);
             }

@@ -88,6 +88,7 @@ public final class CommandManual {
         headings.put("sorted-set", "Sorted sets");
         headings.put("generic", "Keys");
         headings.put("transactions", "Transactions");
+        headings.put("locks", "Locks");
         headings.put("tables", "Tables");
         headings.put("levels", "Levels and receipts");
         headings.put("connection", "Connection");

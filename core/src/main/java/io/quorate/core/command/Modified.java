@@ -57,24 +57,36 @@ public record Modified(byte[][] arguments, Terms terms) {
         Optional<ReadLevel> level = Optional.empty();
         Optional<Count> count = Optional.empty();
         boolean wantsReceipt = false;
+        Guards guards = Guards.NONE;
         int place = 0;
         while (place < request.length) {
             Command modifier = commands.find(request[place]);
             if (modifier == null || !isModifier(modifier)) break;
             if (!modifier.accepts(request.length - place)) throw new Refusal(Errors.wrongArity(modifier.name()));
-            boolean isLevel = modifier.name().equals("at");
-            if (isLevel ? level.isPresent() || count.isPresent() : wantsReceipt) {
-                throw new Refusal("ERR " + Errors.quoted(request[place]) + " is given twice");
+            boolean isGiven;
+            switch (modifier.name()) {
+                case "at" -> {
+                    isGiven = level.isPresent() || count.isPresent();
+                    count = Count.of(Errors.quoted(request[place + 1]).toLowerCase(Locale.ROOT));
+                    if (count.isEmpty() && !isGiven) level = Optional.of(Levels.parse(request[place + 1]));
+                }
+                case "once" -> {
+                    isGiven = guards.once().isPresent();
+                    guards = guards.withOnce(request[place + 1]);
+                }
+                case "fenced" -> {
+                    isGiven = guards.fence().isPresent();
+                    guards = guards.withFence(request[place + 1], request[place + 2]);
+                }
+                default -> {
+                    isGiven = wantsReceipt;
+                    wantsReceipt = true;
+                }
             }
-            if (isLevel) {
-                count = Count.of(Errors.quoted(request[place + 1]).toLowerCase(Locale.ROOT));
-                if (count.isEmpty()) level = Optional.of(Levels.parse(request[place + 1]));
-            } else {
-                wantsReceipt = true;
-            }
-            place += isLevel ? 2 : 1;
+            if (isGiven) throw new Refusal("ERR " + Errors.quoted(request[place]) + " is given twice");
+            place += -modifier.arity() - 1; // all of its least arguments but the name of the next command
         }
-        return new Modified(
-                Arrays.copyOfRange(request, place, request.length), new Terms(level, count, wantsReceipt, 0));
+        var terms = new Terms(level, count, wantsReceipt, 0, guards);
+        return new Modified(Arrays.copyOfRange(request, place, request.length), terms);
     }
 }

@@ -13,14 +13,9 @@ final class NotBuiltYet {
 
     private static final List<Word> WORDS = List.of(
             new Word("after", "a read that includes all that its session has seen"),
-            new Word("once", "a request that is applied at most once"),
-            new Word("fenced", "a write that is refused if its lock has passed to another holder"),
             new Word("session", "session tokens"),
             new Word("clocks", "the offsets of the nodes' clocks"),
             new Word("hotkeys", "the keys that are used most"),
-            new Word("lock", "leases with fencing tokens"),
-            new Word("unlock", "leases with fencing tokens"),
-            new Word("renew", "leases with fencing tokens"),
             new Word("range", "reads in the order of keys"));
 
     private NotBuiltYet() {}

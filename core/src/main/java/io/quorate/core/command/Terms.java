@@ -9,12 +9,19 @@ import java.util.Optional;
 /// @param count replicas that this one operation waits for, if its table has no leaders; empty if none is given
 /// @param wantsReceipt whether the reply includes a receipt
 /// @param database the database of the command's keys
-public record Terms(Optional<ReadLevel> level, Optional<Count> count, boolean wantsReceipt, int database) {
+/// @param guards the conditions under which it is carried out
+public record Terms(
+        Optional<ReadLevel> level, Optional<Count> count, boolean wantsReceipt, int database, Guards guards) {
     /// The terms of a command without modifiers, in database 0.
-    public static final Terms USUAL = new Terms(Optional.empty(), Optional.empty(), false, 0);
+    public static final Terms USUAL = new Terms(Optional.empty(), Optional.empty(), false, 0, Guards.NONE);
 
     /// The same terms in another database.
     public Terms in(int number) {
-        return number == database ? this : new Terms(level, count, wantsReceipt, number);
+        return number == database ? this : new Terms(level, count, wantsReceipt, number, guards);
+    }
+
+    /// True if one partition has to carry the whole request out: a receipt and the guards are about one.
+    public boolean needOnePartition() {
+        return wantsReceipt || !guards.isEmpty();
     }
 }

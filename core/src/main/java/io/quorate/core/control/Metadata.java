@@ -178,7 +178,7 @@ public record Metadata(
                 needed <= founders.level(),
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
-        int known = Math.min(founders.level(), FeatureLevel.ARRIVALS);
+        int known = Math.min(founders.level(), FeatureLevel.KEPT_ROWS);
         return new Metadata(
                 index + 1, formed.clusterId(), dealt, founders, first, placed, seated, Math.max(needed, known));
     }

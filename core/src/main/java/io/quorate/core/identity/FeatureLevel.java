@@ -11,6 +11,7 @@ package io.quorate.core.identity;
 /// | 0 | the first release, which publishes none | |
 /// | 1 | the second | the level itself, and changes that need one |
 /// | 2 | the second, with batch work | watermarks, rows with the time of their arrival, bulk reads |
+/// | 3 | the second, with locks | locks, `ONCE` and its option, sessions, measured clocks |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -20,7 +21,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 2;
+    public static final int NEWEST = 3;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -48,6 +49,10 @@ public final class FeatureLevel {
     /// The level that a cluster needs for rows with the time of their arrival, which an older program cannot read.
     /// Until then rows are written without it. The first `LATENESS` raises a cluster.
     public static final int ARRIVALS = 2;
+
+    /// The level that a cluster needs for locks and `ONCE`: an older leader would delete their rows with all keys. As
+    /// with databases, the first use raises a cluster.
+    public static final int KEPT_ROWS = 3;
 
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.

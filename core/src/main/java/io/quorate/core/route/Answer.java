@@ -1,6 +1,7 @@
 package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.shard.Receipt;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;

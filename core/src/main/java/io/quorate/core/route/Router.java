@@ -108,18 +108,6 @@ public final class Router implements Elsewhere, Passenger {
     }
 
     @Override
-    public byte[] encoded(Reply reply) {
-        var sink = new ByteSink(64);
-        ReplyCodec.encode(reply, sink);
-        return sink.toByteArray();
-    }
-
-    @Override
-    public Reply decoded(byte[] bytes) {
-        return ReplyCodec.decode(new ByteSource(bytes));
-    }
-
-    @Override
     public long epochOf(int partition) {
         return leaders.of(partition).map(Leaders.Leadership::epoch).orElse(0L);
     }

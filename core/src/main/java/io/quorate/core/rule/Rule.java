@@ -276,7 +276,50 @@ public enum Rule {
     /// Without a leader, a time is closed only by all replicas together.
     WATERMARK_BINDS_ALL_REPLICAS(Part.WATERMARK, "close a time without a replica that cannot be reached"),
     /// Without a leader, rows that arrive while a time is being closed are given to all replicas first.
-    WATERMARK_INCLUDES_LATE_ROWS(Part.WATERMARK, "close a time while one replica alone has a late row");
+    WATERMARK_INCLUDES_LATE_ROWS(Part.WATERMARK, "close a time while one replica alone has a late row"),
+
+    // ---- Locks ----
+
+    /// The token of a lock is above the one before it, whatever the clock says.
+    TOKEN_ONLY_GROWS(Part.LOCK, "take the clock as the token"),
+
+    /// `FLUSHALL` leaves the locks and the tokens of `ONCE`.
+    KEPT_ROWS_OUTLIVE_FLUSH(Part.LOCK, "delete the locks with all keys"),
+
+    /// A lock is synced before its token is answered, also in a buffered table.
+    LOCK_IS_SYNCED(Part.LOCK, "answer a token that a loss of power may take back"),
+
+    /// A fenced command is refused once a newer token was given out.
+    OLD_TOKEN_IS_FENCED(Part.LOCK, "accept the write of a former holder"),
+
+    /// A fence before any command of a transaction refuses all of them.
+    FENCE_REFUSES_TRANSACTION(Part.LOCK, "ignore the fences inside a transaction"),
+
+    /// Only the token that holds a lock renews or releases it.
+    ONLY_HOLDER_CHANGES_LEASE(Part.LOCK, "release a lock for the wrong holder"),
+
+    /// The process that has given a lease measures it by its monotonic clock.
+    LOCK_IGNORES_WALL_CLOCK(Part.LOCK, "end a lease by the wall clock"),
+
+    /// A new leader ends a lease when it was due.
+    LEASE_OUTLIVES_REIGN(Part.LOCK, "begin leases anew at every election"),
+
+    /// When a lease ends, those who have waited get the lock before any other request.
+    WAITERS_COME_FIRST(Part.LOCK, "give an expired lock to whoever asks first"),
+
+    // ---- Exactly once ----
+
+    /// The token and the reply of a write are part of its record.
+    TOKEN_IS_STORED(Part.ONCE, "carry a write out whenever it is sent"),
+
+    /// A token is kept for as long as its table says.
+    TOKEN_LASTS_ITS_TIME(Part.ONCE, "sweep tokens that are not due"),
+
+    /// A token that comes again with another command is refused.
+    TOKEN_HAS_ONE_COMMAND(Part.ONCE, "repeat the reply to another command"),
+
+    /// A reply which means that nothing was applied does not use its token up.
+    REFUSAL_LEAVES_TOKEN(Part.ONCE, "repeat a refusal");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -293,7 +336,13 @@ public enum Rule {
         /// Partitions without a leader.
         QUORUM,
         /// The time up to which a table is complete.
-        WATERMARK
+        WATERMARK,
+
+        /// Locks and their fencing tokens.
+        LOCK,
+
+        /// Writes that are carried out once.
+        ONCE
     }
 
     private final Part part;

@@ -7,7 +7,9 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.Terms;
 import io.quorate.core.identity.User;
+import io.quorate.core.once.OnceToken;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +44,27 @@ public final class Admission {
         Command command = CommandTable.resolve(named, modified.arguments());
         if (!command.isListed() || transactionCommands.isExec(command)) return modified;
         String modifier = Errors.quoted(request[0]).toUpperCase(Locale.ROOT);
-        if (connection.queue != null) {
+        Terms terms = modified.terms();
+        if (connection.queue != null && !isOnlyFenced(terms)) {
             throw new Refusal(
                     "ERR " + modifier + " inside MULTI is not allowed: a transaction is carried out as a whole"
                             + " (put it before EXEC)");
         }
         if (command.keys().isEmpty()) {
+            if (terms.guards().once().isPresent()) throw OnceToken.uncovered("'" + command.name() + "' names no key");
             throw new Refusal("ERR '" + command.name() + "' names no key, so " + modifier + " has no meaning for it");
         }
+        if (terms.guards().fence().isPresent() && transactionCommands.isOwn(command)) {
+            throw new Refusal("ERR FENCED has no meaning for '" + command.name() + "': put it before EXEC");
+        }
         return modified;
+    }
+
+    private static boolean isOnlyFenced(Terms terms) {
+        return terms.level().isEmpty()
+                && terms.count().isEmpty()
+                && !terms.wantsReceipt()
+                && terms.guards().once().isEmpty();
     }
 
     private Reply wrongArity(Command command) {

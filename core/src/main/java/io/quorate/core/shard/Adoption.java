@@ -9,10 +9,12 @@ import io.quorate.core.log.EpochHistory;
 import io.quorate.core.log.Position;
 import io.quorate.core.node.Recycling;
 import io.quorate.core.node.RowSnapshots;
+import io.quorate.core.once.OnceToken;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
@@ -157,7 +159,11 @@ public final class Adoption {
                 takeCell(row);
                 return;
             }
-            if (row.key().equals(DatabaseCounts.ROW)) return; // it counts the keys of all partitions
+            if (row.key().space() == RowKey.STATE_SPACE) {
+                // The others count the keys of all partitions, or answer the nodes of a former cluster.
+                if (KeptRows.isKept(row.key())) takeKept(row);
+                return;
+            }
             int partition = partitionOf(row);
             Part part = Objects.requireNonNull(parts.get(partition));
             part.rows.add(new WriteSet.Change.Put(row.key(), row.value()));
@@ -168,6 +174,19 @@ public final class Adoption {
             part.others = part.others.plus(row.key().database(), null, head);
             boolean isElsewhere = head.generation() != Head.NO_GENERATION && !map.isOfDefault(partition);
             if (isElsewhere) elsewhere.put(head.generation(), partition);
+        }
+
+        private void takeKept(Page.Row row) {
+            boolean isLock = KeptRows.isLock(row.key());
+            byte[] key = isLock
+                    ? KeptRows.nameOfLock(row.key().bytes())
+                    : OnceToken.Home.of(row.value()).anyKey();
+            int slot =
+                    isLock ? HashSlot.of(key) : OnceToken.Home.of(row.value()).slot();
+            Table table = map.tableOf(key);
+            if (table.quorum().isPresent()) return; // the table has lost its leaders since
+            Part part = Objects.requireNonNull(parts.get(map.partitionOf(table, slot)));
+            part.rows.add(new WriteSet.Change.Put(row.key(), row.value()));
         }
 
         /// Takes a row of a table without leaders, unless the table was dropped while the node was alone.

@@ -1,6 +1,5 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.command.Reply;
 import java.util.Optional;
 
 /// Access to the other nodes of a cluster, for requests whose partitions they lead.
@@ -24,18 +23,6 @@ public interface Elsewhere {
     /// The newest epoch of a partition that this node has heard of; 0 if there is none.
     default long epochOf(int partition) {
         return 0;
-    }
-
-    /// A reply as nodes send it to each other.
-    ///
-    /// @throws IllegalArgumentException if it is about a connection
-    default byte[] encoded(Reply reply) {
-        throw new IllegalStateException("there are no other nodes");
-    }
-
-    /// The reply that [#encoded] has made these bytes from.
-    default Reply decoded(byte[] bytes) {
-        throw new IllegalStateException("there are no other nodes");
     }
 
     /// The leader of a partition as `host:port`, for clients that keep a map of the cluster; empty if unknown.

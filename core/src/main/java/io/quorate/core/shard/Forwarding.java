@@ -228,10 +228,10 @@ final class Forwarding {
         return held;
     }
 
-    /// Adds the database and the level of the connection, which the other node does not know. The level is not for
-    /// tables without leaders.
+    /// Adds the guards, and the database and the level of the connection, which the other node does not know. The level
+    /// is not for tables without leaders.
     private static byte[][] withTerms(Connection connection, Request request) {
-        return Databases.in(request.terms.database(), withLevel(connection, request));
+        return Databases.in(request.terms.database(), request.terms.guards().on(withLevel(connection, request)));
     }
 
     private static byte[][] withLevel(Connection connection, Request request) {

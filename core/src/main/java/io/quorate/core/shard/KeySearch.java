@@ -1,6 +1,7 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.commitlog.Room;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Page;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Keys are ordered by their hashes, so the search passes every key of the partition. The reader filters out
 /// the keys of other tables.
+///
+/// The table's locks follow. One that is held counts as a key. The others are deleted: their rows would be out of date
+/// if the table came back.
 final class KeySearch {
     /// Most rows searched for one page: a millisecond or two of a reader's time. This also bounds the write set
     /// if all of them are deleted.
@@ -29,7 +33,7 @@ final class KeySearch {
     private final Prefix prefix;
     /// Start of the next page; null after the last one.
     private @Nullable RowKey next;
-    /// The database that is searched: a table has keys in each of them.
+    /// The database that is searched: a table has keys in each of them. The locks stand behind the last one.
     private int database;
     /// True while a page is being fetched.
     private boolean isUnderWay;
@@ -44,6 +48,9 @@ final class KeySearch {
     private record Prefix(String name) implements Scan.Filter {
         @Override
         public Scan.Keep keep(byte[] key, byte[] value) {
+            if (key[0] == RowKey.STATE_SPACE) {
+                return isOf(KeptRows.nameOfLock(key), name) ? Scan.Keep.PREFIX : Scan.Keep.NOTHING;
+            }
             return isOf(key, Key.HEAD_PREFIX, name) ? Scan.Keep.KEY : Scan.Keep.NOTHING;
         }
     }
@@ -95,9 +102,44 @@ final class KeySearch {
         RowKey from = next;
         if (from == null || isOver() || isUnderWay || isGivenUp) return;
         attempt(
-                new Scan(from, partition.slots().end(database), ROWS_PER_PAGE_MAX, prefix),
+                new Scan(
+                        from,
+                        isAtLocks() ? KeptRows.END_OF_LOCKS : partition.slots().end(database),
+                        ROWS_PER_PAGE_MAX,
+                        prefix),
                 Request.ofTheShard(target),
                 backpressure);
+    }
+
+    private boolean isAtLocks() {
+        return database == RowKey.DATABASES_MAX;
+    }
+
+    /// @return true if a key exists
+    private boolean takeKeys(Page page, Transaction transaction) {
+        List<Key> keys = page.rows().stream().map(row -> Key.ofHead(row.key())).toList();
+        transaction.requirePrefixes(keys);
+        boolean isOccupied = false;
+        for (Key key : keys) {
+            // A key past its deadline does not exist; both calls write its deletion.
+            if (isErasing) transaction.remove(key);
+            else isOccupied |= transaction.exists(key);
+        }
+        return isOccupied;
+    }
+
+    /// @return true if a lock is in use
+    private boolean takeLocks(Page page, Transaction transaction) {
+        boolean isOccupied = !isErasing
+                && page.rows().stream().anyMatch(row -> !transaction.isPast(KeptRows.untilMillis(row.value())));
+        if (!isOccupied) for (Page.Row row : page.rows()) transaction.deleteRow(row.key());
+        return isOccupied;
+    }
+
+    /// The first row behind those of the last database or locks; null if nothing follows.
+    private @Nullable RowKey startOfNext() {
+        if (++database < RowKey.DATABASES_MAX) return partition.slots().start(database);
+        return isAtLocks() && partition.mayHaveLocks() ? KeptRows.FROM : null;
     }
 
     private void attempt(Scan scan, Request request, Backpressure backpressure) {
@@ -108,17 +150,10 @@ final class KeySearch {
         }
         Transaction transaction = partition.begin(request);
         Page page;
-        boolean isOccupied = false;
+        boolean isOccupied;
         try {
             page = transaction.scan(scan);
-            List<Key> keys =
-                    page.rows().stream().map(row -> Key.ofHead(row.key())).toList();
-            transaction.requirePrefixes(keys);
-            for (Key key : keys) {
-                // A key past its deadline does not exist; both calls write its deletion.
-                if (isErasing) transaction.remove(key);
-                else isOccupied |= transaction.exists(key);
-            }
+            isOccupied = isAtLocks() ? takeLocks(page, transaction) : takeKeys(page, transaction);
         } catch (NotResidentException missing) {
             isUnderWay = true;
             partition.fetches().fetch(request, missing, error -> {
@@ -135,9 +170,7 @@ final class KeySearch {
         partition.fetches().release(request);
         if (!isDone) return;
         hasFound = isOccupied;
-        next = page.next().orElse(null);
-        if (next == null && ++database < RowKey.DATABASES_MAX)
-            next = partition.slots().start(database);
+        next = page.next().isPresent() ? page.next().get() : startOfNext();
         goOn(backpressure);
     }
 

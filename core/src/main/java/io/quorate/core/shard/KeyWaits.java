@@ -1,7 +1,9 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.lock.LockRow;
 import io.quorate.core.store.Head;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
@@ -332,12 +334,25 @@ final class KeyWaits {
 
     private void wrote(RowKey row, byte @Nullable [] value) {
         List<Line> all = lines.get(row);
-        if (all != null)
+        if (all == null) return;
+        if (value == null) wrote(all, Reply.Blocked.ANY_CHANGE);
+        else
             wrote(
                     all,
-                    value == null
-                            ? Reply.Blocked.ANY_CHANGE
+                    KeptRows.isLock(row)
+                            ? LockRow.typeOf(value)
                             : Head.decode(value).type());
+    }
+
+    /// Makes the line of a lock ready, which has become free without a write.
+    void leaseEnded(RowKey lock) {
+        wrote(lines.getOrDefault(lock, List.of()), LockRow.RELEASED);
+    }
+
+    /// Number of requests that wait for a lock.
+    int count(RowKey lock) {
+        List<Line> all = lines.get(lock);
+        return all == null ? 0 : all.getFirst().waits.size();
     }
 
     /// @param type of the key's new value; `ANY_CHANGE` if it was deleted

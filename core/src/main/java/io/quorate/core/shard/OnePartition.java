@@ -6,6 +6,7 @@ import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Terms;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +31,8 @@ final class OnePartition implements Partitions {
             return Watermarks.isWhole(command) ? tables.targetOfTime() : tables.targetOfNoKey();
         }
         if (tables.isDefaultAlone()) return tables.target();
-        List<byte[]> keys = isExec ? TransactionCommands.keysOf(connection) : command.keysOf(arguments);
+        List<byte[]> keys =
+                terms.guards().withLock(isExec ? TransactionCommands.keysOf(connection) : command.keysOf(arguments));
         return keys.isEmpty() ? tables.targetOfAll() : tables.targetOf(keys);
     }
 
@@ -47,6 +49,11 @@ final class OnePartition implements Partitions {
                 .filter(listed -> listed.table().name().equals(table))
                 .findFirst()
                 .map(_ -> new TableSite(List.of(all), Optional.empty(), 0));
+    }
+
+    @Override
+    public Table tableOf(byte[] key) {
+        return tables.tableOf(key);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
@@ -9,6 +10,8 @@ import io.quorate.core.time.HybridTime;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes the rows of [Outcomes] when no node asks for them any more.
+///
+/// Its scans also find out whether rows of a [KeptPlan] follow, which saves each reign a read.
 final class OutcomePlan implements SweepPlan {
     /// Far longer than a node takes to find the next leader.
     static final long KEPT_MILLIS = 60_000;
@@ -20,6 +23,12 @@ final class OutcomePlan implements SweepPlan {
     /// When the next rows may be due. Nothing is known at the start.
     private long dueMillis;
 
+    private final KeptPlan kept;
+
+    OutcomePlan(KeptPlan kept) {
+        this.kept = kept;
+    }
+
     @Override
     public @Nullable Scan next(long nowMillis) {
         if (nowMillis < dueMillis) return null;
@@ -29,13 +38,13 @@ final class OutcomePlan implements SweepPlan {
 
     /// The rows' beginnings, which have the time: replies may be large.
     private static Scan step(RowKey from) {
-        return new Scan(from, Outcomes.TO, ROWS_PER_STEP_MAX, Scan.PREFIXES);
+        return new Scan(from, KeptRows.TO, ROWS_PER_STEP_MAX, Scan.PREFIXES);
     }
 
     @Override
     public void carryOut(Page page, Transaction transaction) {
         for (Page.Row row : page.rows()) {
-            if (isOver(row, transaction.nowMillis())) transaction.deleteRow(row.key());
+            if (!KeptRows.isKept(row.key()) && isOver(row, transaction.nowMillis())) transaction.deleteRow(row.key());
         }
     }
 
@@ -46,8 +55,13 @@ final class OutcomePlan implements SweepPlan {
     @Override
     public @Nullable Scan next(Page page, long nowMillis) {
         for (Page.Row row : page.rows()) {
+            if (KeptRows.isKept(row.key())) {
+                kept.learn(true);
+                return null;
+            }
             if (!isOver(row, nowMillis)) isDue(Outcomes.millisOf(row.value()) + KEPT_MILLIS, nowMillis);
         }
+        if (page.next().isEmpty()) kept.learn(false);
         return page.next().map(OutcomePlan::step).orElse(null);
     }
 
@@ -66,7 +80,8 @@ final class OutcomePlan implements SweepPlan {
         for (WriteSet.Change change : writeSet.changes()) {
             boolean isOutcome = change instanceof WriteSet.Change.Put put
                     && put.key().space() == RowKey.STATE_SPACE
-                    && put.key().compareTo(Outcomes.FROM) >= 0;
+                    && put.key().compareTo(Outcomes.FROM) >= 0
+                    && !KeptRows.isKept(put.key());
             if (isOutcome) dueMillis = HybridTime.millis(writeSet.time()) + KEPT_MILLIS;
         }
     }

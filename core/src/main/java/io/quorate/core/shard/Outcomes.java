@@ -1,6 +1,7 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.RowKey;
@@ -20,14 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class Outcomes {
     /// The first possible row.
     static final RowKey FROM = new RowKey(new byte[] {RowKey.STATE_SPACE, 1});
-    /// The end of the rows.
-    static final RowKey TO = new RowKey(new byte[] {RowKey.STATE_SPACE, 2});
-
-    private final Elsewhere elsewhere;
     private final Rules rules;
 
-    Outcomes(Elsewhere elsewhere, Rules rules) {
-        this.elsewhere = elsewhere;
+    Outcomes(Rules rules) {
         this.rules = rules;
     }
 
@@ -44,7 +40,7 @@ final class Outcomes {
         var sink = new ByteSink(64);
         sink.putVarint(transaction.nowMillis());
         sink.putVarint(ticket.number());
-        sink.putBytes(elsewhere.encoded(reply));
+        ReplyCodec.encode(reply, sink);
         transaction.putRow(row(ticket), sink.toByteArray());
     }
 
@@ -56,7 +52,7 @@ final class Outcomes {
         var source = new ByteSource(value);
         source.getVarint();
         if (source.getVarint() != ticket.number()) return null;
-        return elsewhere.decoded(source.getBytes(source.remaining()));
+        return ReplyCodec.decode(source);
     }
 
     /// When the reply in a row was given, milliseconds since 1970.

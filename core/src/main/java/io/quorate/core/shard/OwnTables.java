@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The tables of a single node. Their definitions are a row beside the data, and move with the data.
 ///
-/// Of a table's options, a single node can apply only `durability`. It keeps `n` and `zones` for the time when
-/// it is part of a cluster. It refuses all other options, except values that are true of a single node anyway.
+/// Of a table's options, a single node can apply only `durability` and `once`. It keeps `n` and `zones` for the time
+/// when it is part of a cluster. It refuses all other options, except values that are true of a single node anyway.
 /// Tables are created and dropped as in a cluster: the table's keys are refused, then searched for, and deleted
 /// if they are dropped with the table; then the row is written.
 public final class OwnTables implements TableCatalog {
@@ -221,6 +221,12 @@ public final class OwnTables implements TableCatalog {
         return byName.isEmpty() && underWay == null;
     }
 
+    /// The table of a key.
+    Table tableOf(byte[] key) {
+        Table found = byPrefix.find(key);
+        return found == null ? own : found;
+    }
+
     /// True if a key belongs to another table than `default`.
     boolean isOfNamed(byte[] key) {
         return byPrefix.find(key) != null;
@@ -256,8 +262,7 @@ public final class OwnTables implements TableCatalog {
         String names = "";
         for (byte[] key : keys) {
             refuseClosed(key);
-            Table found = byPrefix.find(key);
-            Table table = found == null ? own : found;
+            Table table = tableOf(key);
             if (table.quorum().isPresent()) throw new Refusal(unserved(table.name()));
             names = Target.withTable(names, table.name());
             isSynced |= table.durability() == Durability.FSYNC;
@@ -392,10 +397,11 @@ public final class OwnTables implements TableCatalog {
         List<String> meant = TableOptions.of(table(table.name(), table.durability(), table.placement()));
         List<String> asked = new ArrayList<>(TableOptions.of(table));
         asked.removeAll(meant);
+        asked.removeIf(option -> option.startsWith("once="));
         if (!now.equals(table)) asked.removeAll(TableOptions.of(now));
         if (asked.isEmpty()) return Optional.empty();
         return Optional.of("a single node has one copy, which is always up to date: of a table's options it has a use"
-                + " for durability alone, and keeps n and zones (leave out " + String.join(" ", asked)
+                + " for durability and once, and keeps n and zones (leave out " + String.join(" ", asked)
                 + ", or run a cluster)");
     }
 

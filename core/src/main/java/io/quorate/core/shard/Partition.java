@@ -41,6 +41,7 @@ final class Partition {
     private final KeyEvents keyEvents;
     private final HybridClock clock = new HybridClock();
     private final KnownCounts counts = new KnownCounts();
+    private final KeptPlan kept = new KeptPlan();
     /// Background deletion of expired keys and of the elements of deleted collections.
     private final List<SweepPlan> sweepPlans;
     /// Records that the store does not contain yet.
@@ -66,7 +67,12 @@ final class Partition {
         rows = new Rows(parts.store(), number, parts.memory(), rules);
         fetches = new Fetches(env, parts.store(), number, rows);
         sweepPlans = hasKeys()
-                ? List.of(counts, new DeadlinePlan(slots, counts), new BurialPlan(longRun, counts), new OutcomePlan())
+                ? List.of(
+                        counts,
+                        new DeadlinePlan(slots, counts),
+                        new BurialPlan(longRun, counts),
+                        new OutcomePlan(kept),
+                        kept)
                 : List.of();
         var applied = parts.store().applied(number);
         unapplied = new ApplyQueue(applied);
@@ -103,6 +109,11 @@ final class Partition {
     /// The numbers of keys in the databases above 0, once a leader knows them.
     KnownCounts counts() {
         return counts;
+    }
+
+    /// False if the partition is known to have no locks.
+    boolean mayHaveLocks() {
+        return kept.mayHaveRows();
     }
 
     List<SweepPlan> sweepPlans() {

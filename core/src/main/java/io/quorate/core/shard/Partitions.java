@@ -5,6 +5,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Terms;
+import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ interface Partitions {
         return true;
     }
 
+    /// The table of a key.
+    ///
+    /// @throws Refusal while that table is being created, moved or dropped
+    Table tableOf(byte[] key);
+
     /// True if the table of a key has no leaders.
     default boolean isLeaderless(byte[] key) {
         return false;
@@ -73,6 +79,11 @@ interface Partitions {
 
     /// The reason why only database 0 can be used now; empty if all can.
     default Optional<String> whyOneDatabase() {
+        return Optional.empty();
+    }
+
+    /// The reason why there can be no locks and no tokens of `ONCE` now; empty if there can.
+    default Optional<String> whyNoKeptRows() {
         return Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
+import io.quorate.core.command.Guards;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +18,8 @@ final class Queue {
     /// A queued command.
     ///
     /// @param database the database of its keys
-    record Entry(Command command, byte[][] arguments, int database) {}
+    /// @param guards its fence, if it has one
+    record Entry(Command command, byte[][] arguments, int database, Guards guards) {}
 
     private final List<Entry> entries = new ArrayList<>();
     /// Database of the next command.
@@ -45,11 +47,11 @@ final class Queue {
 
     /// @param itsDatabase the database of the command
     /// @return false if there is no room for the command
-    boolean add(Command command, byte[][] arguments, int itsDatabase) {
+    boolean add(Command command, byte[][] arguments, int itsDatabase, Guards guards) {
         bytes += COMMAND_BYTES;
-        for (byte[] argument : arguments) bytes += ARGUMENT_BYTES + argument.length;
+        for (byte[] argument : guards.on(arguments)) bytes += ARGUMENT_BYTES + argument.length;
         if (bytes > BYTES_MAX) return false;
-        entries.add(new Entry(command, arguments, itsDatabase));
+        entries.add(new Entry(command, arguments, itsDatabase, guards));
         database = Databases.behind(command, arguments, itsDatabase);
         return true;
     }

@@ -174,8 +174,7 @@ final class Requests {
         Course course;
         Target target = null;
         try {
-            // A receipt is about one partition, so a request that wants one is not split.
-            course = terms.wantsReceipt() ? null : courseOf(connection, command, arguments, terms);
+            course = terms.needOnePartition() ? null : courseOf(connection, command, arguments, terms);
             if (course == null) target = targets.find(connection, command, arguments, terms, partition);
         } catch (Refusal elsewhere) {
             refuse(connection, command, elsewhere.reply());
@@ -189,7 +188,7 @@ final class Requests {
         if (course == null && connection.queue != null && !command.is(Command.Flag.UNQUEUED)) {
             boolean isNamed = connection.kind() == Connection.Kind.REMOTE;
             int database = isNamed ? terms.database() : connection.queue.database();
-            enqueue(connection, connection.queue, command, arguments, database);
+            enqueue(connection, connection.queue, command, arguments, terms.in(database));
             return;
         }
         boolean isShown = connection.client().isShown();
@@ -237,8 +236,8 @@ final class Requests {
         gate.answer(connection, Held.released(reply));
     }
 
-    private void enqueue(Connection connection, Queue queue, Command command, byte[][] arguments, int database) {
-        if (queue.isAborted() || queue.add(command, arguments, database)) {
+    private void enqueue(Connection connection, Queue queue, Command command, byte[][] arguments, Terms terms) {
+        if (queue.isAborted() || queue.add(command, arguments, terms.database(), terms.guards())) {
             gate.answer(connection, Held.released(Reply.QUEUED));
         } else {
             queue.abort();

@@ -41,6 +41,7 @@ final class Runs {
     private final InternalErrors internalErrors;
     private final KeyspaceCounts keyspaceCounts;
     private final Outcomes outcomes;
+    private final GuardedRuns guarded;
     private final Shard.Observer observer;
     /// True for the keys whose values are stamped with their arrival.
     private final Predicate<Key> stamped;
@@ -60,6 +61,7 @@ final class Runs {
             InternalErrors internalErrors,
             KeyspaceCounts keyspaceCounts,
             Outcomes outcomes,
+            GuardedRuns guarded,
             Partitions partitions,
             Shard.Observer observer) {
         this.env = env;
@@ -72,6 +74,7 @@ final class Runs {
         this.internalErrors = internalErrors;
         this.keyspaceCounts = keyspaceCounts;
         this.outcomes = outcomes;
+        this.guarded = guarded;
         this.observer = observer;
         this.stamped = key -> partitions.keepsArrivals(key.bytes()) && observer.allowsArrivals();
         this.partObserver = new Parts(longScript::begins);
@@ -179,16 +182,22 @@ final class Runs {
             Reply known = outcomes.find(execution.transaction(), ticket);
             if (known != null) return known;
         }
+        Reply reply = guarded.concerns(connection, request)
+                ? guarded.run(connection, request, execution, () -> runCommand(connection, request, execution))
+                : runCommand(connection, request, execution);
+        if (ticket != null && mustLast(connection, request, reply)) {
+            outcomes.keep(execution.transaction(), ticket, reply);
+        }
+        return reply;
+    }
+
+    private Reply runCommand(Connection connection, Request request, Execution execution) {
         Continuation rest = request.rest != null ? request.rest : longRun.restOf(connection, epochOf(request));
         if (rest != null) return request.command.run(execution, () -> rest.run(execution));
         List<Key> keys = keysOf(request);
         if (request.command.readsValues()) execution.transaction().require(keys);
         else execution.transaction().requirePrefixes(keys);
-        Reply reply = request.command.run(execution);
-        if (ticket != null && mustLast(connection, request, reply)) {
-            outcomes.keep(execution.transaction(), ticket, reply);
-        }
-        return reply;
+        return request.command.run(execution);
     }
 
     /// True if the reply must be found again when it is lost on its way: the client's node does not know that the

@@ -11,6 +11,8 @@ import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.leaderless.LeaderlessCommands;
 import io.quorate.core.leaderless.Witnesses;
+import io.quorate.core.lock.LockCommands;
+import io.quorate.core.once.OnceToken;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.OrderedStore;
@@ -52,6 +54,13 @@ public final class Shard {
         ///
         /// @return false if the row must be written without its stamp
         default boolean allowsArrivals() {
+            return true;
+        }
+
+        /// Prepares for the row of a lock or of a token of `ONCE`, which older programs do not know.
+        ///
+        /// @return false if the row must not be written
+        default boolean allowsKeptRows() {
             return true;
         }
     }
@@ -150,13 +159,20 @@ public final class Shard {
         changes = new Changes();
         transactionCommands = new TransactionCommands(watches, rules);
         var watermarks = new Watermarks(env, () -> home().partitions(), rules);
+        Runnable beforeKeptRow = () -> {
+            if (observer.allowsKeptRows()) return;
+            throw new Refusal("MISCONF the file FORMAT cannot be written: nothing was done; the node's log says more");
+        };
+        var locks = new LockCommands(
+                new ShardLocks(env, keyWaits, elsewhere::epochOf, this::serveKeys, beforeKeptRow), rules);
         this.commands = new CommandTable(
                 commands,
                 transactionCommands.commands(),
                 LevelCommands.commands(),
                 watermarks.commands(),
+                locks.commands(),
                 LeaderlessCommands.commands(),
-                List.of(ReplicaCounts.QUESTION, Waiting.END));
+                List.of(OnceToken.COMMAND, ReplicaCounts.QUESTION, Waiting.END));
         memory = new RowMemory(
                 config.rowCacheBytesMax(), env.cacheBlocks(), config.readBytesMax(), config.writeBytesMax());
         feed = new StoreFeed(env, store, config.backlogBytesMax(), new FeedListener());
@@ -208,7 +224,8 @@ public final class Shard {
                 gate,
                 internalErrors,
                 keyspaceCounts,
-                new Outcomes(elsewhere, rules),
+                new Outcomes(rules),
+                new GuardedRuns(home.partitions(), transactionCommands, beforeKeptRow, rules),
                 home.partitions(),
                 observer);
         bulkPace = new Pace(env::monotonicNanos);
@@ -241,6 +258,10 @@ public final class Shard {
                 internalErrors,
                 leaderless,
                 bulkPace);
+    }
+
+    private void serveKeys() {
+        waiting.serveKeys();
     }
 
     // ---- Start ----

@@ -113,7 +113,8 @@ final class SlotPartitions implements Partitions {
                 ? !connection.isTransactionWhole()
                 : transactionCommands.isWatch(command) && connection.isInTransaction();
         if (isRefusedAnyway) return nowhere();
-        List<byte[]> keys = isExec ? TransactionCommands.keysOf(connection) : command.keysOf(arguments);
+        List<byte[]> keys =
+                terms.guards().withLock(isExec ? TransactionCommands.keysOf(connection) : command.keysOf(arguments));
         boolean mayWrite = isExec ? TransactionCommands.mayWrite(connection) : command.mayWrite();
         if (keys.isEmpty()) return isExec ? targetOfQueue(connection, command) : targetWithoutKeys(command);
         if (isExec) refuseAllKeysOfSome(connection);
@@ -350,6 +351,17 @@ final class SlotPartitions implements Partitions {
     public Optional<String> whyOneDatabase() {
         if (map.isRaisedTo(FeatureLevel.DATABASES)) return Optional.empty();
         return Optional.of("TRYAGAIN the cluster has only database 0 until all its nodes run this version");
+    }
+
+    @Override
+    public Table tableOf(byte[] key) {
+        return map.tableOf(key);
+    }
+
+    @Override
+    public Optional<String> whyNoKeptRows() {
+        if (map.isRaisedTo(FeatureLevel.KEPT_ROWS)) return Optional.empty();
+        return Optional.of("TRYAGAIN the cluster has no locks and no ONCE until all its nodes run this version");
     }
 
     @Override

@@ -18,6 +18,7 @@ final class Targets {
     private final TransactionCommands transactionCommands;
     private final InternalErrors internalErrors;
     private final Rules rules;
+    private final GuardedTargets guarded;
 
     Targets(
             Partitions partitions,
@@ -28,6 +29,7 @@ final class Targets {
         this.transactionCommands = transactionCommands;
         this.internalErrors = internalErrors;
         this.rules = rules;
+        guarded = new GuardedTargets(partitions, transactionCommands, rules);
     }
 
     /// Finds the target of a request.
@@ -48,7 +50,12 @@ final class Targets {
                 command,
                 () -> isNamed
                         ? partitions.targetIn(partition, command)
-                        : partitions.targetOf(connection, command, arguments, terms));
+                        : guarded.of(
+                                connection,
+                                command,
+                                arguments,
+                                terms.guards(),
+                                partitions.targetOf(connection, command, arguments, terms)));
     }
 
     /// The log of a partition that another node names.

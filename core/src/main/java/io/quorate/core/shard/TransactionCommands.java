@@ -11,6 +11,7 @@ import static io.quorate.core.command.Command.Flag.UNQUEUED;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Guards;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -91,7 +92,7 @@ final class TransactionCommands {
         requests.add(MULTI);
         if (connection.queue != null) {
             for (Queue.Entry entry : connection.queue.entries())
-                requests.add(Databases.in(entry.database(), entry.arguments()));
+                requests.add(Databases.in(entry.database(), entry.guards().on(entry.arguments())));
         }
         requests.add(exec);
         return requests;
@@ -194,12 +195,19 @@ final class TransactionCommands {
                         .toList();
     }
 
-    /// The keys of a connection's queued commands, and the keys that it watches.
+    /// The commands of a request: those that its `EXEC` runs, or else its own.
+    static List<Queue.Entry> partsOf(
+            Connection connection, Command command, byte[][] arguments, boolean isExec, int database) {
+        if (isExec && connection.queue != null) return connection.queue.entries();
+        return List.of(new Queue.Entry(command, arguments, database, Guards.NONE));
+    }
+
+    /// The keys of a connection's queued commands, the locks that fence them, and the keys that it watches.
     static List<byte[]> keysOf(Connection connection) {
         List<byte[]> keys = new ArrayList<>();
         if (connection.queue != null) {
             for (Queue.Entry entry : connection.queue.entries()) {
-                keys.addAll(entry.command().keysOf(entry.arguments()));
+                keys.addAll(entry.guards().withLock(entry.command().keysOf(entry.arguments())));
             }
         }
         for (RowKey head : connection.watched.keySet()) keys.add(Key.bytesOfHead(head.bytes()));

@@ -17,14 +17,14 @@ public final class RowKey implements Comparable<RowKey> {
     public static final int HEAD_SPACE = 1;
     /// Space of the index of deadlines, with one row for each key that has a deadline.
     public static final int DEADLINE_SPACE = 2;
-    /// Space of a state that does not consist of keys: that of the `system` partition.
+    /// Space of a state that does not consist of keys: that of the `system` partition, and the [KeptRows].
     public static final int STATE_SPACE = 3;
     /// Space of the elements of collections. Each element has a row under the generation of its collection.
     public static final int ELEMENT_SPACE = 4;
     /// Space of the buried generations: those that no key uses any more, and whose elements are still to be
     /// deleted.
     public static final int BURIED_SPACE = 5;
-    /// End of the spaces with clients' data. `FLUSHALL` deletes from [#HEAD_SPACE] up to here.
+    /// End of the spaces with clients' data. `FLUSHALL` deletes from [#HEAD_SPACE] up to here, but no [KeptRows].
     public static final int END_OF_DATA_SPACES = 128;
 
     /// Number of spaces that each database has.

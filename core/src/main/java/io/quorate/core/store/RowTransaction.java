@@ -313,10 +313,18 @@ abstract sealed class RowTransaction permits Transaction {
         return writeCount;
     }
 
-    /// Deletes all rows and forgets earlier writes.
+    /// Deletes all rows but the [KeptRows].
     final void deleteAll() {
-        writes = null;
-        writes().deleteAll(rows.keyCount(), rows.expiringCount());
+        RowKey first = RowKey.startOf(RowKey.HEAD_SPACE);
+        RowKey end = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
+        List<WriteSet.Change.DeleteRange> ranges = rules.hold(Rule.KEPT_ROWS_OUTLIVE_FLUSH)
+                ? List.of(
+                        new WriteSet.Change.DeleteRange(first, KeptRows.FROM),
+                        new WriteSet.Change.DeleteRange(KeptRows.TO, end))
+                : List.of(new WriteSet.Change.DeleteRange(first, end));
+        Writes own = writes();
+        writes = own.thenDelete(
+                ranges, rows.keyCount() + own.keyCountChange(), rows.expiringCount() + own.expiringCountChange());
     }
 
     /// Deletes all rows of some ranges, after the earlier writes. Parameters as of [Writes#thenDelete].

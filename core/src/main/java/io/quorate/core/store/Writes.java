@@ -34,24 +34,14 @@ final class Writes {
         this.rules = rules;
     }
 
-    /// Deletes all keys. Must be the first write.
-    ///
-    /// @param keyCount number of keys
-    /// @param expiringCount number of keys with a deadline
-    void deleteAll(long keyCount, long expiringCount) {
-        ranges = List.of(
-                new Change.DeleteRange(RowKey.startOf(RowKey.HEAD_SPACE), RowKey.startOf(RowKey.END_OF_DATA_SPACES)));
-        keyCountChange = -keyCount;
-        expiringCountChange = -expiringCount;
-    }
-
-    /// These writes, followed by the deletion of some ranges with all keys of a database.
+    /// These writes, followed by the deletion of some ranges with all keys of one database or of all.
     ///
     /// @param keyCount number of keys in the ranges, these writes included
     /// @param expiringCount number of keys with a deadline in the ranges, these writes included
     Writes thenDelete(List<Change.DeleteRange> more, long keyCount, long expiringCount) {
         var all = new Writes(bytesMax, rules);
         all.ranges = new ArrayList<>(ranges);
+        all.ranges.removeAll(more);
         all.ranges.addAll(more);
         all.keyCountChange = keyCountChange - keyCount;
         all.expiringCountChange = expiringCountChange - expiringCount;

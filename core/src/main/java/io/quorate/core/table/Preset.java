@@ -30,7 +30,7 @@ public enum Preset {
     }
 
     private static Replication log(Ack ack, ReadLevel read) {
-        return new Replication.Log(ack, read, LeaderProof.CONFIRMED);
+        return new Replication.Log(ack, read, LeaderProof.CONFIRMED, OnceTime.USUAL);
     }
 
     /// A table of this preset in the default placement class.

@@ -7,7 +7,8 @@ public sealed interface Replication {
     /// @param ack when a write is acknowledged
     /// @param read the default level of a read
     /// @param reads how a leader makes sure that it still leads
-    record Log(Ack ack, ReadLevel read, LeaderProof reads) implements Replication {}
+    /// @param once how long tokens of `ONCE` are kept
+    record Log(Ack ack, ReadLevel read, LeaderProof reads, OnceTime once) implements Replication {}
 
     /// There are no leaders: any replica takes writes.
     ///

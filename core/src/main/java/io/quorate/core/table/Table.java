@@ -13,7 +13,7 @@ import java.util.Optional;
 /// with leaders:    | name | ack | read | reads | durability | n varint | zones |
 /// without leaders: | name | QUORUM | r varint | w varint | conflict | sloppy u8 | durability | n varint | zones |
 /// ```
-/// All but the numbers are sized text.
+/// All but the numbers are sized text. A time for `ONCE` other than the usual one follows `reads`, as in `LEASE/5m`.
 ///
 /// @param name one to 64 letters, digits, `.`, `_` and `-`; not `system`
 /// @param durability the state in which a replica counts as having a write
@@ -55,7 +55,7 @@ public record Table(String name, Replication replication, Durability durability,
     /// A table with leaders.
     public Table(
             String name, Ack ack, ReadLevel read, LeaderProof reads, Durability durability, PlacementClass placement) {
-        this(name, new Replication.Log(ack, read, reads), durability, placement);
+        this(name, new Replication.Log(ack, read, reads, OnceTime.USUAL), durability, placement);
     }
 
     private static void check(String option, int count, int n) {
@@ -85,6 +85,11 @@ public record Table(String name, Replication replication, Durability durability,
     /// The way in which a leader makes sure that it still leads.
     public LeaderProof reads() {
         return log().reads();
+    }
+
+    /// The time for which tokens of `ONCE` are kept.
+    public OnceTime once() {
+        return log().once();
     }
 
     private Replication.Log log() {
@@ -122,6 +127,7 @@ public record Table(String name, Replication replication, Durability durability,
 
     @Override
     public int levelNeeded() {
+        if (quorum().isEmpty() && !once().equals(OnceTime.USUAL)) return FeatureLevel.KEPT_ROWS;
         return Math.max(quorum().isPresent() ? FeatureLevel.LEADERLESS : FeatureLevel.FIRST, levelNeeded(placement));
     }
 
@@ -137,7 +143,9 @@ public record Table(String name, Replication replication, Durability durability,
             case Replication.Log log -> {
                 sink.putText(log.ack().name());
                 sink.putText(log.read().name());
-                sink.putText(log.reads().name());
+                boolean isUsual = log.once().equals(OnceTime.USUAL);
+                sink.putText(
+                        log.reads().name() + (isUsual ? "" : "/" + log.once().word()));
             }
             case Replication.Quorum quorum -> {
                 sink.putText(QUORUM);
@@ -168,10 +176,16 @@ public record Table(String name, Replication replication, Durability durability,
     }
 
     private static Replication log(String ack, ByteSource source) {
+        ReadLevel read = source.getOneOf(ReadLevel.values());
+        String[] reads = source.getText().split("/", 2);
+        OnceTime once;
+        try {
+            once = reads.length == 1 ? OnceTime.USUAL : OnceTime.of(reads[1]);
+        } catch (IllegalArgumentException wrong) {
+            throw new MalformedException(String.valueOf(wrong.getMessage()));
+        }
         return new Replication.Log(
-                ByteSource.oneOf(ack, Ack.values()),
-                source.getOneOf(ReadLevel.values()),
-                source.getOneOf(LeaderProof.values()));
+                ByteSource.oneOf(ack, Ack.values()), read, ByteSource.oneOf(reads[0], LeaderProof.values()), once);
     }
 
     private static Replication quorum(ByteSource source) {

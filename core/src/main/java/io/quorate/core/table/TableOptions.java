@@ -12,12 +12,12 @@ import java.util.TreeMap;
 ///
 /// An option that is not built yet is refused, unless its value describes what happens anyway.
 public final class TableOptions {
-    private static final List<String> OF_LOG = List.of("ack", "read", "reads");
+    private static final List<String> OF_LOG = List.of("ack", "read", "reads", "once");
     private static final List<String> OF_QUORUM = List.of("r", "w", "conflict", "sloppy");
 
     private TableOptions() {}
 
-    /// All options of a table as words, in a fixed order. `partition=hash` is left out.
+    /// All options of a table as words, in a fixed order. `partition=hash` and `once=1h` are left out.
     public static List<String> of(Table table) {
         List<String> words = new ArrayList<>();
         words.add("replication=" + (table.quorum().isPresent() ? "quorum" : "log"));
@@ -30,6 +30,8 @@ public final class TableOptions {
                 words.add("ack=" + word(log.ack()));
                 words.add("read=" + word(log.read()));
                 words.add("reads=" + word(log.reads()));
+                if (!log.once().equals(OnceTime.USUAL))
+                    words.add("once=" + log.once().word());
             }
             case Quorum quorum -> {
                 words.add("r=" + table.replicas(quorum.r()));
@@ -114,8 +116,9 @@ public final class TableOptions {
         LeaderProof reads = option(options, "reads", base.reads(), LeaderProof.values());
         if (read == ReadLevel.CAUSAL) throw causal("read=causal");
         if (isNew && ack == Ack.LEADER && !isReadGiven) read = ReadLevel.EVENTUAL;
+        OnceTime once = taken(options, "once").map(OnceTime::of).orElse(base.once());
         refuse(options, OF_QUORUM, "quorum");
-        return new Replication.Log(ack, read, reads);
+        return new Replication.Log(ack, read, reads, once);
     }
 
     private static Replication changed(Quorum base, SortedMap<String, String> options) {
@@ -136,7 +139,7 @@ public final class TableOptions {
 
     private static IllegalArgumentException unknown(String name) {
         return new IllegalArgumentException("option '" + name + "' (must be replication, n, zones, partition,"
-                + " durability or salt; with leaders ack, read or reads; without r, w, conflict or sloppy)");
+                + " durability or salt; with leaders ack, read, reads or once; without r, w, conflict or sloppy)");
     }
 
     private static SortedMap<String, String> split(List<String> words) {

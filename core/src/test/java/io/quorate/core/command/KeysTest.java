@@ -129,10 +129,10 @@ class KeysTest {
     @Test
     void reservedCommandsAreRefusedAsNotBuiltYet() {
         Transcript.play("""
-            > LOCK t
-            (error) ERR 'LOCK' is not built yet: it is reserved for leases with fencing tokens
-            > once token INCR a
-            (error) ERR 'ONCE' is not built yet: it is reserved for a request that is applied at most once
+            > HOTKEYS t
+            (error) ERR 'HOTKEYS' is not built yet: it is reserved for the keys that are used most
+            > range t a b
+            (error) ERR 'RANGE' is not built yet: it is reserved for reads in the order of keys
             """);
     }
 }

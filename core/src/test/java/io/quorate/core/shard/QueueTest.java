@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.Guards;
 import org.junit.jupiter.api.Test;
 
 class QueueTest {
@@ -22,6 +23,6 @@ class QueueTest {
     }
 
     private boolean add(byte[]... arguments) {
-        return queue.add(Request.NO_COMMAND, arguments, 0);
+        return queue.add(Request.NO_COMMAND, arguments, 0, Guards.NONE);
     }
 }

@@ -1,16 +1,15 @@
-package io.quorate.core.route;
+package io.quorate.core.command;
 
-import io.quorate.core.command.Reply;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes replies for other nodes, independently of the client's protocol version.
+/// Encodes replies for other nodes and for rows, independently of the client's protocol version.
 ///
 /// Replies about a connection cannot be encoded: commands with such replies name no key, and are never forwarded.
-final class ReplyCodec {
+public final class ReplyCodec {
     private static final int SIMPLE = 1;
     private static final int ERROR = 2;
     private static final int INT = 3;
@@ -35,7 +34,7 @@ final class ReplyCodec {
     private ReplyCodec() {}
 
     /// @throws IllegalArgumentException if a reply is about a connection, or has more levels than [#decode] takes
-    static void encode(Reply reply, ByteSink sink) {
+    public static void encode(Reply reply, ByteSink sink) {
         encode(reply, sink, 0);
     }
 
@@ -112,7 +111,7 @@ final class ReplyCodec {
     }
 
     /// @throws MalformedException if the bytes are no reply
-    static Reply decode(ByteSource source) {
+    public static Reply decode(ByteSource source) {
         return decode(source, 0);
     }
 

@@ -1,0 +1,165 @@
+package io.quorate.core.lock;
+
+import static io.quorate.core.command.Command.Flag.BLOCKING;
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
+import static io.quorate.core.command.Command.Flag.NOSCRIPT;
+import static io.quorate.core.command.Command.Flag.PREFIX;
+import static io.quorate.core.command.Command.Flag.WRITE;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.RowKey;
+import java.util.List;
+import java.util.Optional;
+
+/// `LOCK`, `RENEW`, `UNLOCK`. The name of a lock chooses its table and partition as a key does, but names no key.
+public final class LockCommands {
+    static final String GROUP = "locks";
+
+    /// Longest lease and longest wait: a year.
+    private static final long MILLIS_MAX = 365L * 24 * 3_600_000;
+
+    private static final int NAME_BYTES_MAX = 1_024;
+    private static final KeyRange NAME = KeyRange.one(1, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.UPDATE);
+
+    private final LockEnv env;
+    private final Rules rules;
+    private final Leases leases;
+    private final Alarms alarms;
+
+    public LockCommands(LockEnv env, Rules rules) {
+        this.env = env;
+        this.rules = rules;
+        leases = new Leases(env, rules);
+        alarms = new Alarms(env);
+    }
+
+    /// True for a command that changes the lock which it names.
+    public static boolean changesLock(Command command) {
+        return command.is(WRITE) && command.docs().group().equals(GROUP);
+    }
+
+    public List<Command> commands() {
+        return List.of(
+                named("lock", -3)
+                        .flags(WRITE, DENYOOM, BLOCKING)
+                        .keys(NAME)
+                        .summary("Takes a lock for some milliseconds, and returns its fencing token; nil if the lock"
+                                + " was not free in time. Clients that wait get it in the order in which they came.")
+                        .syntax("name milliseconds [WAIT milliseconds]")
+                        .does(this::lock),
+                named("renew", 4)
+                        .flags(WRITE, FAST)
+                        .keys(NAME)
+                        .summary("Lets the lease of a lock end some milliseconds from now. Returns 1, or 0 if the token"
+                                + " does not hold the lock.")
+                        .syntax("name token milliseconds")
+                        .does(this::renew),
+                named("unlock", 3)
+                        .flags(WRITE, FAST)
+                        .keys(NAME)
+                        .summary("Releases a lock. Returns 1, or 0 if the token does not hold it.")
+                        .syntax("name token")
+                        .does(this::unlock),
+                LockListing.command(env, leases),
+                named("fenced", -4)
+                        .flags(MOVABLEKEYS, PREFIX)
+                        .keys(KeyRange.one(1, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.VARIABLE_FLAGS))
+                        .complexity("That of the command")
+                        .summary("Runs a command only if the token is the newest one of the lock, which has to lie in"
+                                + " the partition of the command's keys.")
+                        .syntax("name token command [arg [arg ...]]")
+                        .does(_ -> Reply.error(Errors.wrongArity("fenced"))));
+    }
+
+    static Command.Declaration named(String name, int arity) {
+        return Command.named(name).arity(arity).flags(NOSCRIPT).group(GROUP).since("0.1.0");
+    }
+
+    private Reply lock(Execution execution) {
+        boolean hasWait = execution.count() == 5 && execution.says(3, "WAIT");
+        if (execution.count() > 3 && !hasWait) throw new Refusal(Errors.SYNTAX);
+        long millis = millis(execution, 2, "lease", 1);
+        long waitMillis = hasWait ? millis(execution, 4, "wait", 0) : 0;
+        RowKey row = rowOf(execution);
+        Optional<LockRow> last = LockRow.read(execution.transaction(), row);
+        long remaining = last.map(its -> leases.remainingNanos(execution, its)).orElse(0L);
+        if (remaining > 0 || last.isPresent() && isPromised(row, last.get())) {
+            boolean waits = waitMillis > 0 && execution.isAlone();
+            if (waits || alarms.isSet(row)) alarms.set(row, remaining);
+            if (!waits) return Reply.NULL;
+            return new Reply.Blocked(List.of(row.bytes()), LockRow.RELEASED, waitMillis, Reply.NULL, new byte[0][]);
+        }
+        long floor = last.isPresent() && rules.hold(Rule.TOKEN_ONLY_GROWS)
+                ? last.get().token() + 1
+                : 1;
+        long token = Math.max(floor, execution.nowMillis());
+        lease(execution, row, token, millis);
+        return Reply.integer(token);
+    }
+
+    /// True if a lease has ended, and those who have waited for that are not woken yet.
+    private boolean isPromised(RowKey row, LockRow lock) {
+        return lock.lease() != null
+                && alarms.isSet(row)
+                && env.waitingCount(row) > 0
+                && rules.hold(Rule.WAITERS_COME_FIRST);
+    }
+
+    private void lease(Execution execution, RowKey row, long token, long millis) {
+        env.beforeWrite();
+        new LockRow(token, leases.begin(execution, millis)).write(execution.transaction(), row);
+        execution.effect(() -> {
+            if (env.waitingCount(row) > 0) alarms.set(row, millis * Leases.NANOS_PER_MILLI);
+            else alarms.cancel(row);
+        });
+    }
+
+    private Reply renew(Execution execution) {
+        long token = execution.integer(2);
+        long millis = millis(execution, 3, "lease", 1);
+        RowKey row = rowOf(execution);
+        Optional<LockRow> held = heldBy(execution, row, token);
+        held.ifPresent(lock -> lease(execution, row, lock.token(), millis));
+        return Reply.integer(held.isPresent() ? 1 : 0);
+    }
+
+    private Reply unlock(Execution execution) {
+        long token = execution.integer(2);
+        RowKey row = rowOf(execution);
+        Optional<LockRow> held = heldBy(execution, row, token);
+        if (held.isEmpty()) return Reply.integer(0);
+        new LockRow(held.get().token(), null).write(execution.transaction(), row);
+        execution.effect(() -> alarms.cancel(row));
+        return Reply.integer(1);
+    }
+
+    private Optional<LockRow> heldBy(Execution execution, RowKey row, long token) {
+        return LockRow.read(execution.transaction(), row)
+                .filter(lock -> lock.token() == token || !rules.hold(Rule.ONLY_HOLDER_CHANGES_LEASE))
+                .filter(lock -> leases.remainingNanos(execution, lock) > 0);
+    }
+
+    private static RowKey rowOf(Execution execution) {
+        byte[] name = execution.argument(1);
+        if (name.length > NAME_BYTES_MAX) {
+            throw new Refusal("ERR the name of a lock has at most " + NAME_BYTES_MAX + " bytes, not " + name.length);
+        }
+        return KeptRows.lock(execution.database(), name);
+    }
+
+    private static long millis(Execution execution, int place, String what, long least) {
+        long millis = execution.integer(place);
+        if (millis >= least && millis <= MILLIS_MAX) return millis;
+        throw new Refusal("ERR a " + what + " of " + millis + " ms (must be " + least + " to " + MILLIS_MAX + ")");
+    }
+}

@@ -1,0 +1,28 @@
+package io.quorate.core.lock;
+
+import io.quorate.core.store.RowKey;
+
+/// What locks need from their shard. No call waits.
+public interface LockEnv {
+    long monotonicNanos();
+
+    /// A random number, uniform over all 64-bit numbers.
+    long random();
+
+    /// Runs a task on the shard's thread, after a delay and never from inside the call.
+    void schedule(long delayNanos, Runnable task);
+
+    /// The epoch in which this node leads a partition.
+    long epochOf(int partition);
+
+    /// Number of requests that wait for a lock.
+    int waitingCount(RowKey lock);
+
+    /// Has the requests that wait for a lock run again, the oldest first.
+    void wake(RowKey lock);
+
+    /// Prepares for the row of a lock, which older programs do not know.
+    ///
+    /// @throws io.quorate.core.command.Refusal if none can be written now
+    void beforeWrite();
+}

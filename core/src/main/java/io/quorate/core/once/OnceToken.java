@@ -1,0 +1,105 @@
+package io.quorate.core.once;
+
+import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
+import static io.quorate.core.command.Command.Flag.NOSCRIPT;
+import static io.quorate.core.command.Command.Flag.PREFIX;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.ReplyCodec;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/// A token of `ONCE` in the run of one request. Its row is one of the [KeptRows]:
+///
+///     | until u64 | slot u16 | table sized | fingerprint u64 | reply |
+public final class OnceToken {
+    /// The prefix, for the command table.
+    public static final Command COMMAND = Command.named("once")
+            .arity(-3)
+            .flags(NOSCRIPT, MOVABLEKEYS, PREFIX)
+            .keys(KeyRange.one(3, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.VARIABLE_FLAGS))
+            .group("levels")
+            .since("0.1.0")
+            .complexity("That of the command")
+            .summary("Carries a write out the first time that its token comes, and repeats the first reply afterwards,"
+                    + " for as long as the table's option `once` says.")
+            .syntax("token command [arg [arg ...]]")
+            .does(_ -> Reply.error(Errors.wrongArity("once")));
+
+    private static final int ROW_BYTES = 48;
+
+    /// The table and the slot of the request's first key. They name the row's partition when a single node's data
+    /// become those of a cluster.
+    public record Home(String table, int slot) {
+        /// The home of the row with this value.
+        public static Home of(byte[] value) {
+            var source = new ByteSource(value);
+            source.skip(Long.BYTES);
+            int slot = source.getShort();
+            return new Home(source.getText(), slot);
+        }
+
+        /// A key of the table.
+        public byte[] anyKey() {
+            return (table + ':').getBytes(StandardCharsets.US_ASCII);
+        }
+    }
+
+    private final Transaction transaction;
+    private final byte[] token;
+    private final RowKey row;
+    private final long fingerprint;
+
+    /// @param fingerprint that of the request: see [Fingerprint]
+    public OnceToken(Transaction transaction, byte[] token, long fingerprint) {
+        this.transaction = transaction;
+        this.token = token;
+        this.row = KeptRows.once(token);
+        this.fingerprint = fingerprint;
+    }
+
+    /// The refusal of a request that `ONCE` cannot cover. It may be sent without `ONCE`.
+    public static Refusal uncovered(String why) {
+        return new Refusal("ERR ONCE cannot cover this request: " + why);
+    }
+
+    /// The first reply; empty if the token is new, or its time is over.
+    ///
+    /// @throws Refusal if the token has come with another request
+    public Optional<Reply> firstReply() {
+        byte[] value = transaction.row(row).orElse(null);
+        if (value == null || transaction.isPast(KeptRows.untilMillis(value))) return Optional.empty();
+        var source = new ByteSource(value);
+        source.skip(Long.BYTES + Short.BYTES);
+        source.getText();
+        if (source.getLong() != fingerprint && transaction.rules().hold(Rule.TOKEN_HAS_ONE_COMMAND)) {
+            throw new Refusal("ERR nothing was done: the token '" + Errors.quoted(token)
+                    + "' of ONCE has come with another command before");
+        }
+        return Optional.of(ReplyCodec.decode(source));
+    }
+
+    /// Adds the token to the writes of its request.
+    ///
+    /// @param millis the time for which it is kept
+    /// @throws IllegalArgumentException if the reply is about a connection
+    public void keep(Reply reply, Home home, long millis) {
+        var sink = new ByteSink(ROW_BYTES);
+        sink.putLong(transaction.nowMillis() + millis);
+        sink.putShort(home.slot());
+        sink.putText(home.table());
+        sink.putLong(fingerprint);
+        ReplyCodec.encode(reply, sink);
+        transaction.putRow(row, sink.toByteArray());
+    }
+}

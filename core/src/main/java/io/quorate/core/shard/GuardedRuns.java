@@ -1,0 +1,120 @@
+package io.quorate.core.shard;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Guards;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.lock.Fences;
+import io.quorate.core.once.Fingerprint;
+import io.quorate.core.once.OnceToken;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Runs requests under `ONCE` and `FENCED`. Both are checked in the transaction of each piece of a request, so also in
+/// the one that writes.
+final class GuardedRuns {
+    private static final byte[] ANY_KEY = {};
+
+    private final Partitions partitions;
+    private final TransactionCommands transactionCommands;
+    private final Runnable beforeRow;
+    private final Rules rules;
+
+    /// @param beforeRow prepares for the row of a token, or throws a [Refusal]
+    GuardedRuns(Partitions partitions, TransactionCommands transactionCommands, Runnable beforeRow, Rules rules) {
+        this.partitions = partitions;
+        this.transactionCommands = transactionCommands;
+        this.beforeRow = beforeRow;
+        this.rules = rules;
+    }
+
+    /// False if [#run] would only run the command.
+    boolean concerns(Connection connection, Request request) {
+        return transactionCommands.isExec(request.command)
+                ? connection.isTransactionWhole()
+                : !request.terms.guards().isEmpty();
+    }
+
+    /// The first reply to the request's token if there is one; else that of its command, unless a fence refuses it.
+    Reply run(Connection connection, Request request, Execution execution, Supplier<Reply> command) {
+        boolean isExec = transactionCommands.isExec(request.command);
+        Guards guards = request.terms.guards();
+        List<Queue.Entry> parts = TransactionCommands.partsOf(
+                connection, request.command, request.arguments, isExec, request.terms.database());
+        if (isExec) execution.effect(() -> transactionCommands.end(connection)); // also if it is refused here
+        OnceToken token = guards.once()
+                .map(bytes -> new OnceToken(execution.transaction(), bytes, fingerprint(parts)))
+                .orElse(null);
+        Optional<Reply> first = token == null ? Optional.empty() : token.firstReply();
+        if (first.isPresent()) {
+            if (isExec && connection.queue != null) execution.select(connection.queue.database());
+            return first.get();
+        }
+        if (token == null) return fenced(request, execution, parts, command);
+        beforeRow.run();
+        Reply reply;
+        try {
+            reply = fenced(request, execution, parts, command);
+        } catch (Refusal refused) {
+            reply = refused.reply();
+        }
+        if (isCarriedOut(request.command, isExec, execution, reply)) keep(connection, request, execution, token, reply);
+        return reply;
+    }
+
+    private Reply fenced(Request request, Execution execution, List<Queue.Entry> parts, Supplier<Reply> command) {
+        request.terms
+                .guards()
+                .fence()
+                .ifPresent(fence -> Fences.check(execution.transaction(), request.terms.database(), fence));
+        if (rules.hold(Rule.FENCE_REFUSES_TRANSACTION)) {
+            for (Queue.Entry part : parts) {
+                part.guards().fence().ifPresent(fence -> Fences.check(execution.transaction(), part.database(), fence));
+            }
+        }
+        return command.get();
+    }
+
+    /// Fences are left out: the next holder of a lock may send a request again.
+    private static long fingerprint(List<Queue.Entry> parts) {
+        var fingerprint = new Fingerprint();
+        for (Queue.Entry part : parts) fingerprint.add(part.database(), part.command(), part.arguments());
+        return fingerprint.value();
+    }
+
+    /// False for a reply which means that nothing was applied, or not yet.
+    private boolean isCarriedOut(Command command, boolean isExec, Execution execution, Reply reply) {
+        if (reply instanceof Reply.Continued || reply instanceof Reply.Blocked) return false;
+        if (!rules.hold(Rule.REFUSAL_LEAVES_TOKEN)) return true;
+        if (reply instanceof Reply.Error) { // a script may write before it fails
+            return !command.is(Command.Flag.WRITE) && !execution.transaction().isReadOnly();
+        }
+        boolean isNil = reply instanceof Reply.Null || reply instanceof Reply.NullArray;
+        return !isNil || !isExec && !command.is(Command.Flag.BLOCKING);
+    }
+
+    private void keep(Connection connection, Request request, Execution execution, OnceToken token, Reply reply) {
+        if (!rules.hold(Rule.TOKEN_IS_STORED)) return;
+        List<byte[]> named = transactionCommands.isExec(request.command)
+                ? TransactionCommands.keysOf(connection)
+                : request.command.keysOf(request.arguments);
+        List<byte[]> keys = request.terms.guards().withLock(named);
+        byte[] first = keys.isEmpty() ? ANY_KEY : keys.getFirst();
+        long millis = partitions.tableOf(first).once().millis();
+        for (int i = 1; i < keys.size(); i++) {
+            millis = Math.max(millis, partitions.tableOf(keys.get(i)).once().millis());
+        }
+        try {
+            token.keep(reply, new OnceToken.Home(partitions.tableOf(first).name(), HashSlot.of(first)), millis);
+        } catch (IllegalArgumentException _) {
+            execution.takeBack();
+            execution.effect(() -> transactionCommands.spoil(connection, request.command));
+            throw OnceToken.uncovered("its reply is about the connection");
+        }
+    }
+}
