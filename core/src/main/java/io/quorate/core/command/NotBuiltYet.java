@@ -14,7 +14,6 @@ final class NotBuiltYet {
     private static final List<Word> WORDS = List.of(
             new Word("after", "a read that includes all that its session has seen"),
             new Word("session", "session tokens"),
-            new Word("clocks", "the offsets of the nodes' clocks"),
             new Word("hotkeys", "the keys that are used most"),
             new Word("range", "reads in the order of keys"));
 
