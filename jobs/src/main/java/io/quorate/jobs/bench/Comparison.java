@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.spark.sql.Dataset;
@@ -85,17 +86,28 @@ final class Comparison {
         say("timing a client");
         Report.Latencies latencies;
         try (var probe = new Probe(port, TABLE + ":", rows)) {
-            long idle = probe.p99Micros(() -> pause(WINDOW));
             long busy = probe.p99Micros(() -> forAWindow(() -> scan(Source.PARQUET, digest)));
-            var paced = new ArrayList<Double>();
-            long scanning =
-                    probe.p99Micros(() -> forAWindow(() -> paced.add(seconds(() -> scan(Source.QUORATE, digest)))));
-            // A disturbed window would flatter the scan, so the better one of two counts.
-            idle = Math.min(idle, probe.p99Micros(() -> pause(WINDOW)));
-            latencies = new Report.Latencies(idle, busy, scanning, rows / paced.get(paced.size() - 1));
+            Report.Disturbance shared = disturbance(probe, rows, digest);
+            Optional<Cores> cores = Cores.divide();
+            try {
+                Optional<Report.Disturbance> apart =
+                        cores.isPresent() ? Optional.of(disturbance(probe, rows, digest)) : Optional.empty();
+                latencies = new Report.Latencies(busy, shared, apart);
+            } finally {
+                cores.ifPresent(Cores::close);
+            }
         }
         say("measuring the heap");
         return new Report(rows, versions(), scans, writes, latencies, liveHeapBytes(SMALL), liveHeapBytes(TABLE));
+    }
+
+    private Report.Disturbance disturbance(Probe probe, long rows, Row digest) throws IOException {
+        long before = probe.p99Micros(() -> pause(WINDOW));
+        var paced = new ArrayList<Double>();
+        long scanning = probe.p99Micros(() -> forAWindow(() -> paced.add(seconds(() -> scan(Source.QUORATE, digest)))));
+        // A disturbed window would flatter the scan, so the better one of two counts.
+        long idle = Math.min(before, probe.p99Micros(() -> pause(WINDOW)));
+        return new Report.Disturbance(idle, scanning, rows / paced.get(paced.size() - 1));
     }
 
     private void write(Dataset<Row> orders, String table, String mode) {

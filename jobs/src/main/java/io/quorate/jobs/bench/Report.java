@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// The results of a run, and their targets.
 ///
@@ -28,11 +29,23 @@ record Report(
     /// Rows a second.
     record Writes(double append, double overwrite, double single) {}
 
-    /// The p99 of a client, in microseconds.
+    /// The p99 of a client alone and during a scan, in microseconds.
     ///
-    /// @param busy while Spark keeps the cores busy without the store
-    /// @param scanRate rows a second of the scan meanwhile
-    record Latencies(long idle, long busy, long scanning, double scanRate) {}
+    /// @param scanRate rows a second of the scan
+    record Disturbance(long idle, long scanning, double scanRate) {
+        double times() {
+            return (double) scanning / idle;
+        }
+
+        void addTo(TextTable table, String title) {
+            table.add(title, Figures.count(idle), Figures.count(scanning), format("%.2f", times()), rate(scanRate));
+        }
+    }
+
+    /// @param busy the p99 while Spark keeps the shared cores busy without the store
+    /// @param shared with Spark on the cores of the node and the client
+    /// @param apart with Spark on cores of its own; empty if the machine cannot give it any
+    record Latencies(long busy, Disturbance shared, Optional<Disturbance> apart) {}
 
     boolean meetsTargets() {
         return speed() >= SPEED_MIN && latency() <= LATENCY_MAX && heap() <= HEAP_MAX;
@@ -58,12 +71,16 @@ record Report(
                         rate(writes.overwrite()),
                         format("%.1f", writes.overwrite() / writes.single()))
                 .add("one HSET at a time", rate(writes.single()), "1.0");
-        TextTable client = new TextTable("a client's HGET", "p99, microseconds")
-                .add("alone", Figures.count(latencies.idle()))
-                .add("while Spark reads Parquet", Figures.count(latencies.busy()))
-                .add(
-                        "while Spark scans the node, at " + rate(latencies.scanRate()) + " rows a second",
-                        Figures.count(latencies.scanning()));
+        var client = new TextTable("p99 of a client's HGET, microseconds", "alone", "during", "times", "rows a second");
+        latencies.apart().ifPresent(apart -> apart.addTo(client, "a scan, Spark on cores of its own"));
+        latencies.shared().addTo(client, "a scan, Spark on the node's cores");
+        long idle = latencies.shared().idle();
+        client.add(
+                "Spark reading Parquet on the node's cores",
+                Figures.count(idle),
+                Figures.count(latencies.busy()),
+                format("%.2f", (double) latencies.busy() / idle),
+                "");
         TextTable memory = new TextTable("scan of", "Spark's live heap")
                 .add(Figures.count(rows / 10, "row"), Figures.bytes(smallHeapBytes))
                 .add(Figures.count(rows, "row"), Figures.bytes(heapBytes));
@@ -79,7 +96,7 @@ record Report(
                         "",
                         "")
                 .add(
-                        "p99 during a scan to p99 alone",
+                        "p99 during a scan to p99 alone" + (latencies.apart().isPresent() ? ", cores apart" : ""),
                         format("%.2f", latency()),
                         "at most 2",
                         verdict(latency() <= LATENCY_MAX))
@@ -103,8 +120,9 @@ record Report(
         return Math.min(median(Source.REDIS), median(Source.REDIS_ON_ALL_CORES)) / median(Source.QUORATE);
     }
 
+    /// The throttle bounds what a scan costs the node, not what Spark does to cores that it shares with the node.
     private double latency() {
-        return (double) latencies.scanning() / latencies.idle();
+        return latencies.apart().orElse(latencies.shared()).times();
     }
 
     private double heap() {
