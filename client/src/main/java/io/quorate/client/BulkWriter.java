@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,14 +27,16 @@ public final class BulkWriter implements AutoCloseable {
     private record Batch(Connection connection, List<Added> writes, List<CompletableFuture<Reply>> replies) {}
 
     private final Failover failover;
+    private final Duration timeout;
     private final Deque<Batch> window = new ArrayDeque<>();
     private List<Added> unsent = new ArrayList<>();
     private int unsentCommands;
     private long unsentBytes;
     private boolean isClosed;
 
-    BulkWriter(Failover failover) {
+    BulkWriter(Failover failover, Duration timeout) {
         this.failover = failover;
+        this.timeout = timeout;
     }
 
     /// Adds one command.
@@ -89,7 +92,7 @@ public final class BulkWriter implements AutoCloseable {
             for (Added added : batch.writes()) {
                 int to = from + added.write().requests().size();
                 Outcome outcome =
-                        added.write().await(batch.connection(), batch.replies().subList(from, to));
+                        added.write().await(batch.connection(), batch.replies().subList(from, to), timeout);
                 if (Write.blamesNode(outcome)) blamed = batch.connection();
                 added.then().accept(outcome);
                 from = to;

@@ -12,15 +12,19 @@ import org.jspecify.annotations.Nullable;
 /// @param user null for the user `default`
 /// @param password null if none is needed
 /// @param tls whether the addresses are those of a proxy that speaks TLS, with a certificate that the JVM trusts
-/// @param timeout the longest wait for a reply
+/// @param timeout the longest wait for a reply, the retries of a write included
 /// @param zone the client's zone, whose copies bulk reads prefer; null for none
+/// @param once whether writes get tokens of `ONCE`, with which uncertain ones are repeated
+/// @param session whether the client keeps its session token, so that causal reads hold over its connections
 public record ClientSettings(
         List<String> addresses,
         @Nullable String user,
         @Nullable String password,
         boolean tls,
         Duration timeout,
-        @Nullable String zone)
+        @Nullable String zone,
+        boolean once,
+        boolean session)
         implements Serializable {
     /// Longer than a node takes to give up on a request, so that its reason arrives.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -38,6 +42,17 @@ public record ClientSettings(
         }
     }
 
+    /// Settings with tokens of `ONCE` and with a session.
+    public ClientSettings(
+            List<String> addresses,
+            @Nullable String user,
+            @Nullable String password,
+            boolean tls,
+            Duration timeout,
+            @Nullable String zone) {
+        this(addresses, user, password, tls, timeout, zone, true, true);
+    }
+
     /// @param addresses `host:port`, several with commas
     public static ClientSettings of(String addresses) {
         List<String> each =
@@ -46,19 +61,27 @@ public record ClientSettings(
     }
 
     public ClientSettings withLogin(@Nullable String user, @Nullable String password) {
-        return new ClientSettings(addresses, user, password, tls, timeout, zone);
+        return new ClientSettings(addresses, user, password, tls, timeout, zone, once, session);
     }
 
     public ClientSettings withTls(boolean tls) {
-        return new ClientSettings(addresses, user, password, tls, timeout, zone);
+        return new ClientSettings(addresses, user, password, tls, timeout, zone, once, session);
     }
 
     public ClientSettings withTimeout(Duration timeout) {
-        return new ClientSettings(addresses, user, password, tls, timeout, zone);
+        return new ClientSettings(addresses, user, password, tls, timeout, zone, once, session);
     }
 
     public ClientSettings withZone(@Nullable String zone) {
-        return new ClientSettings(addresses, user, password, tls, timeout, zone);
+        return new ClientSettings(addresses, user, password, tls, timeout, zone, once, session);
+    }
+
+    public ClientSettings withOnce(boolean once) {
+        return new ClientSettings(addresses, user, password, tls, timeout, zone, once, session);
+    }
+
+    public ClientSettings withSession(boolean session) {
+        return new ClientSettings(addresses, user, password, tls, timeout, zone, once, session);
     }
 
     /// The addresses; never the password.

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /// A connection to a node. It never connects again, and sends nothing twice. Thread-safe.
 final class Connection {
@@ -33,10 +34,16 @@ final class Connection {
         }
     }
 
+    /// Commands that Redis and older nodes lack.
+    private static final List<String> NEWER = List.of("once", "fenced", "session");
+
     private final String address;
     private final StatefulRedisConnection<byte[], byte[]> lettuce;
     private final Duration timeout;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /// The server's description of each of [#NEWER], or nil; null until the server was asked.
+    private volatile @Nullable List<Reply> newer;
 
     Connection(String address, StatefulRedisConnection<byte[], byte[]> lettuce, Duration timeout) {
         this.address = address;
@@ -73,11 +80,25 @@ final class Connection {
     ///
     /// @throws QuorateException if none arrives; the connection is closed then, unless the thread was interrupted
     Reply await(CompletableFuture<Reply> reply) {
+        return await(reply, timeout);
+    }
+
+    /// As [#await(CompletableFuture)], for another time than the client's time-out.
+    Reply await(CompletableFuture<Reply> reply, Duration patience) {
+        if (arrives(reply, patience)) return reply.join();
+        close();
+        throw new QuorateException(silence(patience), true);
+    }
+
+    /// Waits for a reply; false if the time is over. The connection stays open then.
+    ///
+    /// @throws QuorateException if the connection breaks, or the thread is interrupted
+    boolean arrives(CompletableFuture<Reply> reply, Duration patience) {
         try {
-            return reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            reply.get(TimeUnit.NANOSECONDS.convert(patience), TimeUnit.NANOSECONDS);
+            return true;
         } catch (TimeoutException late) {
-            close();
-            throw new QuorateException(address + ": no reply within " + timeout.toMillis() + " ms", true);
+            return false;
         } catch (ExecutionException | CancellationException broken) {
             close();
             throw new QuorateException(address + ": " + reasonOf(broken), true);
@@ -85,6 +106,34 @@ final class Connection {
             Thread.currentThread().interrupt();
             throw new QuorateException("interrupted while waiting for " + address, false);
         }
+    }
+
+    String silence(Duration patience) {
+        return address + ": no reply within " + Math.max(0, patience.toMillis()) + " ms";
+    }
+
+    /// Sends one request, and waits for its reply.
+    ///
+    /// @throws QuorateException if none arrives, or an error that may pass
+    Reply ask(Request request, Duration patience) {
+        Reply reply = await(send(List.of(request)).get(0), patience);
+        if (reply.error().filter(Outcomes::isTransient).isPresent()) throw new QuorateException(reply.toString(), true);
+        return reply;
+    }
+
+    /// True if the server has one of the [#NEWER] commands. The first call asks it.
+    ///
+    /// @throws QuorateException as [#ask] does
+    boolean knows(String command, Duration patience) {
+        List<Reply> known = newer;
+        if (known == null) {
+            List<String> arguments = new ArrayList<>(List.of("INFO"));
+            arguments.addAll(NEWER);
+            Reply reply = ask(Request.of("COMMAND", arguments), patience);
+            known = reply.error().isPresent() ? Collections.nCopies(NEWER.size(), Reply.NIL) : reply.list();
+            newer = known;
+        }
+        return !known.get(NEWER.indexOf(command)).isNil();
     }
 
     void close() {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection to the first of several addresses that answers, and to the next one when it breaks. Thread-safe.
 final class Failover implements AutoCloseable {
-    /// Pauses between the attempts of a read. The last one is repeated until the time is over.
+    /// Pauses between the attempts of a request. The last one is repeated until the time is over.
     private static final List<Integer> PAUSES_MILLIS = List.of(0, 50, 200, 500, 1_000);
 
     private final Connector connector;
@@ -70,7 +70,7 @@ final class Failover implements AutoCloseable {
                         && System.nanoTime() - start
                                 > connector.settings().timeout().toNanos();
                 if (!failed.isTransient() || isLate) throw failed;
-                pause(Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1))));
+                pause(pauseAfter(attempt));
             }
         }
     }
@@ -94,12 +94,25 @@ final class Failover implements AutoCloseable {
     /// Gives up a node that cannot serve, for example because it is cut off from the majority. The connection closes
     /// behind the requests that other threads have under way.
     synchronized void leave(Connection connection) {
-        if (addresses.size() == 1 || !connection.equals(current)) return;
+        if (addresses.size() > 1) abandon(connection);
+    }
+
+    /// Gives up a connection that is silent, even if no other address is known. It closes after the time-out at the
+    /// latest.
+    synchronized void abandon(Connection connection) {
+        if (!connection.equals(current)) return;
         current = null;
         var unused = connection
                 .send(List.of(Request.of("PING")))
                 .get(0)
+                .copy()
+                .orTimeout(connector.settings().timeout().toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((reply, failure) -> connection.close());
+    }
+
+    /// @param attempt 0 for the first one
+    static Duration pauseAfter(int attempt) {
+        return Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1)));
     }
 
     static void pause(Duration time) {

@@ -10,13 +10,14 @@ final class Outcomes {
     private static final Set<String> TRANSIENT =
             Set.of("TRYAGAIN", "CLUSTERDOWN", "NOQUORUM", "OVERLOADED", "MOVED", "MISCONF", "LOADING", "BUSY");
 
-    private static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "FCALL");
+    static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "FCALL");
 
     /// Errors with which a node refuses a script before it runs. The code alone proves nothing: a script may answer
     /// with any error, after it has written.
     private static final Pattern BEFORE_SCRIPTS = Pattern.compile(
-            "(TRYAGAIN|CLUSTERDOWN|NOQUORUM|OVERLOADED|MISCONF) .*nothing was (done|written).*|MOVED \\d+ \\S+"
-                    + "|(BUSY Redis is busy|LOADING Quorate|NOSCRIPT No matching|CROSSSLOT Keys|NOAUTH Authentication).*");
+            "(TRYAGAIN|CLUSTERDOWN|NOQUORUM|OVERLOADED|MISCONF|FENCED|SESSIONLOST) .*nothing was (done|written).*|MOVED \\d+ \\S+"
+                    + "|(BUSY Redis is busy|LOADING Quorate|NOSCRIPT No matching|CROSSSLOT Keys|NOAUTH Authentication).*"
+                    + "|(ERR ONCE cannot cover|ERR nothing was done: the token|TRYAGAIN the cluster has no locks).*");
 
     private Outcomes() {}
 

@@ -17,18 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// After a failure the client connects to the next address. It repeats reads, and never repeats a write.
+/// After a failure the client connects to the next address. It repeats reads, and repeats an uncertain write under a
+/// token of `ONCE`, so that the write takes effect once.
 public final class QuorateClient implements AutoCloseable {
     /// The pause between two questions for a watermark.
     private static final Duration WATERMARK_PAUSE = Duration.ofMillis(200);
 
     private final Connector connector;
     private final Failover failover;
+    private final Sender sender;
     private final KeyByKey keyByKey = new KeyByKey();
 
     private QuorateClient(ClientSettings settings) {
         connector = new Connector(settings);
         failover = new Failover(connector, settings.addresses());
+        sender = new Sender(settings);
     }
 
     /// @param addresses `host:port`, several with commas
@@ -52,6 +55,10 @@ public final class QuorateClient implements AutoCloseable {
         return new Tables(this);
     }
 
+    public Locks locks() {
+        return new Locks(connector, failover, sender);
+    }
+
     // ---- Commands ----
 
     /// Runs a command that writes nothing. The command is repeated after a failure that may pass.
@@ -71,7 +78,7 @@ public final class QuorateClient implements AutoCloseable {
         return keys.isEmpty() ? List.of() : read(Request.of("MGET", keys)).list();
     }
 
-    /// Sends a command once, and waits for its outcome.
+    /// Sends a command, and waits for its outcome. The command takes effect at most once.
     public Outcome write(Request request) {
         keyByKey.onRequest(request);
         return write(Write.of(request));
@@ -86,16 +93,13 @@ public final class QuorateClient implements AutoCloseable {
         return write(Write.transaction(requests));
     }
 
+    /// As [#transaction(List)], but refused as a whole if the lock has had a later holder.
+    public Outcome transaction(Lock lock, List<Request> requests) {
+        return write(Write.transaction(requests).fenced(lock));
+    }
+
     private Outcome write(Write write) {
-        Connection connection;
-        try {
-            connection = failover.connection();
-        } catch (QuorateException failed) {
-            return Write.unsent(failed);
-        }
-        Outcome outcome = write.await(connection, connection.send(write.requests()));
-        if (Write.blamesNode(outcome)) failover.leave(connection);
-        return outcome;
+        return sender.send(failover, write, connector.settings().timeout());
     }
 
     /// The warning that was logged when a thread asked key by key; empty if none did.
@@ -178,7 +182,9 @@ public final class QuorateClient implements AutoCloseable {
 
     /// Opens a writer for many commands.
     public BulkWriter bulkWriter() {
-        return new BulkWriter(new Failover(connector, connector.settings().addresses()));
+        return new BulkWriter(
+                new Failover(connector, connector.settings().addresses()),
+                connector.settings().timeout());
     }
 
     /// Sends commands without waiting for each, and returns their outcomes in order.

@@ -2,13 +2,42 @@ package io.quorate.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A command with its arguments.
 public final class Request {
+    /// The modifiers that may stand in front of a command, with their numbers of words.
+    private static final Map<String, Integer> MODIFIERS =
+            Map.of("AT", 2, "WITHRECEIPT", 1, "ONCE", 2, "FENCED", 3, "AFTER", 2);
+
+    /// The writes whose first key is not their first argument, with its place. That of `XREADGROUP` is the earliest.
+    private static final Map<String, Integer> FIRST_KEYS = Map.of(
+            "EVAL",
+            3,
+            "EVALSHA",
+            3,
+            "FCALL",
+            3,
+            "BITOP",
+            2,
+            "XGROUP",
+            2,
+            "LMPOP",
+            2,
+            "ZMPOP",
+            2,
+            "BLMPOP",
+            3,
+            "BZMPOP",
+            3,
+            "XREADGROUP",
+            5);
+
     private final byte[][] words;
     private final @Nullable Level level;
 
@@ -45,26 +74,80 @@ public final class Request {
         return new Request(words, level);
     }
 
+    /// The same request, which is refused if the lock has had a later holder. The lock's name must lie in the partition
+    /// of the keys, as `{job}lock` and `{job}total` do.
+    public Request fenced(Lock lock) {
+        return behind("FENCED", lock.name(), Long.toString(lock.token()));
+    }
+
+    /// The same request with words in front of it.
+    Request behind(String... modifier) {
+        byte[][] all = new byte[modifier.length + words.length][];
+        for (int i = 0; i < modifier.length; i++) all[i] = modifier[i].getBytes(UTF_8);
+        System.arraycopy(words, 0, all, modifier.length, words.length);
+        return new Request(all, level);
+    }
+
     /// The command's name, in capitals.
     public String command() {
         return new String(words[0], UTF_8);
     }
 
-    /// The name of the command behind `AT level` and `WITHRECEIPT`, in capitals; empty if there is none.
+    /// The name of the command behind all modifiers, in capitals; empty if there is none.
     String modifiedCommand() {
+        return word(placeOf(""));
+    }
+
+    /// True if a modifier such as `ONCE` stands in front of the command.
+    boolean has(String modifier) {
+        return word(placeOf(modifier)).equals(modifier);
+    }
+
+    /// True if the request ends with an option and its value.
+    boolean ends(String option) {
+        return words.length > 2 && word(words.length - 2).equals(option);
+    }
+
+    /// The place of a modifier, or else that of the command.
+    private int placeOf(String modifier) {
         int place = 0;
-        while (place < words.length) {
-            String word = new String(words[place], UTF_8).toUpperCase(Locale.ROOT);
-            if (word.equals("AT")) place += 2;
-            else if (word.equals("WITHRECEIPT")) place++;
-            else return word;
+        while (true) {
+            String word = word(place);
+            Integer length = MODIFIERS.get(word);
+            if (length == null || word.equals(modifier)) return place;
+            place += length;
         }
-        return "";
+    }
+
+    /// The keys of a write, as far as the client knows: all those of scripts and of commands that a node divides, and
+    /// else the word in the place of the first key.
+    List<byte[]> keys() {
+        int place = placeOf("");
+        String command = word(place);
+        int first = place + FIRST_KEYS.getOrDefault(command, 1);
+        int end = first + 1;
+        if (Write.DIVISIBLE.contains(command)) end = words.length;
+        if (Outcomes.SCRIPTS.contains(command)) {
+            String count = word(first - 1);
+            end = count.matches("[0-9]{1,9}") ? first + Integer.parseInt(count) : first;
+        }
+        if (command.equals("XREADGROUP")) {
+            while (first < words.length && !word(first - 1).equals("STREAMS")) first++;
+            end = first + 1;
+        }
+        List<byte[]> keys = new ArrayList<>();
+        for (int i = first; i < Math.min(end, words.length); i++) keys.add(words[i]);
+        return keys;
+    }
+
+    /// A word in capitals; empty behind the last one.
+    private String word(int place) {
+        return place < words.length ? new String(words[place], UTF_8).toUpperCase(Locale.ROOT) : "";
     }
 
     /// The first argument in capitals; empty if there is none.
     String subcommand() {
-        return words.length < 2 ? "" : new String(words[1], UTF_8).toUpperCase(Locale.ROOT);
+        return word(1);
     }
 
     /// The words as they are sent.

@@ -1,8 +1,9 @@
-/// The Java client: tables, levels, outcomes of writes, bulk reads and bulk writes. Java 17, on Lettuce.
+/// The Java client: tables, levels, outcomes of writes, locks, bulk reads and bulk writes. Java 17, on Lettuce.
 ///
 /// Begin at [QuorateClient]. May use nothing. Used by `spark` and by applications.
 ///
-/// Holds: no write is sent twice. The memory of a bulk read or write does not grow with the number of keys.
+/// Holds: a write is sent again only under the same token of `ONCE` ([Sender]). The memory of a bulk read or write
+/// does not grow with the number of keys.
 @NullMarked
 package io.quorate.client;
 

@@ -5,9 +5,11 @@ import io.quorate.server.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -48,6 +50,24 @@ final class Nodes implements AutoCloseable {
 
     String address(int node) {
         return "127.0.0.1:" + cluster.port(node);
+    }
+
+    /// The node that leads a key.
+    int leaderOf(String key) {
+        String name = client.read("WITHRECEIPT", "GET", key)
+                .list()
+                .get(1)
+                .get("answered-by")
+                .text();
+        return Integer.parseInt(name.substring(1)) - 1;
+    }
+
+    /// The reply to a write, which is repeated while a change of leaders refuses it.
+    static Reply applied(Supplier<Outcome> write) {
+        var deadline = Deadline.after(Duration.ofMinutes(1));
+        Outcome outcome = write.get();
+        for (int attempt = 0; Write.blamesNode(outcome) && deadline.pause(attempt); attempt++) outcome = write.get();
+        return outcome.orThrow();
     }
 
     /// Writes, and repeats what a change of leaders has refused.

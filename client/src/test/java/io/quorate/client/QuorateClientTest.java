@@ -79,10 +79,11 @@ class QuorateClientTest {
     }
 
     @Test
-    void aWriteWhoseReplyIsLostIsUncertainAndIsNotSentAgain() throws Exception {
+    void withoutTokensAWriteWhoseReplyIsLostIsUncertainAndIsNotSentAgain() throws Exception {
         try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var relay = CompletableFuture.runAsync(() -> relayUntil(proxy, ":1\r\n"));
-            try (var own = QuorateClient.connect("127.0.0.1:" + proxy.getLocalPort() + "," + nodes.address(1))) {
+            var settings = ClientSettings.of("127.0.0.1:" + proxy.getLocalPort() + "," + nodes.address(1));
+            try (var own = QuorateClient.connect(settings.withOnce(false).withSession(false))) {
                 assertThat(own.write("INCR", "once")).isInstanceOf(Outcome.Uncertain.class);
                 assertThat(own.read("GET", "once").number()).isEqualTo(1);
             }

@@ -127,7 +127,10 @@ public record Options(
         if (address == null) throw new IllegalArgumentException("option 'address' is missing (such as 127.0.0.1:7001)");
         String tls = given.getOrDefault("tls", "false").toLowerCase(Locale.ROOT);
         check(List.of("true", "yes", "false", "no").contains(tls), "tls: '" + tls + "' (must be true or false)");
+        // The connector repeats its writes itself, and its reads name their positions.
         return ClientSettings.of(address)
+                .withOnce(false)
+                .withSession(false)
                 .withLogin(given.get("user"), given.get("password"))
                 .withTls(tls.equals("true") || tls.equals("yes"));
     }

@@ -1,0 +1,188 @@
+package io.quorate.client;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Brings a write to its outcome. The write gets a token of `ONCE` where that can cover it, and is repeated with this
+/// token while its outcome is uncertain. Thread-safe.
+///
+/// Holds: after an uncertain attempt a write is never *not applied*, and never sent without its token. That attempt may
+/// still be on its way, whatever a node says about a later one.
+final class Sender {
+    /// An attempt gets this part of the time-out, so that a silent node leaves time for others.
+    private static final int ATTEMPTS_PER_TIMEOUT = 3;
+
+    /// Random bytes in the tokens of a client: enough for no two clients to draw the same.
+    private static final int PREFIX_BYTES = 15;
+
+    private final boolean usesTokens;
+    private final Coverage coverage = new Coverage();
+    private final String prefix;
+    private final AtomicLong tokenCount = new AtomicLong();
+
+    Sender(ClientSettings settings) {
+        usesTokens = settings.once();
+        byte[] random = new byte[PREFIX_BYTES];
+        new SecureRandom().nextBytes(random);
+        prefix = Base64.getUrlEncoder().encodeToString(random);
+    }
+
+    /// @param timeout for all attempts together
+    Outcome send(Failover failover, Write write, Duration timeout) {
+        if (!usesTokens || write.hasToken() || coverage.excludes(write)) return sendOnce(failover, write, timeout);
+        return new Attempts(failover, write, Deadline.after(timeout)).run();
+    }
+
+    private static Outcome sendOnce(Failover failover, Write write, Duration timeout) {
+        Connection connection;
+        try {
+            connection = failover.connection();
+            // Another server would stay in MULTI, and queue the requests of other threads.
+            if (write.isFenced() && !connection.knows("fenced", timeout)) return withoutLocks(connection);
+        } catch (QuorateException failed) {
+            return Write.unsent(failed);
+        }
+        Outcome outcome = write.await(connection, connection.send(write.requests()), timeout);
+        if (Write.blamesNode(outcome)) failover.leave(connection);
+        return outcome;
+    }
+
+    private static Outcome withoutLocks(Connection connection) {
+        return new Outcome.NotApplied(connection.address() + " does not know FENCED", false);
+    }
+
+    /// The attempts of one write.
+    private final class Attempts {
+        private final Failover failover;
+        private final Write write;
+        private final Write withToken;
+        private final Deadline deadline;
+
+        /// The reason why an attempt was uncertain; null while none was.
+        private @Nullable String doubt;
+
+        /// The last failure that kept an attempt from being sent or served.
+        private @Nullable String obstacle;
+
+        Attempts(Failover failover, Write write, Deadline deadline) {
+            this.failover = failover;
+            this.write = write;
+            this.deadline = deadline;
+            withToken = write.once(prefix + Long.toString(tokenCount.incrementAndGet(), Character.MAX_RADIX));
+        }
+
+        Outcome run() {
+            for (int attempt = 0; ; attempt++) {
+                Outcome outcome = attempt();
+                if (outcome != null) return outcome;
+                if (!deadline.pause(attempt)) return failure(true);
+            }
+        }
+
+        /// @return null if another attempt may help
+        private @Nullable Outcome attempt() {
+            Connection connection;
+            try {
+                connection = failover.connection();
+            } catch (QuorateException failed) {
+                obstacle = failed.getMessage();
+                return doubt != null && failed.isTransient() ? null : failure(failed.isTransient());
+            } catch (IllegalStateException closed) {
+                if (doubt == null) throw closed;
+                obstacle = closed.getMessage();
+                return failure(false);
+            }
+            try {
+                return doubt == null ? first(connection) : repeat(connection);
+            } catch (QuorateException unasked) {
+                obstacle = unasked.getMessage();
+                failover.leave(connection);
+                return unasked.isTransient() ? null : failure(false);
+            }
+        }
+
+        private @Nullable Outcome first(Connection connection) {
+            if (!connection.knows("once", patience())) return sendOnce(failover, write, deadline.length());
+            List<Reply> replies = exchange(connection);
+            if (replies == null) return null;
+            String error = replies.get(replies.size() - 1).error().orElse("");
+            if (coverage.learn(write, error, connection, patience())) {
+                return sendOnce(failover, write, deadline.length());
+            }
+            Outcome outcome = write.outcomeOf(replies);
+            if (Write.blamesNode(outcome)) failover.leave(connection);
+            return outcome;
+        }
+
+        private @Nullable Outcome repeat(Connection connection) {
+            if (!connection.knows("once", patience())) {
+                throw new QuorateException(connection.address() + " does not know ONCE", true);
+            }
+            // A token that the table has forgotten would let the write run again. Half of its time is left for the way.
+            Duration kept = coverage.tokenTime(write, connection, patience());
+            if (deadline.elapsed().compareTo(kept.dividedBy(2)) >= 0) return tooLate(kept);
+            List<Reply> replies = exchange(connection);
+            if (replies == null) return null;
+            Reply last = replies.get(replies.size() - 1);
+            Outcome outcome = write.outcomeOf(replies);
+            if (outcome instanceof Outcome.Applied) {
+                if (deadline.elapsed().compareTo(kept) >= 0) return tooLate(kept);
+                // A blocking command that found nothing leaves its token unused, and the first attempt may wait on.
+                return last.isNil() && write.isBlocking() && !write.isOfLock() ? failure(false) : outcome;
+            }
+            obstacle = outcome instanceof Outcome.NotApplied refused ? refused.reason() : last.toString();
+            boolean hasRunAlone = outcome instanceof Outcome.Uncertain && replies.size() > 1;
+            if (hasRunAlone || !Outcomes.isTransient(obstacle)) return failure(false);
+            failover.leave(connection);
+            return null;
+        }
+
+        /// Sends the write with its token.
+        ///
+        /// @return null if this attempt is uncertain, and may be repeated
+        private @Nullable List<Reply> exchange(Connection connection) {
+            List<CompletableFuture<Reply>> sent = connection.send(withToken.requests());
+            Duration patience = write.mayTakeLong() ? deadline.left(deadline.length()) : patience();
+            List<Reply> replies;
+            try {
+                if (!write.mayTakeLong() && !connection.arrives(sent.get(sent.size() - 1), patience)) {
+                    failover.abandon(connection); // other threads wait on for their replies
+                    doubt = connection.silence(patience);
+                    return null;
+                }
+                replies = sent.stream()
+                        .map(reply -> connection.await(reply, patience))
+                        .toList();
+            } catch (QuorateException unanswered) {
+                doubt = String.valueOf(unanswered.getMessage());
+                return null;
+            }
+            String error = replies.get(replies.size() - 1).error().orElse("");
+            // Commands behind a refused MULTI have run alone, which no token covers.
+            boolean isWhole = replies.size() == 1 || replies.get(0).error().isEmpty();
+            if (!isWhole || !Outcomes.isUncertain(error)) return replies;
+            doubt = error;
+            failover.leave(connection);
+            return null;
+        }
+
+        private Duration patience() {
+            return deadline.left(deadline.length().dividedBy(ATTEMPTS_PER_TIMEOUT));
+        }
+
+        private Outcome tooLate(Duration kept) {
+            obstacle = "the table keeps its token for only " + kept.toMillis() + " ms";
+            return failure(false);
+        }
+
+        private Outcome failure(boolean isTransient) {
+            if (doubt == null) return new Outcome.NotApplied(String.valueOf(obstacle), isTransient);
+            return new Outcome.Uncertain(obstacle == null ? doubt : doubt + "; on a retry: " + obstacle);
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// The attempts of single writes, each with a fate that the test chooses.
+@NullMarked
+@ExtendWith(Nodes.Shared.class)
+class RetriesTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final Nodes nodes;
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    /// The sends that the proxy has seen.
+    private final List<String> sends = new CopyOnWriteArrayList<>();
+
+    RetriesTest(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened.reversed()) each.close();
+    }
+
+    @Test
+    void aWriteIsRepeatedPastRefusalsUntilItsFirstReplyComes() {
+        QuorateClient client =
+                client("past", TIMEOUT, Proxy.CUT, error("TRYAGAIN later"), error("UNCERTAIN who knows"));
+
+        assertThat(Nodes.applied(() -> client.write("INCR", "past")).number()).isEqualTo(1);
+        assertThat(nodes.client.read("GET", "past").number()).isEqualTo(1);
+    }
+
+    @Test
+    void aSilentConnectionLeavesTimeForAnotherAttempt() {
+        QuorateClient client = client("silent", Duration.ofSeconds(6), Proxy.MUTE);
+
+        assertThat(Nodes.applied(() -> client.write("INCR", "silent")).number()).isEqualTo(1);
+        assertThat(nodes.client.read("GET", "silent").number()).isEqualTo(1);
+    }
+
+    @Test
+    void noRefusalMakesAnUncertainWriteNotApplied() {
+        for (String refusal : List.of(
+                "NOQUORUM nothing was written",
+                "TRYAGAIN the cluster has no locks and no ONCE until all its nodes run this version",
+                "ERR ONCE cannot cover this request: table 'default' has once=off",
+                "WRONGTYPE Operation against a key holding the wrong kind of value")) {
+            sends.clear();
+            QuorateClient client = client(Duration.ofSeconds(1), sent -> {
+                if (!sent.contains("INCR")) return Proxy.PASS;
+                return error(sendsOf("INCR").size() == 1 ? "UNCERTAIN who knows" : refusal);
+            });
+
+            assertThat(untilSent(() -> client.write("INCR", "doubt"))).isInstanceOf(Outcome.Uncertain.class);
+            assertThat(sendsOf("INCR")).allMatch(sent -> sent.contains("ONCE"));
+        }
+    }
+
+    @Test
+    void aFirstRefusalIsReturnedAtOnce() {
+        QuorateClient client = client("first", TIMEOUT, error("TRYAGAIN later"));
+
+        assertThat(client.write("INCR", "first")).isEqualTo(new Outcome.NotApplied("TRYAGAIN later", true));
+    }
+
+    @Test
+    void aWriteIsNotRepeatedWhenItsTableMayHaveForgottenTheToken() {
+        nodes.client.tables().create("brief", "once=1ms").orThrow();
+        QuorateClient client = client("brief:n", TIMEOUT, error("UNCERTAIN who knows"));
+
+        assertThat(client.write("INCR", "brief:n").toString()).contains("Uncertain", "its token for only 1 ms");
+        assertThat(sendsOf("brief:n")).hasSize(1);
+    }
+
+    @Test
+    void aBlockingCommandThatFindsNothingOnARetryStaysUncertain() {
+        QuorateClient client = client("BLPOP", TIMEOUT, error("UNCERTAIN who knows"));
+
+        assertThat(client.write("BLPOP", "no-list", "0.01")).isInstanceOf(Outcome.Uncertain.class);
+    }
+
+    @Test
+    void writesThatOnceCannotCoverAreAppliedAndSoonCostOneSend() {
+        nodes.client.tables().create("loose", "replication=quorum").orThrow();
+        nodes.client.tables().create("untokened", "once=off").orThrow();
+        QuorateClient client = client(TIMEOUT, _ -> Proxy.PASS);
+        List<Supplier<Outcome>> writes = List.of(
+                () -> client.write("SET", "loose:marked", 1),
+                () -> client.write("EVAL", "return redis.call('INCR', KEYS[1])", 1, "untokened:marked"),
+                () -> client.write("GET", "marked"),
+                () -> client.write("PUBLISH", "marked", "hello"),
+                () -> client.write("EVAL", "return 'marked'", 0),
+                () -> client.write("DEL", "marked-a", "marked-b", "marked-c"),
+                () -> client.transaction(List.of(Request.of("GET", "marked"))));
+
+        for (Supplier<Outcome> write : writes) {
+            Nodes.applied(write);
+            sends.clear();
+            for (int i = 0; i < 5; i++) Nodes.applied(write);
+            // The client's memory may end once meanwhile.
+            assertThat(sendsOf("ONCE")).hasSizeLessThanOrEqualTo(1);
+        }
+        assertThat(nodes.client.read("GET", "untokened:marked").number()).isEqualTo(6);
+
+        sends.clear();
+        Nodes.applied(() -> client.write("DEL", "marked-a"));
+        Nodes.applied(() -> client.write("EVAL", "return redis.call('INCR', KEYS[1])", 1, "marked"));
+        assertThat(sendsOf("marked")).isNotEmpty().allMatch(sent -> sent.contains("ONCE"));
+    }
+
+    @Test
+    void aClusterInAnUpgradeGetsWritesWithoutTokens() {
+        Proxy.Fate refusal =
+                error("TRYAGAIN the cluster has no locks and no ONCE until all its nodes run this version");
+        QuorateClient client = client(TIMEOUT, sent -> sent.contains("ONCE") ? refusal : Proxy.PASS);
+
+        assertThat(Nodes.applied(() -> client.write("INCR", "upgrade")).number())
+                .isEqualTo(1);
+        assertThat(Nodes.applied(() -> client.write("DECR", "upgrade")).number())
+                .isZero();
+    }
+
+    @Test
+    void aServerThatLacksOnceNeverGetsIt() {
+        var unknown = new Proxy.Fate.Answer("*3\r\n$-1\r\n$-1\r\n$-1\r\n");
+        QuorateClient client = client(TIMEOUT, sent -> sent.contains("COMMAND") ? unknown : Proxy.PASS);
+        List<Request> parts = List.of(Request.of("INCR", "older"));
+
+        Nodes.applied(() -> client.transaction(parts));
+        assertThat(client.transaction(new Lock("{older}lock", 1), parts)).isInstanceOf(Outcome.NotApplied.class);
+        assertThat(sends).noneMatch(sent -> sent.contains("ONCE") || sent.contains("FENCED"));
+    }
+
+    @Test
+    void aWriteWithItsOwnTokenIsLeftAlone() {
+        QuorateClient client = client("mine", TIMEOUT, error("UNCERTAIN who knows"));
+        Request request = Request.of("ONCE", "order-17", "INCR", "mine");
+
+        assertThat(client.write(request)).isInstanceOf(Outcome.Uncertain.class);
+        assertThat(Nodes.applied(() -> client.write(request)).number()).isEqualTo(1);
+        assertThat(Nodes.applied(() -> client.write(request)).number()).isEqualTo(1);
+    }
+
+    /// The outcome of a write, which is repeated until the proxy has seen it: a short time-out may end before.
+    private Outcome untilSent(Supplier<Outcome> write) {
+        Outcome outcome = write.get();
+        while (sendsOf("INCR").isEmpty()) outcome = write.get();
+        return outcome;
+    }
+
+    private List<String> sendsOf(String text) {
+        return sends.stream().filter(sent -> sent.contains(text)).toList();
+    }
+
+    private static Proxy.Fate error(String error) {
+        return new Proxy.Fate.Answer("-" + error + "\r\n");
+    }
+
+    /// A client whose first sends with a text have these fates.
+    private QuorateClient client(String text, Duration timeout, Proxy.Fate... first) {
+        Queue<Proxy.Fate> fates = new ConcurrentLinkedQueue<>(List.of(first));
+        return client(timeout, sent -> sent.contains(text) && !fates.isEmpty() ? fates.remove() : Proxy.PASS);
+    }
+
+    private QuorateClient client(Duration timeout, Function<String, Proxy.Fate> fates) {
+        var proxy = new Proxy(nodes.cluster.port(0), sent -> {
+            sends.add(sent);
+            return fates.apply(sent);
+        });
+        opened.add(proxy);
+        // Without a session each send is one request, so one error answers it.
+        var client = QuorateClient.connect(
+                ClientSettings.of(proxy.address()).withTimeout(timeout).withSession(false));
+        opened.add(client);
+        return client;
+    }
+}
