@@ -6,25 +6,25 @@ import java.util.Locale;
 
 /// Consistency levels in the words of clients.
 public final class Levels {
-    private static final String WAY_OUT = ": use linearizable or eventual";
+    private static final String WAY_OUT = ": use linearizable, causal or eventual";
 
     private Levels() {}
 
     /// Parses a consistency level.
     ///
-    /// @throws Refusal if the level is unknown, or not built yet
+    /// @throws Refusal if the level is unknown
     public static ReadLevel parse(byte[] word) {
         String level = Errors.quoted(word);
         return switch (level.toLowerCase(Locale.ROOT)) {
             case "linearizable" -> ReadLevel.LINEARIZABLE;
             case "eventual" -> ReadLevel.EVENTUAL;
-            case "causal" -> throw new Refusal("ERR level 'causal' needs sessions, which are not built yet" + WAY_OUT);
+            case "causal" -> ReadLevel.CAUSAL;
             case "one", "quorum", "all" ->
                 throw new Refusal("ERR level '" + level + "' is for one operation on a table without leaders, as in"
                         + " AT " + level + " GET key" + WAY_OUT);
             default ->
                 throw new Refusal(
-                        "ERR level '" + level + "' (must be linearizable or eventual); one, quorum and all are"
+                        "ERR level '" + level + "' (must be linearizable, causal or eventual); one, quorum and all are"
                                 + " for single operations on tables without leaders");
         };
     }

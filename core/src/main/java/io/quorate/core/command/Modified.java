@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param terms the terms that the modifiers ask for
 public record Modified(byte[][] arguments, Terms terms) {
     private static final byte[] AT = {'A', 'T'};
+    private static final byte[] AFTER = {'A', 'F', 'T', 'E', 'R'};
 
     /// True if a command modifies the one that follows it.
     public static boolean isModifier(@Nullable Command command) {
@@ -29,10 +30,19 @@ public record Modified(byte[][] arguments, Terms terms) {
         return at(count.word(), arguments);
     }
 
+    /// A request with a session token in front of its command.
+    public static byte[][] after(byte[] token, byte[][] arguments) {
+        return with(AFTER, token, arguments);
+    }
+
     private static byte[][] at(String word, byte[][] arguments) {
+        return with(AT, word.getBytes(StandardCharsets.US_ASCII), arguments);
+    }
+
+    private static byte[][] with(byte[] modifier, byte[] value, byte[][] arguments) {
         byte[][] modified = new byte[arguments.length + 2][];
-        modified[0] = AT;
-        modified[1] = word.getBytes(StandardCharsets.US_ASCII);
+        modified[0] = modifier;
+        modified[1] = value;
         System.arraycopy(arguments, 0, modified, 2, arguments.length);
         return modified;
     }
@@ -58,6 +68,7 @@ public record Modified(byte[][] arguments, Terms terms) {
         Optional<Count> count = Optional.empty();
         boolean wantsReceipt = false;
         Guards guards = Guards.NONE;
+        Optional<byte[]> after = Optional.empty();
         int place = 0;
         while (place < request.length) {
             Command modifier = commands.find(request[place]);
@@ -69,6 +80,10 @@ public record Modified(byte[][] arguments, Terms terms) {
                     isGiven = level.isPresent() || count.isPresent();
                     count = Count.of(Errors.quoted(request[place + 1]).toLowerCase(Locale.ROOT));
                     if (count.isEmpty() && !isGiven) level = Optional.of(Levels.parse(request[place + 1]));
+                }
+                case "after" -> {
+                    isGiven = after.isPresent();
+                    after = Optional.of(request[place + 1]);
                 }
                 case "once" -> {
                     isGiven = guards.once().isPresent();
@@ -86,7 +101,7 @@ public record Modified(byte[][] arguments, Terms terms) {
             if (isGiven) throw new Refusal("ERR " + Errors.quoted(request[place]) + " is given twice");
             place += -modifier.arity() - 1; // all of its least arguments but the name of the next command
         }
-        var terms = new Terms(level, count, wantsReceipt, 0, guards);
+        var terms = new Terms(level, count, wantsReceipt, 0, guards, after);
         return new Modified(Arrays.copyOfRange(request, place, request.length), terms);
     }
 }

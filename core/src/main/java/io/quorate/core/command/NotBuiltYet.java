@@ -12,10 +12,7 @@ final class NotBuiltYet {
     private record Word(String name, String purpose) {}
 
     private static final List<Word> WORDS = List.of(
-            new Word("after", "a read that includes all that its session has seen"),
-            new Word("session", "session tokens"),
-            new Word("hotkeys", "the keys that are used most"),
-            new Word("range", "reads in the order of keys"));
+            new Word("hotkeys", "the keys that are used most"), new Word("range", "reads in the order of keys"));
 
     private NotBuiltYet() {}
 

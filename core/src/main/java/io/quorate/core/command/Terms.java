@@ -10,14 +10,21 @@ import java.util.Optional;
 /// @param wantsReceipt whether the reply includes a receipt
 /// @param database the database of the command's keys
 /// @param guards the conditions under which it is carried out
+/// @param after the session token of `AFTER`, not checked yet; empty if none is given
 public record Terms(
-        Optional<ReadLevel> level, Optional<Count> count, boolean wantsReceipt, int database, Guards guards) {
+        Optional<ReadLevel> level,
+        Optional<Count> count,
+        boolean wantsReceipt,
+        int database,
+        Guards guards,
+        Optional<byte[]> after) {
     /// The terms of a command without modifiers, in database 0.
-    public static final Terms USUAL = new Terms(Optional.empty(), Optional.empty(), false, 0, Guards.NONE);
+    public static final Terms USUAL =
+            new Terms(Optional.empty(), Optional.empty(), false, 0, Guards.NONE, Optional.empty());
 
     /// The same terms in another database.
     public Terms in(int number) {
-        return number == database ? this : new Terms(level, count, wantsReceipt, number, guards);
+        return number == database ? this : new Terms(level, count, wantsReceipt, number, guards, after);
     }
 
     /// True if one partition has to carry the whole request out: a receipt and the guards are about one.

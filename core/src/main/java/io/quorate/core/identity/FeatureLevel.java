@@ -54,6 +54,10 @@ public final class FeatureLevel {
     /// with databases, the first use raises a cluster.
     public static final int KEPT_ROWS = 3;
 
+    /// The level that a cluster needs for causal requests: an older leader could not check their sessions. As with
+    /// databases, the first use raises a cluster.
+    public static final int SESSIONS = 3;
+
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;

@@ -319,7 +319,39 @@ public enum Rule {
     TOKEN_HAS_ONE_COMMAND(Part.ONCE, "repeat the reply to another command"),
 
     /// A reply which means that nothing was applied does not use its token up.
-    REFUSAL_LEAVES_TOKEN(Part.ONCE, "repeat a refusal");
+    REFUSAL_LEAVES_TOKEN(Part.ONCE, "repeat a refusal"),
+
+    // ---- Sessions ----
+
+    /// A session has the position of each write that was acknowledged to it.
+    SESSION_HAS_WRITES(Part.SESSION, "leave writes out of a session"),
+
+    /// A session has the position of each state that it has read.
+    SESSION_HAS_READS(Part.SESSION, "leave reads out of a session"),
+
+    /// The token of `AFTER` becomes part of the connection's session, and so of its later tokens.
+    TOKEN_JOINS_SESSION(Part.SESSION, "ignore the token of AFTER"),
+
+    /// A causal request waits for earlier requests of its connection whose positions it needs.
+    SESSION_AWAITS_EARLIER(Part.SESSION, "let a causal read overtake a forwarded write"),
+
+    /// A follower answers a causal read only when it has applied the session's positions.
+    COPY_HAS_SESSION(Part.SESSION, "answer a causal read from any copy"),
+
+    /// A leader refuses a session that has seen a later epoch.
+    LEADER_HAS_SESSION(Part.SESSION, "answer a causal read at a deposed leader"),
+
+    /// A session with a position that a failover has cut off is refused.
+    CUT_SESSION_IS_REFUSED(Part.SESSION, "serve a session whose writes were cut off"),
+
+    /// A position that may be cut off stays in a session beside those of later epochs.
+    SESSION_KEEPS_OLDER_EPOCHS(Part.SESSION, "keep only the newest position of a partition"),
+
+    /// A causal write is applied only to a log that has the session's positions.
+    WRITE_FOLLOWS_SESSION(Part.SESSION, "apply a write although the one before was cut off"),
+
+    /// A node that knows older tables than a token does not answer from its own copy.
+    SESSION_KNOWS_TABLES(Part.SESSION, "read a key in the partition that its table has left");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -342,7 +374,10 @@ public enum Rule {
         LOCK,
 
         /// Writes that are carried out once.
-        ONCE
+        ONCE,
+
+        /// Sessions and causal reads.
+        SESSION
     }
 
     private final Part part;

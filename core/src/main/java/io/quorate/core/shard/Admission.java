@@ -64,6 +64,7 @@ public final class Admission {
         return terms.level().isEmpty()
                 && terms.count().isEmpty()
                 && !terms.wantsReceipt()
+                && terms.after().isEmpty()
                 && terms.guards().once().isEmpty();
     }
 

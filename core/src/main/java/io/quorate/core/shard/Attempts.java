@@ -25,6 +25,7 @@ final class Attempts {
     private final Waiting waiting;
     private final ReplyGate gate;
     private final LeaderlessRequests leaderless;
+    private final CausalRequests causal;
 
     Attempts(
             Lifecycle lifecycle,
@@ -35,7 +36,9 @@ final class Attempts {
             Runs runs,
             Waiting waiting,
             ReplyGate gate,
-            LeaderlessRequests leaderless) {
+            LeaderlessRequests leaderless,
+            CausalRequests causal) {
+        this.causal = causal;
         this.leaderless = leaderless;
         this.lifecycle = lifecycle;
         this.targets = targets;
@@ -101,7 +104,9 @@ final class Attempts {
         if (request.isForwarded) return Waiting.Reason.ELSEWHERE;
         PartitionLog log = request.target.partition().log();
         boolean mayBeStale = request.target.mayBeStale() && !request.isLong;
-        request.shownOffset = mayBeStale ? log.shownOffset(request.target.demand()) : Request.NEWEST;
+        boolean isCausal = request.target.isCausal();
+        if (isCausal) request.shownOffset = causal.shownOffset(connection, request);
+        else request.shownOffset = mayBeStale ? log.shownOffset(request.target.demand()) : Request.NEWEST;
         if (request.shownOffset == Request.NEWEST) {
             Reply refusal = targets.refusal(request);
             if (refusal != null) {
@@ -110,11 +115,17 @@ final class Attempts {
                     request.refusal = refusal;
                     return Waiting.Reason.ELSEWHERE;
                 }
-                end(connection, request, forwarding.sendAway(connection, request, refusal));
+                // A client that is redirected would leave its session behind.
+                boolean isPassed = isCausal && request.target.mayBeStale() && log.epoch() == 0;
+                Held held = isPassed
+                        ? forwarding.pass(connection, request, refusal)
+                        : forwarding.sendAway(connection, request, refusal);
+                end(connection, request, held);
                 return null;
             }
             if (log.isPaused()) return Waiting.Reason.LEADER;
         }
+        if (isCausal && isRefusedBySession(connection, request)) return null;
         LeaderlessPartition copy = targets.leaderless(request);
         if (copy != null) {
             Reply refusal = request.target.mayWrite() ? copy.writeRefusal() : null;
@@ -135,6 +146,15 @@ final class Attempts {
             return Waiting.Reason.KEYS;
         }
         return runs.run(connection, request);
+    }
+
+    /// Ends a causal request if this copy lacks a part of its session.
+    private boolean isRefusedBySession(Connection connection, Request request) {
+        Reply refusal = causal.refusal(connection, request);
+        if (refusal == null) return false;
+        boolean isPassed = refusal.equals(CausalRequests.BEHIND) && !request.command.is(Command.Flag.BLOCKING);
+        end(connection, request, isPassed ? forwarding.pass(connection, request, refusal) : Held.released(refusal));
+        return true;
     }
 
     // ---- Blocking commands that another node runs ----

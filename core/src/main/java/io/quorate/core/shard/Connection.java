@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Terms;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.ReadLevel;
 import java.util.ArrayDeque;
@@ -85,6 +86,16 @@ public final class Connection implements Caller {
 
     /// The writes that `WAIT` waits for.
     final OwnWrites writes = new OwnWrites();
+    /// The positions that its client has written and seen; null if another node keeps them.
+    @Nullable
+    ClientSession session;
+
+    /// Its requests whose positions the session still lacks.
+    final AwayCounts away = new AwayCounts();
+
+    /// True while a causal read begins that has waited for this node's copy already.
+    boolean hasAwaitedCopy;
+
     /// Runs once, when all held replies have left; null if nothing waits for that.
     @Nullable
     Runnable whenAnswered;
@@ -261,8 +272,16 @@ public final class Connection implements Caller {
         if (got != null && kind != Kind.REMOTE) writes.note(partition, got, isSynced);
     }
 
-    /// Forgets the connection's database, its consistency level and its last receipt.
+    /// The level of a request; empty for that of its keys' tables. `AFTER` asks for `causal` at least, unless another
+    /// node has added it: that node names the level itself.
+    Optional<ReadLevel> levelOf(Terms terms) {
+        if (terms.after().isEmpty() || isNode()) return terms.level().isPresent() ? terms.level() : level;
+        return Optional.of(terms.level().filter(ReadLevel.LINEARIZABLE::equals).orElse(ReadLevel.CAUSAL));
+    }
+
+    /// Forgets the connection's database, its consistency level, its session and its last receipt.
     void resetLevel() {
+        if (session != null) session.reset();
         database = 0;
         level = Optional.empty();
         readsCopies = false;

@@ -8,6 +8,7 @@ import io.quorate.core.identity.User;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -185,7 +186,27 @@ final class Forwarding {
             held.got(its, request.terms.wantsReceipt());
             connection.wrote(target.number(), its, target.demand().isSynced());
         });
+        // The answers "wait" and "the wait is over" come with the receipt of an earlier request.
+        boolean hasRun = !(answered.reply() instanceof Reply.Blocked)
+                && !answered.reply().equals(Reply.OK);
+        if (hasRun) addToSession(connection, request, answered);
         return held;
+    }
+
+    private static void addToSession(Connection connection, Request request, Route.Answered answered) {
+        if (connection.session == null) return;
+        Target target = request.target;
+        // A leader that knows newer tables may have found the keys in another partition.
+        Receipt receipt = answered.receipt().orElse(null);
+        if (receipt != null && !target.tables().isEmpty() && !isOfSameTables(receipt.table(), target.tables())) return;
+        boolean isCommitted = !target.demand().isEarly();
+        connection.session.answered(target.number(), answered, isCommitted, !target.mayWrite(), request.needs);
+    }
+
+    /// True if two lists of tables have a name in common.
+    private static boolean isOfSameTables(String some, String others) {
+        return some.equals(others)
+                || !Collections.disjoint(List.of(some.split(",", -1)), List.of(others.split(",", -1)));
     }
 
     /// Has another node carry out a request.
@@ -213,6 +234,7 @@ final class Forwarding {
         // If this shard stops, the outcome is unknown here.
         var held = Held.waiting(refusal, request.target.mayWrite());
         Target target = request.target;
+        connection.away.add(target, 1);
         route.ask(new Route.Asked(
                 connection.client().user(), target.number(), requests, target.mayWrite(), watch, refusal, answered -> {
                     held.replaceWith(answered.reply());
@@ -223,15 +245,25 @@ final class Forwarding {
                         held.got(its, request.terms.wantsReceipt());
                         connection.wrote(target.number(), its, target.demand().isSynced());
                     });
+                    addToSession(connection, request, answered);
+                    connection.away.add(target, -1);
                     gate.deliver(connection);
                 }));
         return held;
     }
 
-    /// Adds the guards, and the database and the level of the connection, which the other node does not know. The level
-    /// is not for tables without leaders.
-    private static byte[][] withTerms(Connection connection, Request request) {
-        return Databases.in(request.terms.database(), request.terms.guards().on(withLevel(connection, request)));
+    /// Adds the guards, and the database, level and session of the connection, which the other node does not know. The
+    /// level is not for tables without leaders.
+    private byte[][] withTerms(Connection connection, Request request) {
+        byte[][] words = withLevel(connection, request);
+        if (request.target.isCausal()) {
+            SessionMark needs = CausalRequests.needs(connection, request);
+            words = Modified.after(
+                    SessionToken.of(partitions.origin(), request.target.number(), needs)
+                            .encoded(),
+                    words);
+        }
+        return Databases.in(request.terms.database(), request.terms.guards().on(words));
     }
 
     private static byte[][] withLevel(Connection connection, Request request) {
@@ -239,9 +271,8 @@ final class Forwarding {
             return Modified.at(request.terms.count().get(), request.arguments);
         if (PartitionId.of(request.target.number()).isLeaderless()) return request.arguments;
         if (BulkTargets.hasToken(request.command)) return request.arguments; // the token has the level
-        return request.terms
-                .level()
-                .or(() -> connection.level)
+        return connection
+                .levelOf(request.terms)
                 .map(level -> Modified.at(level, request.arguments))
                 .orElse(request.arguments);
     }

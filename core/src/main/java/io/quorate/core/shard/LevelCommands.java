@@ -28,7 +28,7 @@ final class LevelCommands {
             .flags(NOSCRIPT, FAST, NO_MULTI)
             .summary("Tells what the last command about keys really got: table, level, version, how stale it can be"
                     + " at most, and who had what it wrote. Nil if it was refused, or its outcome is uncertain."
-                    + " A session token will be part of it once there are sessions.")
+                    + " The field session is the connection's token (see SESSION).")
             .does(_ -> Reply.NULL); // refused inside MULTI, and otherwise answered by the reply gate
 
     /// True for `RECEIPT`, which asks for the receipt of the command before it.
@@ -45,7 +45,7 @@ final class LevelCommands {
                         .keys(KeyRange.one(3, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.VARIABLE_FLAGS))
                         .complexity("That of the command")
                         .summary("Runs a command at a consistency level of its own.")
-                        .syntax("<linearizable | eventual | one | quorum | all> command [arg [arg ...]]")
+                        .syntax("<linearizable | causal | eventual | one | quorum | all> command [arg [arg ...]]")
                         .does(_ -> Reply.error(Errors.wrongArity("at"))),
                 named("withreceipt")
                         .arity(-2)
@@ -61,7 +61,7 @@ final class LevelCommands {
                         .flags(NOSCRIPT, FAST, NO_MULTI)
                         .summary("Sets the consistency level of the connection, or answers it; table stands for that"
                                 + " of each key's table.")
-                        .syntax("[linearizable | eventual | table]")
+                        .syntax("[linearizable | causal | eventual | table]")
                         .does(LevelCommands::consistency),
                 RECEIPT);
     }

@@ -82,4 +82,9 @@ final class OnePartition implements Partitions {
     public KnownTables knownTables() {
         return tables.known();
     }
+
+    @Override
+    public PartitionLog logOf(int partition) {
+        return all.getFirst().log();
+    }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A single node's commit log as the log of its one partition: offsets are sequence numbers.
 final class OwnLog implements PartitionLog {
     /// The only epoch, since no other node ever leads.
-    private static final long EPOCH = 1;
+    static final long EPOCH = 1;
     /// Stands for this node in receipts.
     private static final NodeId SELF = new NodeId(0);
 
@@ -48,6 +48,11 @@ final class OwnLog implements PartitionLog {
     @Override
     public long epoch() {
         return EPOCH;
+    }
+
+    @Override
+    public Standing standingOf(SessionMark.Point point) {
+        return point.position().offset() <= log.appendedLsn() ? Standing.APPENDED : Standing.LOST;
     }
 
     @Override

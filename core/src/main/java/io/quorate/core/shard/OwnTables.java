@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The tables of a single node. Their definitions are a row beside the data, and move with the data.
 ///
-/// Of a table's options, a single node can apply only `durability` and `once`. It keeps `n` and `zones` for the time
-/// when it is part of a cluster. It refuses all other options, except values that are true of a single node anyway.
+/// Of a table's options, a single node can apply only `durability` and `once`. It keeps `n`, `zones` and
+/// `read=causal` for the time when it is part of a cluster. It refuses all other options, except values that are true
+/// of a single node anyway.
 /// Tables are created and dropped as in a cluster: the table's keys are refused, then searched for, and deleted
 /// if they are dropped with the table; then the row is written.
 public final class OwnTables implements TableCatalog {
@@ -397,11 +398,11 @@ public final class OwnTables implements TableCatalog {
         List<String> meant = TableOptions.of(table(table.name(), table.durability(), table.placement()));
         List<String> asked = new ArrayList<>(TableOptions.of(table));
         asked.removeAll(meant);
-        asked.removeIf(option -> option.startsWith("once="));
+        asked.removeIf(option -> option.startsWith("once=") || option.equals("read=causal"));
         if (!now.equals(table)) asked.removeAll(TableOptions.of(now));
         if (asked.isEmpty()) return Optional.empty();
         return Optional.of("a single node has one copy, which is always up to date: of a table's options it has a use"
-                + " for durability and once, and keeps n and zones (leave out " + String.join(" ", asked)
+                + " for durability and once, and keeps n, zones and read=causal (leave out " + String.join(" ", asked)
                 + ", or run a cluster)");
     }
 

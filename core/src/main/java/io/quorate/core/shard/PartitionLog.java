@@ -11,6 +11,23 @@ import org.jspecify.annotations.Nullable;
 /// A single node's only partition has the commit log itself ([OwnLog]). A cluster's partitions are above
 /// replicas ([ReplicatedLog]).
 interface PartitionLog {
+    /// The standing of a session's position in this copy of the log, from best to worst.
+    enum Standing {
+        /// The position is committed, and part of the state that readers see.
+        COMMITTED,
+        /// The position is part of this leader's newest state.
+        APPENDED,
+        /// This copy does not have the position, or does not know yet whether it lasts.
+        BEHIND,
+        /// A failover has cut the position off.
+        LOST
+    }
+
+    /// The standing of a session's position here.
+    default Standing standingOf(SessionMark.Point point) {
+        return Standing.BEHIND;
+    }
+
     /// The reason why requests are not served here now; null if they are.
     @Nullable
     Reply refusal();

@@ -94,22 +94,27 @@ final class PartitionReplies {
     /// Answers a request that was run on the committed state, at once.
     void answerShown(Connection connection, Request request, Reply reply) {
         long shown = Math.min(request.shownOffset, state.offset());
-        gate.answer(connection, got(request, Held.released(reply), shown, List.of()));
+        gate.answer(connection, got(connection, request, Held.released(reply), shown, List.of()));
     }
 
-    private Held got(Request request, Held reply, long seen, List<NodeId> acknowledgedBy) {
+    private Held got(Connection connection, Request request, Held reply, long seen, List<NodeId> acknowledgedBy) {
         Target target = request.target;
         boolean isShown = request.shownOffset != Request.NEWEST;
         boolean isLinearizable = !isShown
                 && target.demand().ack() != Ack.LEADER
                 && (target.mayWrite() || target.demand().isLinearizable());
+        ReadLevel weaker = target.isCausal() ? ReadLevel.CAUSAL : ReadLevel.EVENTUAL;
         var receipt = new Receipt(
                 target.tables(),
-                isLinearizable ? ReadLevel.LINEARIZABLE : ReadLevel.EVENTUAL,
+                isLinearizable ? ReadLevel.LINEARIZABLE : weaker,
                 new Position(replica.log().history().epochAt(seen), seen),
                 isLinearizable ? OptionalLong.of(0) : ageMillis(),
                 replica.node(),
                 acknowledgedBy);
+        if (connection.session != null) {
+            boolean isCommitted = seen <= replica.log().committed();
+            connection.session.saw(partition, receipt, isCommitted, target.mayWrite() ? null : request.needs);
+        }
         return reply.got(receipt, request.terms.wantsReceipt());
     }
 
@@ -126,7 +131,7 @@ final class PartitionReplies {
         Target target = reply.request().target;
         boolean isSynced = target.demand().isSynced();
         List<NodeId> holders = reply.done() == 0 || reign == null ? List.of() : reign.holders(reply.done(), isSynced);
-        got(reply.request(), reply, reply.seen(), holders);
+        got(reply.connection(), reply.request(), reply, reply.seen(), holders);
         reply.connection().wrote(partition, reply.receipt(), isSynced);
         reply.release();
         figures.answered(target, reply.done() > 0, reply.sinceNanos());

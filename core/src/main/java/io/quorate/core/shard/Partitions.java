@@ -122,6 +122,41 @@ interface Partitions {
     /// @throws Refusal while the table is being created or dropped
     Optional<String> whyNoArrivals(String table, int partition);
 
+    /// This node's copy of a partition's log; one that refuses everything if there is none.
+    PartitionLog logOf(int partition);
+
+    /// True on a single node.
+    default boolean isAlone() {
+        return true;
+    }
+
+    /// The number of the cluster; 0 on a single node.
+    ///
+    /// @throws Refusal if it is not known yet
+    default long origin() {
+        return 0;
+    }
+
+    /// A number that grows, alike on all nodes, whenever a table's keys may get other partitions.
+    default long tablesIndex() {
+        return 0;
+    }
+
+    /// True if a partition was dropped, because no table needed it any more.
+    default boolean hasEnded(int partition) {
+        return false;
+    }
+
+    /// True if a table in the partition acknowledges writes that a failover may cut off.
+    default boolean mayLose(int partition) {
+        return false;
+    }
+
+    /// Checks that all nodes can serve causal requests.
+    ///
+    /// @throws Refusal if they cannot yet
+    default void admitSessions() {}
+
     /// All partitions, in the order of their numbers.
     Iterable<Partition> all();
 }

@@ -71,7 +71,8 @@ public record Receipt(
     ///
     /// @param names the name of each node
     /// @param state figures of a table without leaders; empty for other tables
-    Reply reply(Function<NodeId, String> names, Optional<LeaderlessFigures> state) {
+    /// @param session the token of the client's session
+    Reply reply(Function<NodeId, String> names, Optional<LeaderlessFigures> state, Reply session) {
         List<Reply> holders = new ArrayList<>();
         for (NodeId node : acknowledgedBy) holders.add(Reply.bulk(names.apply(node)));
         List<Reply> pairs = new ArrayList<>(List.of(
@@ -86,7 +87,9 @@ public record Receipt(
                 Reply.bulk("answered-by"),
                 Reply.bulk(names.apply(answeredBy)),
                 Reply.bulk("acknowledged-by"),
-                Reply.array(holders)));
+                Reply.array(holders),
+                Reply.bulk("session"),
+                session));
         state.ifPresent(its -> pairs.addAll(stateOf(its)));
         return new Reply.Pairs(pairs);
     }

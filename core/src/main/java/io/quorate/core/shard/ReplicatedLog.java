@@ -140,6 +140,21 @@ final class ReplicatedLog implements PartitionLog {
     // ---- Reads and replies ----
 
     @Override
+    public Standing standingOf(SessionMark.Point point) {
+        ReplicaLog log = replica.log();
+        Position position = point.position();
+        if (!log.isDecided(position)) {
+            if (epoch() != position.epoch()) return Standing.BEHIND;
+            return log.has(position) ? Standing.APPENDED : Standing.LOST;
+        }
+        // The history forgets the oldest epochs. A committed position among them needs no proof.
+        boolean isAncient = log.history().epochAt(position.offset()) == 0;
+        if (isAncient ? !point.isCommitted() : !log.has(position)) return Standing.LOST;
+        if (position.offset() <= state.offset()) return Standing.COMMITTED;
+        return epoch() != 0 ? Standing.APPENDED : Standing.BEHIND;
+    }
+
+    @Override
     public long shownOffset(Demand demand) {
         Reign reign = replica.reign();
         if (reign == null || !reign.isServing()) return state.isReadable() ? Long.MAX_VALUE : Request.NEWEST;
@@ -154,7 +169,9 @@ final class ReplicatedLog implements PartitionLog {
             replies.answerShown(connection, request, reply);
             return;
         }
-        replies.hold(connection, request, reply, seen, done);
+        // The receipt of a read has to cover the position that its session does not know.
+        boolean seesAll = request.needs != null && request.needs.isOpen() && !request.target.mayWrite();
+        replies.hold(connection, request, reply, seesAll ? replica.log().end().offset() : seen, done);
         touch.run();
     }
 }

@@ -78,7 +78,7 @@ final class ReplyGate {
             connection.receipt = null;
             client.notDone(held.reply());
         } else if (held.isReceipt()) {
-            client.reply(connection.receipt().map(this::reply).orElse(Reply.NULL));
+            client.reply(connection.receipt().map(its -> reply(connection, its)).orElse(Reply.NULL));
         } else {
             client.reply(noted(connection, held, outcome(held)));
         }
@@ -88,6 +88,8 @@ final class ReplyGate {
     /// error begins.
     private Reply noted(Connection connection, Held held, Reply reply) {
         Receipt receipt = held.receipt();
+        ClientSession session = connection.session;
+        if (session != null && held.isReleased() && !connection.isNode()) session.told(reply, held.seen());
         if (reply instanceof Reply.Error) {
             connection.receipt = null;
             return reply;
@@ -95,11 +97,12 @@ final class ReplyGate {
         if (held.isWithoutReceipt()) connection.receipt = null;
         if (receipt == null) return reply;
         connection.receipt = receipt;
-        return held.isWithReceipt() ? Reply.array(List.of(reply, reply(receipt))) : reply;
+        return held.isWithReceipt() ? Reply.array(List.of(reply, reply(connection, receipt))) : reply;
     }
 
-    private Reply reply(Receipt receipt) {
-        return receipt.reply(nodeNames, states.of(receipt.table()));
+    private Reply reply(Connection connection, Receipt receipt) {
+        Reply token = connection.session == null ? Reply.NULL : Reply.bulk(connection.session.token());
+        return receipt.reply(nodeNames, states.of(receipt.table()), token);
     }
 
     private Reply outcome(Held held) {

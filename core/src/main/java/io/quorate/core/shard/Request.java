@@ -30,6 +30,10 @@ final class Request {
     final Terms terms;
     /// Offset up to which the request reads the state of a replica; [#NEWEST] if it runs as usual.
     long shownOffset = NEWEST;
+    /// The positions that the request's session has in its partition; null unless the request is causal.
+    @Nullable
+    SessionMark needs;
+
     /// True if it is a script that takes longer than a turn. Only the leader keeps one state for it.
     boolean isLong;
     /// The data that the last run lacked in its keys; null if it lacked none.

@@ -34,6 +34,7 @@ final class Requests {
     private final InternalErrors internalErrors;
     private final LeaderlessRequests leaderless;
     private final Exhibition exhibition;
+    private final CausalRequests causal;
     private final Pace bulkPace;
 
     Requests(
@@ -49,7 +50,9 @@ final class Requests {
             ReplyGate gate,
             InternalErrors internalErrors,
             LeaderlessRequests leaderless,
+            CausalRequests causal,
             Pace bulkPace) {
+        this.causal = causal;
         this.bulkPace = bulkPace;
         this.leaderless = leaderless;
         exhibition = new Exhibition(transactionCommands);
@@ -173,9 +176,13 @@ final class Requests {
         else if (!connection.readsInBulk) bulkPace.onRequest();
         Course course;
         Target target = null;
+        boolean isCausal;
         try {
+            causal.admit(connection, terms);
             course = terms.needOnePartition() ? null : courseOf(connection, command, arguments, terms);
             if (course == null) target = targets.find(connection, command, arguments, terms, partition);
+            isCausal = target == null ? causal.isCausalSplit(connection, command, arguments, terms) : target.isCausal();
+            if (isCausal && target != null) CausalRequests.admitForwarded(connection, target, partition);
         } catch (Refusal elsewhere) {
             refuse(connection, command, elsewhere.reply());
             return;
@@ -191,10 +198,20 @@ final class Requests {
             enqueue(connection, connection.queue, command, arguments, terms.in(database));
             return;
         }
+        if (isCausal || SessionCommands.isSession(command)) {
+            Runnable again = () -> internalErrors.passOn(() -> {
+                begin(connection, arguments, terms, partition, epoch);
+                return true;
+            });
+            boolean waits = isCausal && target != null
+                    ? causal.awaits(connection, target, again)
+                    : causal.awaitsEarlier(connection, again);
+            if (waits) return;
+        }
         boolean isShown = connection.client().isShown();
         if (isShown) exhibition.before(connection, command, arguments, terms.database());
         if (course != null) {
-            split(connection, course, command, terms);
+            split(connection, course, command, terms, isCausal);
         } else if (target != null) {
             attempts.begin(connection, request(connection, command, arguments, terms, target, epoch));
         }
@@ -255,12 +272,17 @@ final class Requests {
                 command, () -> scatterGather.courseOf(connection, command, arguments, terms.database()));
     }
 
-    private void split(Connection connection, Course course, Command command, Terms terms) {
-        var manner = new ScatterGather.Manner(command, terms, usualLevel(connection, command), this::readCopy);
+    private void split(Connection connection, Course course, Command command, Terms terms, boolean isCausal) {
+        Optional<ReadLevel> level = isCausal ? connection.levelOf(terms) : terms.level();
+        ScatterGather.Copies copies =
+                (user, number, request, then) -> readCopy(connection, user, number, request, then);
+        var manner = new ScatterGather.Manner(command, terms, level, usualLevel(connection, command), isCausal, copies);
         Reply.Later later = scatterGather.carryOut(connection, course, manner);
         if (later == null) return;
-        waiting.awaitReply(
-                connection, Waiting.Reason.PARTS, later, () -> gate.answer(connection, Held.released(later.reply())));
+        waiting.awaitReply(connection, Waiting.Reason.PARTS, later, () -> {
+            Held held = Held.released(later.reply());
+            gate.answer(connection, isCausal ? held.withoutReceipt() : held);
+        });
     }
 
     /// The level of the connection, which applies to reads of keys only; empty for that of the keys' tables.
@@ -269,10 +291,13 @@ final class Requests {
         return isRead ? connection.level : Optional.empty();
     }
 
-    /// Has this node's copy of a partition answer a read at level `eventual`, whichever node leads.
+    /// Has this node's copy of a partition answer a read at level `eventual` or `causal`, whichever node leads.
     ///
     /// @param then receives the reply; empty if this node has no copy that may be shown
-    private void readCopy(User user, int partition, byte[][] request, Consumer<Optional<Reply>> then) {
-        receive(new Connection(0, Connection.Kind.REMOTE, new CopyReader(user, then)), request, partition, 0);
+    private void readCopy(
+            Connection client, User user, int partition, byte[][] request, Consumer<Optional<Reply>> then) {
+        var reader = new Connection(0, Connection.Kind.REMOTE, new CopyReader(user, then));
+        reader.session = client.session; // the client sees what its reader sees
+        receive(reader, request, partition, 0);
     }
 }

@@ -30,7 +30,7 @@ final class ScatterGather {
     private static final Reply HALF_WAY =
             Reply.error("UNCERTAIN internal error: some of it may be done, the node's log says more");
 
-    /// Answers reads at level `eventual` from the copies that this node has.
+    /// Answers reads at level `eventual` or `causal` from the copies that this node has.
     @FunctionalInterface
     interface Copies {
         /// @param then receives the reply; empty if this node has no copy that may be shown
@@ -40,29 +40,38 @@ final class ScatterGather {
     /// The way in which the parts of a command are carried out.
     ///
     /// @param terms those that the client asked for
+    /// @param asked the level of this command; empty if none is given
     /// @param usual the connection's level for reads; empty for that of each key's table
-    record Manner(Command command, Terms terms, Optional<ReadLevel> usual, Copies copies) {
+    /// @param isCausal whether each part takes its partition's share of the session along
+    record Manner(
+            Command command,
+            Terms terms,
+            Optional<ReadLevel> asked,
+            Optional<ReadLevel> usual,
+            boolean isCausal,
+            Copies copies) {
         private boolean mayWrite() {
             return command.mayWrite();
         }
 
-        private byte[][] request(Course.Part part) {
-            return Databases.in(terms.database(), withLevel(part));
-        }
-
         private byte[][] withLevel(Course.Part part) {
             if (terms.count().isPresent()) return Modified.at(terms.count().get(), part.request());
-            return level(part).map(asked -> Modified.at(asked, part.request())).orElse(part.request());
+            return level(part).map(its -> Modified.at(its, part.request())).orElse(part.request());
         }
 
         /// The connection's level is not for tables without leaders, which refuse it if it is asked for.
         private Optional<ReadLevel> level(Course.Part part) {
             boolean hasLeader = !PartitionId.of(part.partition()).isLeaderless();
-            return terms.level().or(() -> hasLeader ? usual : Optional.empty());
+            return asked.or(() -> hasLeader ? usual : Optional.empty());
         }
 
         private boolean readsCopies(Course.Part part) {
-            return !mayWrite() && level(part).equals(Optional.of(ReadLevel.EVENTUAL));
+            if (mayWrite()) return false;
+            return level(part).map(its -> its != ReadLevel.LINEARIZABLE).orElse(followsSession(part));
+        }
+
+        private boolean followsSession(Course.Part part) {
+            return isCausal && !PartitionId.of(part.partition()).isLeaderless();
         }
     }
 
@@ -162,14 +171,17 @@ final class ScatterGather {
     /// @return the reply that the client's next request has to wait for; null if the client has its reply, or gets
     ///     it in the order of its connection's replies
     Reply.@Nullable Later carryOut(Connection connection, Course course, Manner manner) {
-        if (course.pace() == Course.Pace.ONE_ROUND) {
+        // A later write must not overtake a causal part that goes to the leader because the copy here is behind.
+        if (course.pace() == Course.Pace.ONE_ROUND && !manner.isCausal()) {
             // If this shard stops, the outcome is unknown here.
             var held = Held.waiting(Reply.OK, manner.mayWrite()).withoutReceipt();
             Reply known = begin(connection, course, manner, reply -> {
+                connection.away.addSplit(-1);
                 held.replaceWith(reply);
                 gate.deliver(connection);
             });
             if (known != null) held.replaceWith(known);
+            else connection.away.addSplit(1);
             gate.answer(connection, held);
             return null;
         }
@@ -250,7 +262,7 @@ final class ScatterGather {
                     .read(
                             run.user(),
                             part.partition(),
-                            run.manner().request(part),
+                            request(run, part, needs(run, part)),
                             reply -> env.schedule(0, () -> read.accept(reply)));
         }
         return null;
@@ -258,10 +270,11 @@ final class ScatterGather {
 
     /// Has the leader of a partition carry out its part.
     private void ask(Run run, Route route, Course.Part part, Consumer<Reply> then) {
+        SessionMark needs = needs(run, part);
         route.ask(new Route.Asked(
                 run.user(),
                 part.partition(),
-                List.<byte[][]>of(run.manner().request(part)),
+                List.<byte[][]>of(request(run, part, needs)),
                 run.manner().mayWrite(),
                 Route.Watch.NONE,
                 NOBODY,
@@ -270,8 +283,36 @@ final class ScatterGather {
                     // only written.
                     boolean isSynced = partitions.isSynced(part.partition());
                     run.connection().wrote(part.partition(), answered.receipt().orElse(null), isSynced);
+                    ClientSession session = run.connection().session;
+                    if (session != null) {
+                        boolean isCommitted = !partitions.mayLose(part.partition());
+                        session.answered(
+                                part.partition(),
+                                answered,
+                                isCommitted,
+                                !run.manner().mayWrite(),
+                                needs);
+                    }
                     then.accept(answered.reply());
                 }));
+    }
+
+    /// The positions that a part needs; null unless it is causal.
+    private static @Nullable SessionMark needs(Run run, Course.Part part) {
+        ClientSession session = run.connection().session;
+        return session != null && run.manner().followsSession(part) ? session.needs(part.partition()) : null;
+    }
+
+    /// A part with its database, its level and its share of the session.
+    private byte[][] request(Run run, Course.Part part, @Nullable SessionMark needs) {
+        byte[][] words = run.manner().withLevel(part);
+        if (needs != null) {
+            words = Modified.after(
+                    SessionToken.of(partitions.origin(), part.partition(), needs)
+                            .encoded(),
+                    words);
+        }
+        return Databases.in(run.manner().terms().database(), words);
     }
 
     private void answerIfKnown(Run run, @Nullable Reply reply) {

@@ -89,6 +89,7 @@ public final class Shard {
     private final CommandTable commands;
     private final CommitLog log;
     private final ShardConfig config;
+    private final Rules rules;
     private final RowMemory memory;
     private final StoreFeed feed;
     private final TransactionCommands transactionCommands;
@@ -153,6 +154,7 @@ public final class Shard {
             Elsewhere elsewhere) {
         this.env = env;
         this.config = config;
+        this.rules = rules;
         this.log = log.apply(new LogListener());
         var watches = new Watches();
         var keyWaits = new KeyWaits(elsewhere::epochOf);
@@ -169,6 +171,7 @@ public final class Shard {
                 commands,
                 transactionCommands.commands(),
                 LevelCommands.commands(),
+                SessionCommands.commands(),
                 watermarks.commands(),
                 locks.commands(),
                 LeaderlessCommands.commands(),
@@ -242,8 +245,18 @@ public final class Shard {
                 internalErrors,
                 bulkPace);
         leaderlessSweep = new LeaderlessSweep(env, home.partitions(), leaderlessCommands, leaderless::coordinator);
+        var causal = new CausalRequests(env, home.partitions(), waiting, rules);
         attempts = new Attempts(
-                lifecycle, targets, forwarding, transactionCommands, longScript, runs, waiting, gate, leaderless);
+                lifecycle,
+                targets,
+                forwarding,
+                transactionCommands,
+                longScript,
+                runs,
+                waiting,
+                gate,
+                leaderless,
+                causal);
         requests = new Requests(
                 env,
                 this.commands,
@@ -257,6 +270,7 @@ public final class Shard {
                 gate,
                 internalErrors,
                 leaderless,
+                causal,
                 bulkPace);
     }
 
@@ -291,7 +305,9 @@ public final class Shard {
     ///
     /// @param kind decides what happens to requests for keys that another node leads
     public Connection connect(Client client, Connection.Kind kind) {
-        return new Connection(home.connectionId(++connectionCount), kind, client, home.partitions());
+        var connection = new Connection(home.connectionId(++connectionCount), kind, client, home.partitions());
+        if (kind != Connection.Kind.REMOTE) connection.session = new ClientSession(home.partitions(), rules);
+        return connection;
     }
 
     /// Disconnects a client, and drops its requests that were not carried out yet.

@@ -73,6 +73,23 @@ public interface SlotMap {
         return Optional.empty();
     }
 
+    /// The number of the cluster, which is not 0.
+    ///
+    /// @throws Refusal if it is not known yet
+    default long origin() {
+        return 1;
+    }
+
+    /// The metadata's index when a table was last created, altered or dropped.
+    default long tablesIndex() {
+        return 0;
+    }
+
+    /// True if a partition was dropped, because no table needed it any more.
+    default boolean hasEnded(int partition) {
+        return false;
+    }
+
     /// The name of a node.
     default String nameOf(NodeId node) {
         return node.toString();

@@ -126,10 +126,11 @@ final class SlotPartitions implements Partitions {
         if (terms.count().isPresent()) {
             throw new Refusal("ERR table '" + first.name() + "' has leaders: AT "
                     + terms.count().get().word()
-                    + " is for tables with replication=quorum (use linearizable or eventual)");
+                    + " is for tables with replication=quorum (use linearizable, causal or eventual)");
         }
         int number = map.partitionOf(first, slot);
-        Optional<ReadLevel> level = terms.level().or(() -> connection.level);
+        Optional<ReadLevel> level = connection.levelOf(terms);
+        boolean isCausal = terms.after().isPresent() || level.orElse(null) == ReadLevel.CAUSAL;
         Demand demand = NONE;
         String tables = "";
         for (byte[] key : keys) {
@@ -142,7 +143,14 @@ final class SlotPartitions implements Partitions {
             if (own != slot && !mayDiffer) throw crossSlot();
             if (map.partitionOf(table, own) != number) throw acrossClasses(first, table);
             refuseWhatItCannotGive(table, level);
-            demand = demand.and(demandOf(table));
+            boolean isOfSession = level.isEmpty() && table.read() == ReadLevel.CAUSAL;
+            // A node that sends no session with its request knows other options of the table.
+            if (isOfSession && (!connection.isNode() || terms.after().isPresent())) {
+                isCausal = true;
+                demand = demand.and(demandOf(table).reading(false));
+            } else {
+                demand = demand.and(demandOf(table));
+            }
             tables = Target.withTable(tables, table.name());
         }
         if (level.isPresent()) demand = demand.reading(level.get() == ReadLevel.LINEARIZABLE);
@@ -153,7 +161,12 @@ final class SlotPartitions implements Partitions {
                 && !transactionCommands.isWatch(command)
                 && connection.watchedCount() == 0
                 && mayReadCopies(connection, level, demand);
-        return new Target(byNumber.getOr(number, absent), number, demand, mayWrite, mayBeStale, map.version(), tables);
+        if (isCausal) {
+            admitSessions();
+            mayBeStale &= !command.is(Command.Flag.BLOCKING); // only the leader learns of new data at once
+        }
+        Partition partition = byNumber.getOr(number, absent);
+        return new Target(partition, number, demand, mayWrite, mayBeStale, map.version(), tables, isCausal);
     }
 
     private Target leaderless(Connection connection, Table table, List<byte[]> keys, Terms terms, boolean mayWrite) {
@@ -162,6 +175,8 @@ final class SlotPartitions implements Partitions {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders, and a transaction needs one: use a"
                     + " table with replication=log");
         }
+        boolean isCausal = terms.count().isEmpty() && connection.levelOf(terms).orElse(null) == ReadLevel.CAUSAL;
+        if (isCausal || terms.after().isPresent()) throw CausalRequests.withoutLeaders(table);
         if (terms.level().isPresent()) {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders: use one, quorum or all in place of "
                     + Levels.word(terms.level().get()));
@@ -218,7 +233,7 @@ final class SlotPartitions implements Partitions {
     /// True if a replica that does not lead may answer a read. A client that keeps a map of the cluster has to
     /// ask for that. Otherwise its request came here because its map is old, and it is told which node leads.
     private static boolean mayReadCopies(Connection connection, Optional<ReadLevel> level, Demand demand) {
-        if (level.isPresent()) return level.get() == ReadLevel.EVENTUAL;
+        if (level.isPresent()) return level.get() != ReadLevel.LINEARIZABLE;
         boolean isAskedToLead = connection.kind() == Connection.Kind.DIRECT;
         return connection.readsCopies() || !isAskedToLead && !demand.isLinearizable();
     }
@@ -348,6 +363,43 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public boolean mayLose(int partition) {
+        return map.tablesOf(partition).stream()
+                .anyMatch(table -> demandOf(table).isEarly());
+    }
+
+    @Override
+    public PartitionLog logOf(int partition) {
+        return byNumber.getOr(partition, absent).log();
+    }
+
+    @Override
+    public boolean isAlone() {
+        return false;
+    }
+
+    @Override
+    public long origin() {
+        return map.origin();
+    }
+
+    @Override
+    public long tablesIndex() {
+        return map.tablesIndex();
+    }
+
+    @Override
+    public boolean hasEnded(int partition) {
+        return map.hasEnded(partition);
+    }
+
+    @Override
+    public void admitSessions() {
+        if (map.isRaisedTo(FeatureLevel.SESSIONS)) return;
+        throw new Refusal("TRYAGAIN the cluster has no causal reads until all its nodes run this version");
+    }
+
+    @Override
     public Optional<String> whyOneDatabase() {
         if (map.isRaisedTo(FeatureLevel.DATABASES)) return Optional.empty();
         return Optional.of("TRYAGAIN the cluster has only database 0 until all its nodes run this version");
@@ -466,7 +518,8 @@ final class SlotPartitions implements Partitions {
     private static Demand demandOf(Table table) {
         boolean isSynced = table.durability() == Durability.FSYNC;
         if (table.quorum().isPresent()) return new Demand(Ack.MAJORITY, isSynced, false);
+        // A request without a session, such as a part of SCAN, keeps the promise of read=causal at the leader.
         return new Demand(
-                table.ack(), isSynced, table.read() == ReadLevel.LINEARIZABLE, table.reads() == LeaderProof.LEASE);
+                table.ack(), isSynced, table.read() != ReadLevel.EVENTUAL, table.reads() == LeaderProof.LEASE);
     }
 }

@@ -57,6 +57,7 @@ public final class TableMap implements SlotMap {
     private List<Layout.Area> areas = List.of();
 
     private long version;
+    private long tablesIndex;
 
     /// @param newest supplies the metadata that this node knows now
     public TableMap(Supplier<Metadata> newest) {
@@ -234,6 +235,24 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
+    public long origin() {
+        long origin = newest.get().clusterId();
+        if (origin != 0) return origin;
+        throw new Refusal("CLUSTERDOWN this node does not know its cluster yet: nothing was done");
+    }
+
+    @Override
+    public long tablesIndex() {
+        refresh();
+        return tablesIndex;
+    }
+
+    @Override
+    public boolean hasEnded(int partition) {
+        return newest.get().placements().hasEnded(PartitionId.of(partition));
+    }
+
+    @Override
     public int level() {
         return newest.get().members().level();
     }
@@ -309,7 +328,9 @@ public final class TableMap implements SlotMap {
     private void take(Tables tables) {
         byPrefix = new ByPrefix<>();
         underWay = new ArrayList<>();
+        tablesIndex = tables.lastGone();
         tables.byName().forEach((name, entry) -> {
+            tablesIndex = Math.max(tablesIndex, entry.version());
             if (entry.phase() != Phase.OPEN) underWay.add(entry);
             if (name.equals(TableName.DEFAULT)) defaultTable = entry.table();
             else byPrefix.put(name, entry);

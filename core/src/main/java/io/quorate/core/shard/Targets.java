@@ -50,12 +50,13 @@ final class Targets {
                 command,
                 () -> isNamed
                         ? partitions.targetIn(partition, command)
-                        : guarded.of(
-                                connection,
-                                command,
-                                arguments,
-                                terms.guards(),
-                                partitions.targetOf(connection, command, arguments, terms)));
+                        : ofKeys(connection, command, arguments, terms));
+    }
+
+    private Target ofKeys(Connection connection, Command command, byte[][] arguments, Terms terms) {
+        Target plain = partitions.targetOf(connection, command, arguments, terms);
+        Target target = guarded.of(connection, command, arguments, terms.guards(), plain);
+        return plain.isCausal() && !target.isCausal() ? target.causal() : target;
     }
 
     /// The log of a partition that another node names.

@@ -128,6 +128,7 @@ public record Table(String name, Replication replication, Durability durability,
     @Override
     public int levelNeeded() {
         if (quorum().isEmpty() && !once().equals(OnceTime.USUAL)) return FeatureLevel.KEPT_ROWS;
+        if (quorum().isEmpty() && read() == ReadLevel.CAUSAL) return FeatureLevel.SESSIONS;
         return Math.max(quorum().isPresent() ? FeatureLevel.LEADERLESS : FeatureLevel.FIRST, levelNeeded(placement));
     }
 
@@ -176,6 +177,7 @@ public record Table(String name, Replication replication, Durability durability,
     }
 
     private static Replication log(String ack, ByteSource source) {
+        Ack its = ByteSource.oneOf(ack, Ack.values());
         ReadLevel read = source.getOneOf(ReadLevel.values());
         String[] reads = source.getText().split("/", 2);
         OnceTime once;
@@ -184,8 +186,7 @@ public record Table(String name, Replication replication, Durability durability,
         } catch (IllegalArgumentException wrong) {
             throw new MalformedException(String.valueOf(wrong.getMessage()));
         }
-        return new Replication.Log(
-                ByteSource.oneOf(ack, Ack.values()), read, ByteSource.oneOf(reads[0], LeaderProof.values()), once);
+        return new Replication.Log(its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once);
     }
 
     private static Replication quorum(ByteSource source) {

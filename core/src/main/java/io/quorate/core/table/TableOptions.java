@@ -51,7 +51,7 @@ public final class TableOptions {
         boolean hasPreset = !words.isEmpty() && words.getFirst().equalsIgnoreCase("AS");
         if (!hasPreset) return changed(Preset.STRONG.table(name), words, true);
         if (words.size() < 2) {
-            throw new IllegalArgumentException("AS (must be followed by a preset: strong, available or fast)");
+            throw new IllegalArgumentException("AS (must be followed by a preset: strong, causal, available or fast)");
         }
         return changed(preset(words.get(1)).table(name), words.subList(2, words.size()), true);
     }
@@ -71,8 +71,9 @@ public final class TableOptions {
             case "strong" -> Preset.STRONG;
             case "available" -> Preset.AVAILABLE;
             case "fast" -> Preset.FAST;
-            case "causal" -> throw causal("AS causal");
-            default -> throw new IllegalArgumentException("AS " + word + " (must be strong, available or fast)");
+            case "causal" -> Preset.CAUSAL;
+            default ->
+                throw new IllegalArgumentException("AS " + word + " (must be strong, causal, available or fast)");
         };
     }
 
@@ -114,8 +115,7 @@ public final class TableOptions {
         boolean isReadGiven = options.containsKey("read");
         ReadLevel read = option(options, "read", base.read(), ReadLevel.values());
         LeaderProof reads = option(options, "reads", base.reads(), LeaderProof.values());
-        if (read == ReadLevel.CAUSAL) throw causal("read=causal");
-        if (isNew && ack == Ack.LEADER && !isReadGiven) read = ReadLevel.EVENTUAL;
+        if (isNew && ack == Ack.LEADER && !isReadGiven && read == ReadLevel.LINEARIZABLE) read = ReadLevel.EVENTUAL;
         OnceTime once = taken(options, "once").map(OnceTime::of).orElse(base.once());
         refuse(options, OF_QUORUM, "quorum");
         return new Replication.Log(ack, read, reads, once);
@@ -194,11 +194,6 @@ public final class TableOptions {
     private static void unsalted(String value) {
         if (value.equals("1")) return;
         throw new IllegalArgumentException("salt=" + value + " (must be 1: spreading a hot key is not built yet)");
-    }
-
-    private static IllegalArgumentException causal(String what) {
-        return new IllegalArgumentException(
-                what + " needs sessions, which are not built yet: use read=linearizable or read=eventual");
     }
 
     private static <E extends Enum<E>> E oneOf(String name, String value, E[] values) {

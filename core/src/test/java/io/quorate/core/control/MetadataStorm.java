@@ -157,7 +157,7 @@ final class MetadataStorm {
         PlacementClass its = random.nextBoolean() ? PlacementClass.DEFAULT : placement;
         Table table = random.nextInt(3) == 0
                 ? leaderless(name)
-                : new Table(name, Ack.ALL, ReadLevel.CAUSAL, LeaderProof.CONFIRMED, Durability.FSYNC, its);
+                : new Table(name, Ack.ALL, ReadLevel.EVENTUAL, LeaderProof.CONFIRMED, Durability.FSYNC, its);
         return switch (random.nextInt(10)) {
             case 0 -> {
                 int count = placement.isWhole() ? 1 : PARTITIONS;

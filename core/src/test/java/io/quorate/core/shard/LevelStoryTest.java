@@ -176,9 +176,8 @@ class LevelStoryTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        AT causal GET k                   | ERR level 'causal' needs sessions, which are not built yet
         AT quorum GET k                   | ERR table 'default' has leaders: AT quorum is for tables with
-        AT strong GET k                   | ERR level 'strong' (must be linearizable or eventual)
+        AT strong GET k                   | ERR level 'strong' (must be linearizable, causal or eventual)
         AT eventual                       | ERR wrong number of arguments for 'at' command
         AT eventual GET                   | ERR wrong number of arguments for 'get' command
         AT eventual NONSENSE k            | ERR unknown command 'NONSENSE'
@@ -188,7 +187,7 @@ class LevelStoryTest {
         WITHRECEIPT                       | ERR wrong number of arguments for 'withreceipt' command
         AT linearizable GET fast:k        | ERR table 'fast' has ack=leader: linearizable could not be kept
         AT linearizable SET fast:k v      | ERR table 'fast' has ack=leader
-        CONSISTENCY causal                | ERR level 'causal' needs sessions
+        CONSISTENCY strong                | ERR level 'strong'
         """)
     void whatCannotBeGivenIsRefusedInWords(String line, String reply) {
         var client = at(1).say(line);
@@ -232,7 +231,8 @@ class LevelStoryTest {
         cluster.settle();
         assertThat(client.lastHeard())
                 .isEqualTo("table=default level=linearizable version=1-2 stale-at-most-ms=0 answered-by=n1"
-                        + " acknowledged-by=[n1, n2]");
+                        + " acknowledged-by=[n1, n2] session="
+                        + client.say("SESSION").lastHeard());
     }
 
     @Test
@@ -242,7 +242,8 @@ class LevelStoryTest {
         cluster.work(1);
         assertThat(client.lastHeard())
                 .isEqualTo("table=fast level=eventual version=1-2 stale-at-most-ms=nil answered-by=n1"
-                        + " acknowledged-by=[n1]");
+                        + " acknowledged-by=[n1] session="
+                        + client.say("SESSION").lastHeard());
     }
 
     @Test
@@ -252,8 +253,9 @@ class LevelStoryTest {
         cluster.rest(Duration.ofSeconds(3));
         var client = plainAt(2).say("WITHRECEIPT AT eventual GET k", "RECEIPT");
         String receipt =
-                "table=default level=eventual version=1-2 stale-at-most-ms=3001 answered-by=n2 acknowledged-by=[]";
-        assertThat(client.heard()).containsExactly("[v, " + receipt + "]", receipt);
+                "table=default level=eventual version=1-2 stale-at-most-ms=3001 answered-by=n2 acknowledged-by=[]"
+                        + " session=" + client.say("SESSION").lastHeard();
+        assertThat(client.heard()).hasSize(3).startsWith("[v, " + receipt + "]", receipt);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.table.LeaderlessFigures;
@@ -53,13 +54,14 @@ class ReceiptTest {
     @Test
     void aClientReadsNamesOfNodesAndNilForAnUnknownAge() {
         var client = new Talker();
-        client.reply(WRITE.reply(node -> "node-" + node.value(), Optional.empty()));
-        client.reply(READ.reply(NodeId::toString, Optional.empty()));
+        client.reply(WRITE.reply(node -> "node-" + node.value(), Optional.empty(), Reply.bulk("a")));
+        client.reply(READ.reply(NodeId::toString, Optional.empty(), Reply.bulk("b")));
         assertThat(client.heard)
                 .containsExactly(
                         "table=t level=linearizable version=3-40 stale-at-most-ms=0 answered-by=node-1"
-                                + " acknowledged-by=[node-1, node-2]",
-                        "table=a,b level=eventual version=0-0 stale-at-most-ms=nil answered-by=n2 acknowledged-by=[]");
+                                + " acknowledged-by=[node-1, node-2] session=a",
+                        "table=a,b level=eventual version=0-0 stale-at-most-ms=nil answered-by=n2 acknowledged-by=[]"
+                                + " session=b");
     }
 
     @Test
@@ -71,7 +73,7 @@ class ReceiptTest {
         figures.hints(new NodeId(2), 2);
         figures.differ(7, 1_500_000_000);
         var client = new Talker();
-        client.reply(READ.reply(NodeId::toString, Optional.of(figures)));
+        client.reply(READ.reply(NodeId::toString, Optional.of(figures), Reply.bulk("c")));
         assertThat(client.heard.getFirst())
                 .endsWith("stale-reads-predicted=0.250 stale-reads-measured=1.000 usually-found-after-ms=3.001"
                         + " waiting-hints=42 differing-rows=7 equal-in-ms=1500 conflicts-per-second=0.000"

@@ -3,6 +3,7 @@ package io.quorate.core.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.identity.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,13 @@ class TableOptionsTest {
     @Test
     void whereTheLeaderAcknowledgesAloneReadsAreEventualUnlessSaidOtherwise() {
         assertThat(created("ack=leader").read()).isEqualTo(ReadLevel.EVENTUAL);
+    }
+
+    @Test
+    void causalReadsGoWithAnyAckAndNeedNodesThatKnowSessions() {
+        assertThat(created("read=causal")).isEqualTo(created("AS causal")).isEqualTo(Preset.CAUSAL.table("t"));
+        assertThat(created("AS causal ack=leader").read()).isEqualTo(ReadLevel.CAUSAL);
+        assertThat(created("AS causal").levelNeeded()).isEqualTo(FeatureLevel.SESSIONS);
     }
 
     @Test
@@ -118,9 +126,7 @@ class TableOptionsTest {
                 "replication=quorum w=0 | w=0 (must be 1 to n)",
                 "replication=quorum conflict=first | conflict=first (must be one of lww, siblings, crdt)",
                 "replication=quorum sloppy=yes | sloppy=yes is not built yet",
-                "read=causal | read=causal needs sessions, which are not built yet",
-                "AS causal | AS causal needs sessions, which are not built yet",
-                "AS quick | AS quick (must be strong, available or fast)",
+                "AS quick | AS quick (must be strong, causal, available or fast)",
                 "AS | must be followed by a preset",
                 "n=0 | n=0 (must be 1 to 9)",
                 "n=10 | n=10 (must be 1 to 9)",
