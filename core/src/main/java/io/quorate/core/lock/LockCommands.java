@@ -1,5 +1,8 @@
 package io.quorate.core.lock;
 
+import io.quorate.core.store.WriteSet;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import static io.quorate.core.command.Command.Flag.BLOCKING;
 import static io.quorate.core.command.Command.Flag.DENYOOM;
 import static io.quorate.core.command.Command.Flag.FAST;
@@ -48,6 +51,17 @@ public final class LockCommands {
         return command.is(WRITE) && command.docs().group().equals(GROUP);
     }
 
+    /// Learns of a record that another process has written, just before a replica applies it.
+    ///
+    /// @param ages the greatest possible age of that replica's state at a moment; empty if it is unknown
+    public void applied(WriteSet writeSet, LongFunction<OptionalLong> ages) {
+        for (WriteSet.Change change : writeSet.changes()) {
+            if (change instanceof WriteSet.Change.Put put && KeptRows.isLock(put.key())) {
+                leases.applied(put.key(), LockRow.decode(put.value()), ages);
+            }
+        }
+    }
+
     public List<Command> commands() {
         return List.of(
                 named("lock", -3)
@@ -92,10 +106,10 @@ public final class LockCommands {
         long waitMillis = hasWait ? millis(execution, 4, "wait", 0) : 0;
         RowKey row = rowOf(execution);
         Optional<LockRow> last = LockRow.read(execution.transaction(), row);
-        long remaining = last.map(its -> leases.remainingNanos(execution, its)).orElse(0L);
-        if (remaining > 0 || last.isPresent() && isPromised(row, last.get())) {
+        long remaining = last.map(its -> leases.remainingNanos(execution, row, its)).orElse(0L);
+        if (remaining > 0 || isPromised(execution, row, last)) {
             boolean waits = waitMillis > 0 && execution.isAlone();
-            if (waits || alarms.isSet(row)) alarms.set(row, remaining);
+            if (waits || env.waitingCount(row) > 0) alarms.set(row, remaining);
             if (!waits) return Reply.NULL;
             return new Reply.Blocked(List.of(row.bytes()), LockRow.RELEASED, waitMillis, Reply.NULL, new byte[0][]);
         }
@@ -107,12 +121,12 @@ public final class LockCommands {
         return Reply.integer(token);
     }
 
-    /// True if a lease has ended, and those who have waited for that are not woken yet.
-    private boolean isPromised(RowKey row, LockRow lock) {
-        return lock.lease() != null
-                && alarms.isSet(row)
-                && env.waitingCount(row) > 0
-                && rules.hold(Rule.WAITERS_COME_FIRST);
+    /// True if a free lock belongs to the line of waiting requests: they are not woken yet, or the first one still reads
+    /// the row.
+    private boolean isPromised(Execution execution, RowKey row, Optional<LockRow> last) {
+        if (env.waitingCount(row) == 0 || !rules.hold(Rule.WAITERS_COME_FIRST)) return false;
+        if (!env.isWaiting(row, execution.caller())) return true;
+        return last.map(LockRow::lease).isPresent() && alarms.isSet(row);
     }
 
     private void lease(Execution execution, RowKey row, long token, long millis) {
@@ -146,7 +160,7 @@ public final class LockCommands {
     private Optional<LockRow> heldBy(Execution execution, RowKey row, long token) {
         return LockRow.read(execution.transaction(), row)
                 .filter(lock -> lock.token() == token || !rules.hold(Rule.ONLY_HOLDER_CHANGES_LEASE))
-                .filter(lock -> leases.remainingNanos(execution, lock) > 0);
+                .filter(lock -> leases.remainingNanos(execution, row, lock) > 0);
     }
 
     private static RowKey rowOf(Execution execution) {

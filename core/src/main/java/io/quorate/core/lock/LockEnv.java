@@ -1,5 +1,6 @@
 package io.quorate.core.lock;
 
+import io.quorate.core.command.Caller;
 import io.quorate.core.store.RowKey;
 
 /// What locks need from their shard. No call waits.
@@ -17,6 +18,9 @@ public interface LockEnv {
 
     /// Number of requests that wait for a lock.
     int waitingCount(RowKey lock);
+
+    /// True if the request of a client is among those that wait for a lock.
+    boolean isWaiting(RowKey lock, Caller caller);
 
     /// Has the requests that wait for a lock run again, the oldest first.
     void wake(RowKey lock);

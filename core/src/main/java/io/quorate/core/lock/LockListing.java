@@ -80,7 +80,7 @@ final class LockListing implements Continuation {
         List<Reply> more = new ArrayList<>();
         for (Page.Row row : page.rows()) {
             LockRow lock = LockRow.decode(row.value());
-            long remaining = leases.remainingNanos(execution, lock);
+            long remaining = leases.remainingNanos(execution, row.key(), lock);
             if (remaining > 0) more.add(reply(row.key(), lock, remaining));
         }
         limit(found.size() + more.size());

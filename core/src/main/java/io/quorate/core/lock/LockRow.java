@@ -42,7 +42,8 @@ public record LockRow(long token, @Nullable Lease lease) {
         return transaction.row(row).map(LockRow::decode);
     }
 
-    static LockRow decode(byte[] value) {
+    /// The lock that the value of a row describes.
+    public static LockRow decode(byte[] value) {
         var source = new ByteSource(value);
         source.skip(Long.BYTES);
         boolean isLeased = source.getByte() != 0;

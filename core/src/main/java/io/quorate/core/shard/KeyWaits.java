@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.command.Caller;
 import io.quorate.core.command.Reply;
 import io.quorate.core.lock.LockRow;
 import io.quorate.core.store.Head;
@@ -335,13 +336,15 @@ final class KeyWaits {
     private void wrote(RowKey row, byte @Nullable [] value) {
         List<Line> all = lines.get(row);
         if (all == null) return;
-        if (value == null) wrote(all, Reply.Blocked.ANY_CHANGE);
-        else
-            wrote(
-                    all,
-                    KeptRows.isLock(row)
-                            ? LockRow.typeOf(value)
-                            : Head.decode(value).type());
+        if (KeptRows.isKept(row) && !KeptRows.isLock(row)) { // another attempt of a request under ONCE has ended
+            for (Line line : all) wrote(List.of(line), line.type);
+        } else if (value == null) {
+            wrote(all, Reply.Blocked.ANY_CHANGE);
+        } else if (KeptRows.isLock(row)) {
+            wrote(all, LockRow.typeOf(value));
+        } else {
+            wrote(all, Head.decode(value).type());
+        }
     }
 
     /// Makes the line of a lock ready, which has become free without a write.
@@ -353,6 +356,12 @@ final class KeyWaits {
     int count(RowKey lock) {
         List<Line> all = lines.get(lock);
         return all == null ? 0 : all.getFirst().waits.size();
+    }
+
+    /// True if the request of a client waits for a lock.
+    boolean isInLine(RowKey lock, Caller caller) {
+        return lines.getOrDefault(lock, List.of()).stream()
+                .anyMatch(line -> line.waits.values().stream().anyMatch(wait -> wait.connection.equals(caller)));
     }
 
     /// @param type of the key's new value; `ANY_CHANGE` if it was deleted

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.command.Caller;
 import io.quorate.core.lock.LockEnv;
 import io.quorate.core.store.RowKey;
 import java.util.function.IntToLongFunction;
@@ -34,6 +35,11 @@ record ShardLocks(ShardEnv env, KeyWaits keyWaits, IntToLongFunction epochs, Run
     @Override
     public int waitingCount(RowKey lock) {
         return keyWaits.count(lock);
+    }
+
+    @Override
+    public boolean isWaiting(RowKey lock, Caller caller) {
+        return keyWaits.isInLine(lock, caller);
     }
 
     @Override

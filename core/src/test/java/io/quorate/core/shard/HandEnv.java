@@ -13,6 +13,7 @@ final class HandEnv implements ShardEnv {
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::number));
     private long nowNanos;
+    private long wallOffMillis;
     private long taskCount;
     private long lastRandom;
     /// The reported events, in order.
@@ -40,6 +41,11 @@ final class HandEnv implements ShardEnv {
         nowNanos += duration.toNanos();
     }
 
+    /// Sets the wall clock forward, or back; the monotonic clock stays.
+    void jumpWall(Duration duration) {
+        wallOffMillis += duration.toMillis();
+    }
+
     @Override
     public long monotonicNanos() {
         return nowNanos;
@@ -47,7 +53,7 @@ final class HandEnv implements ShardEnv {
 
     @Override
     public long wallMillis() {
-        return 1_700_000_000_000L + nowNanos / 1_000_000;
+        return 1_700_000_000_000L + nowNanos / 1_000_000 + wallOffMillis;
     }
 
     @Override
