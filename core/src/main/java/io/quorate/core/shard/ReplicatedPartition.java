@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.lock.LockCommands;
 import io.quorate.core.control.Change;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;
@@ -54,6 +55,7 @@ public final class ReplicatedPartition implements HostedReplica {
 
     private final ShardEnv env;
     private final StoreFeed feed;
+    private final LockCommands locks;
     private final Rules rules;
     private final Surroundings surroundings;
     private final Replica replica;
@@ -81,6 +83,7 @@ public final class ReplicatedPartition implements HostedReplica {
             ShardParts parts) {
         env = parts.env();
         feed = parts.feed();
+        locks = parts.locks();
         rules = parts.rules();
         this.surroundings = surroundings;
         OrderedStore.Applied applied = parts.store().applied(number);
@@ -221,8 +224,9 @@ public final class ReplicatedPartition implements HostedReplica {
     private void apply(Entry entry) {
         if (entry.offset() <= partition.rows().newestLsn() && rules.hold(Rule.NEWEST_IS_ON_TOP)) return;
         boolean hasEffects = entry.kind() == Entry.Kind.EFFECTS;
-        partition.becomeNewest(
-                entry.offset(), hasEffects ? WriteSet.decode(new ByteSource(entry.payload())) : NO_EFFECTS);
+        WriteSet writeSet = hasEffects ? WriteSet.decode(new ByteSource(entry.payload())) : NO_EFFECTS;
+        locks.applied(writeSet, state::ageNanos);
+        partition.becomeNewest(entry.offset(), writeSet);
     }
 
     private void witness(Entry entry) {

@@ -198,6 +198,7 @@ public final class Shard {
                 gate,
                 watches,
                 keyWaits,
+                locks,
                 changes,
                 longRun,
                 longScript,

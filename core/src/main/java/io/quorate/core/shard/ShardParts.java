@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.lock.LockCommands;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.leaderless.Witnesses;
 import io.quorate.core.rule.Rules;
@@ -18,6 +19,7 @@ record ShardParts(
         ReplyGate gate,
         Watches watches,
         KeyWaits keyWaits,
+        LockCommands locks,
         Changes changes,
         LongRun longRun,
         LongScript longScript,

@@ -10,8 +10,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// `LOCK`, `RENEW`, `UNLOCK`, `LOCKS` and `FENCED` on a single node.
 class LockCommandsTest {
-    private static final long START_MILLIS = 1_700_000_000_000L;
-
     private Node node = Node.serving();
 
     /// The last reply to requests on a connection of their own.
@@ -37,11 +35,12 @@ class LockCommandsTest {
 
     @Test
     void aTokenIsTheClockOrTheLastOnePlusOne() {
-        assertThat(lock("l 100")).isEqualTo(START_MILLIS);
-        assertThat(ask("UNLOCK l " + START_MILLIS)).isEqualTo("1");
-        assertThat(lock("l 100")).isEqualTo(START_MILLIS + 1);
+        long now = node.env.wallMillis();
+        assertThat(lock("l 100")).isEqualTo(now);
+        assertThat(ask("UNLOCK l " + now)).isEqualTo("1");
+        assertThat(lock("l 100")).isEqualTo(now + 1);
         pass(500);
-        assertThat(lock("l 100")).isEqualTo(START_MILLIS + 500);
+        assertThat(lock("l 100")).isEqualTo(now + 500);
     }
 
     @Test
@@ -182,7 +181,7 @@ class LockCommandsTest {
             FENCED l 1                    | ERR wrong number of arguments for 'fenced'
             FENCED l mine SET k v         | ERR value is not an integer
             FENCED l 1 FLUSHALL           | ERR 'flushall' names no key
-            FENCED l 1 FENCED m 1 SET k v | ERR fenced is given twice
+            FENCED l 1 FENCED m 1 SET k v | ERR FENCED is given twice
             """)
     void aWrongRequestIsRefusedWithItsCause(String line, String error) {
         assertThat(ask(line)).startsWith(error);
