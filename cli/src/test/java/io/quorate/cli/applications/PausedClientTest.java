@@ -49,7 +49,7 @@ class PausedClientTest {
     @Test
     void redisWithRedlockAcceptsIt() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to compare with");
-        try (var redis = RedisServer.startFromPath(folder, "--port", "free")) {
+        try (var redis = RedisServer.startFromPath(folder)) {
             assertThat(play(redis.port(), "redlock")).isEqualTo(new Outcome("OK", "A"));
         }
     }

@@ -1,14 +1,14 @@
 package io.quorate.core.lock;
 
-import io.quorate.core.store.RowKey;
-import java.util.OptionalLong;
-import java.util.function.LongFunction;
 import io.quorate.core.command.Execution;
 import io.quorate.core.lock.LockRow.Lease;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.store.RowKey;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /// Measures leases. The process that has given a lease uses its monotonic clock, so no change of the wall clock
 /// shortens or lengthens it.

@@ -1,8 +1,5 @@
 package io.quorate.core.lock;
 
-import io.quorate.core.store.WriteSet;
-import java.util.OptionalLong;
-import java.util.function.LongFunction;
 import static io.quorate.core.command.Command.Flag.BLOCKING;
 import static io.quorate.core.command.Command.Flag.DENYOOM;
 import static io.quorate.core.command.Command.Flag.FAST;
@@ -21,8 +18,11 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.WriteSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
 
 /// `LOCK`, `RENEW`, `UNLOCK`. The name of a lock chooses its table and partition as a key does, but names no key.
 public final class LockCommands {
@@ -106,7 +106,8 @@ public final class LockCommands {
         long waitMillis = hasWait ? millis(execution, 4, "wait", 0) : 0;
         RowKey row = rowOf(execution);
         Optional<LockRow> last = LockRow.read(execution.transaction(), row);
-        long remaining = last.map(its -> leases.remainingNanos(execution, row, its)).orElse(0L);
+        long remaining =
+                last.map(its -> leases.remainingNanos(execution, row, its)).orElse(0L);
         if (remaining > 0 || isPromised(execution, row, last)) {
             boolean waits = waitMillis > 0 && execution.isAlone();
             if (waits || env.waitingCount(row) > 0) alarms.set(row, remaining);
@@ -121,8 +122,7 @@ public final class LockCommands {
         return Reply.integer(token);
     }
 
-    /// True if a free lock belongs to the line of waiting requests: they are not woken yet, or the first one still reads
-    /// the row.
+    /// True if a free lock belongs to the waiting requests: they are not woken yet, or the first one reads the row.
     private boolean isPromised(Execution execution, RowKey row, Optional<LockRow> last) {
         if (env.waitingCount(row) == 0 || !rules.hold(Rule.WAITERS_COME_FIRST)) return false;
         if (!env.isWaiting(row, execution.caller())) return true;

@@ -44,8 +44,8 @@ final class Sightings {
         Sighting seen = byLock.get(row);
         if (seen == null || !seen.lease().equals(lease)) return claimedNanos;
         long earlierNanos = seen.latestEndNanos() - claimedNanos;
-        boolean isPossible =
-                earlierNanos >= 0 && earlierNanos - TOLERANCE_NANOS <= seen.ageNanos().orElse(Long.MAX_VALUE);
+        boolean isPossible = earlierNanos >= 0
+                && earlierNanos - TOLERANCE_NANOS <= seen.ageNanos().orElse(Long.MAX_VALUE);
         return isPossible ? claimedNanos : seen.latestEndNanos();
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.lock.LockCommands;
 import io.quorate.core.control.Change;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.lock.LockCommands;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Coverage;
 import io.quorate.core.log.Entry;

@@ -1,8 +1,8 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.lock.LockCommands;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.leaderless.Witnesses;
+import io.quorate.core.lock.LockCommands;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.OrderedStore;

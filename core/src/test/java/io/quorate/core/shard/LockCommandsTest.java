@@ -70,7 +70,8 @@ class LockCommandsTest {
     @Test
     void aLockIsNoKeyAndOutlivesFlushAll() {
         long token = lock("l 1000");
-        assertThat(send("EXISTS l", "DBSIZE", "SET l v", "DEL l", "FLUSHALL", "LOCK l 1000").heard())
+        assertThat(send("EXISTS l", "DBSIZE", "SET l v", "DEL l", "FLUSHALL", "LOCK l 1000")
+                        .heard())
                 .containsExactly("0", "0", "OK", "1", "OK", "nil");
         assertThat(ask("UNLOCK l " + token)).isEqualTo("1");
         assertThat(ask("FLUSHALL", "LOCK l 1000")).isEqualTo(Long.toString(token + 1));
@@ -129,7 +130,8 @@ class LockCommandsTest {
     void aTransactionNeitherWaitsNorPassesThoseWhoDo() {
         long token = lock("l 1000");
         Node.Session waiter = send("LOCK l 1000 WAIT 5000");
-        assertThat(ask("MULTI", "UNLOCK l " + token, "LOCK l 1000 WAIT 5000", "EXEC")).isEqualTo("[1, nil]");
+        assertThat(ask("MULTI", "UNLOCK l " + token, "LOCK l 1000 WAIT 5000", "EXEC"))
+                .isEqualTo("[1, nil]");
         assertThat(waiter.heard()).containsExactly(Long.toString(token + 1));
     }
 
@@ -137,7 +139,9 @@ class LockCommandsTest {
     void onlyTheNewestTokenPassesTheFence() {
         long old = lock("l 100");
         pass(200);
-        assertThat(ask("FENCED l " + old + " SET k late")).as("no successor yet").isEqualTo("OK");
+        assertThat(ask("FENCED l " + old + " SET k late"))
+                .as("no successor yet")
+                .isEqualTo("OK");
         long newest = lock("l 100");
         for (long token : List.of(old, newest + 1, 0L, -1L)) {
             assertThat(ask("FENCED l " + token + " SET k wrong")).startsWith("FENCED nothing was done: lock 'l' ");
@@ -153,7 +157,8 @@ class LockCommandsTest {
                 .heard();
         assertThat(heard.get(3)).startsWith("FENCED ");
         assertThat(heard.get(4)).isEqualTo("0");
-        assertThat(ask("MULTI", "SET a 1", "FENCED l " + token + " INCR a", "EXEC")).isEqualTo("[OK, 2]");
+        assertThat(ask("MULTI", "SET a 1", "FENCED l " + token + " INCR a", "EXEC"))
+                .isEqualTo("[OK, 2]");
     }
 
     @Test

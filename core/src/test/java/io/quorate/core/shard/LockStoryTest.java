@@ -63,7 +63,7 @@ class LockStoryTest {
     void noNewcomerTakesALockBetweenTheEndOfItsLeaseAndTheWakingOfTheLine() {
         long token = lock(1, 1000);
         var waiter = send(2, "LOCK {j}l 1000 WAIT 60000");
-        cluster.node(1).env.advance(Duration.ofMillis(1000));
+        cluster.node(1).env.advance(Duration.ofSeconds(1));
         assertThat(ask(1, "LOCK {j}l 1000")).isEqualTo("nil");
         assertThat(waiter.heard()).containsExactly("" + (token + 1000));
     }
@@ -115,7 +115,8 @@ class LockStoryTest {
         long former = lock(2, 100);
         pass(100);
         long holder = lock(3, 1000);
-        assertThat(send(2, "UNLOCK {j}l " + former, "RENEW {j}l " + former + " 9000", "LOCK {j}l 100").heard())
+        assertThat(send(2, "UNLOCK {j}l " + former, "RENEW {j}l " + former + " 9000", "LOCK {j}l 100")
+                        .heard())
                 .containsExactly("0", "0", "nil");
         assertThat(ask(2, "LOCKS")).isEqualTo("[name={j}l token=" + holder + " remaining-ms=1000 waiting=0]");
     }

@@ -2,15 +2,14 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
+import io.quorate.core.shard.Client;
+import io.quorate.core.shard.Connection;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
-import io.quorate.core.shard.Client;
-import io.quorate.core.shard.Connection;
 
 /// Requests on a connection of their own, of which the last reply counts.
 final class LockCall implements Client {

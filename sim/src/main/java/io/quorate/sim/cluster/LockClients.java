@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
+import io.quorate.sim.cluster.LockLog.Lock;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
@@ -10,11 +11,9 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-
-import io.quorate.sim.cluster.LockLog.Lock;
-import java.util.function.BooleanSupplier;
 
 /// Clients that take locks through any node, write under their fences, stand still past their leases, and go on with
 /// tokens that are out of date. Their replies are checked against each other and against the [LockLog].

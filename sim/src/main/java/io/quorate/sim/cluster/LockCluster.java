@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.core.control.Change;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.rule.Rules;
@@ -9,8 +10,6 @@ import io.quorate.sim.run.Chance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-
-import io.quorate.core.control.Change;
 
 /// A cluster with the real control plane, commands and routers, for [LockClients].
 final class LockCluster implements ClusterRun.Scenario<TableProcess> {
@@ -46,8 +45,8 @@ final class LockCluster implements ClusterRun.Scenario<TableProcess> {
         long cacheBytes = its.oneOf(List.of(0L, 10_000_000L));
         var shard =
                 new ShardConfig(ShardConfig.Durability.FSYNC, cacheBytes, 10_000_000L, 1 << 20, Duration.ofSeconds(1));
-        var settings =
-                new TableProcess.Settings(founding, Draws.node(its, LeaseTerms.NONE), Draws.log(its), shard, true, rules);
+        var settings = new TableProcess.Settings(
+                founding, Draws.node(its, LeaseTerms.NONE), Draws.log(its), shard, true, rules);
         return new SimNode<>(
                 id,
                 run.time(),

@@ -1,8 +1,11 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.lock.LockRow;
+import io.quorate.core.log.Entry;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.time.HybridTime;
@@ -10,19 +13,15 @@ import io.quorate.core.wire.ByteSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-
-import io.quorate.core.lock.LockRow;
-import io.quorate.core.log.Entry;
-import io.quorate.core.store.Key;
-import java.util.HexFormat;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /// The committed records of locks and of their fenced writes, checked as they are committed.
 ///
@@ -168,7 +167,8 @@ final class LockLog {
         LockRow.Lease given = row.lease();
         Lease lease = null;
         if (given != null) {
-            Executed executed = Objects.requireNonNull(executions.get(HexFormat.of().formatHex(value)));
+            Executed executed =
+                    Objects.requireNonNull(executions.get(HexFormat.of().formatHex(value)));
             lease = new Lease(executed.nanos(), given.lengthMillis(), stampMillis, epoch);
             state.leases.add(lease);
             if (row.token() > state.token) taken(lock, row.token(), lease, executed);

@@ -23,7 +23,8 @@ class LockSimulationTest {
 
     @Test
     void theSameSeedGivesTheSameTrace() {
-        assertThat(LockSimulation.run(1).traceHash()).isEqualTo(LockSimulation.run(1).traceHash());
+        assertThat(LockSimulation.run(1).traceHash())
+                .isEqualTo(LockSimulation.run(1).traceHash());
     }
 
     static List<Rule> simulated() {
