@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.store.KeptRows;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -278,7 +279,7 @@ class ForwardedWaitTest {
             count += cluster.node(1)
                     .store
                     .rows(partition)
-                    .subMap(Outcomes.FROM, Outcomes.TO)
+                    .subMap(Outcomes.FROM, KeptRows.FROM)
                     .size();
         }
         return count;
