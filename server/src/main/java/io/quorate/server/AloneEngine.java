@@ -25,7 +25,7 @@ final class AloneEngine implements Engine {
     /// @param division that of the table `default` in a cluster that this node may form later
     AloneEngine(Storage storage, Division division, ShardTerms terms) {
         this.storage = storage;
-        tables = new OwnTables(division);
+        tables = new OwnTables(division, terms.observer()::allowsKeptRows);
         shard = new Shard(
                 terms.env(),
                 terms.commands(),

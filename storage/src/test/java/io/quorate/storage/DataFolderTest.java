@@ -80,11 +80,22 @@ class DataFolderTest {
     }
 
     @Test
+    void aFolderWithLocksOrTokensSaysSoWhateverFollows() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            folder.keepsRows();
+            folder.stampsArrivals();
+            folder.changesStreams();
+        }
+        DataFolder.open(temp).close();
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 6");
+    }
+
+    @Test
     void aNewerVersionIsRefused() throws Exception {
-        Files.writeString(temp.resolve("FORMAT"), "quorate data 6\n");
+        Files.writeString(temp.resolve("FORMAT"), "quorate data 7\n");
 
         refused(
-                "says format 6, and this program knows 3 to 5",
+                "says format 7, and this program knows 3 to 6",
                 "start the version of Quorate that wrote the folder, or a later one");
     }
 
@@ -92,7 +103,7 @@ class DataFolderTest {
     void anOlderVersionIsRefused() throws Exception {
         Files.writeString(temp.resolve("FORMAT"), "quorate data 1\n");
 
-        refused("says format 1, and this program knows 3 to 5", "start the version of Quorate that wrote the folder");
+        refused("says format 1, and this program knows 3 to 6", "start the version of Quorate that wrote the folder");
     }
 
     @Test

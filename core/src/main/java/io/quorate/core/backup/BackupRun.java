@@ -9,6 +9,7 @@ import io.quorate.core.shard.OwnTables;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
@@ -171,8 +172,14 @@ final class BackupRun {
         if (part == null) return;
         boolean isSame = opened.view().equals(part.view);
         if (part.isOpen && isSame) return;
+        if (opened.time() < part.keptTime) {
+            // An older view may lack the write of a token that is copied already.
+            turnToNextCopy(part);
+            return;
+        }
         if (!isSame && part.hasBegun) beginAnew();
         part.view = opened.view();
+        part.viewTime = opened.time();
         part.isOpen = true;
         generations.witness(opened.time());
         progressNanos = env.monotonicNanos();
@@ -230,6 +237,7 @@ final class BackupRun {
         boolean isAlone = sections.get(current).parts().size() == 1;
         for (WriteSet.Change.Put row : RowPieces.rows(piece.chunk())) {
             if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
+            if (KeptRows.isKept(row.key())) part.keptTime = part.viewTime;
             changes.add(isAlone ? row : generations.of(row));
             if (row.key().kind() != RowKey.HEAD_SPACE) continue;
             Head head = Head.decode(row.value());

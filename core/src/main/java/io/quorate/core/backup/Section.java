@@ -41,6 +41,13 @@ final class Section {
         /// Start of the next piece; empty at the beginning.
         byte[] next = new byte[0];
 
+        /// The time of the view that rows come from, or will.
+        long viewTime;
+
+        /// The time of the newest view from which [KeptRows] were taken; 0 if there is none. These rows are not ordered
+        /// by slot, so they stay when the section is restarted.
+        long keptTime;
+
         boolean isDone;
 
         Part(Layout.Area area) {
@@ -77,7 +84,7 @@ final class Section {
         return parts;
     }
 
-    /// Deletes all rows of the section.
+    /// Deletes all rows of the section but the [KeptRows].
     List<WriteSet.Change> erasing() {
         int group = firstSlot / SLOTS_MIN;
         int groups = slotCount / SLOTS_MIN;

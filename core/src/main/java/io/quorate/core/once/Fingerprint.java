@@ -1,8 +1,13 @@
 package io.quorate.core.once;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Errors;
 import io.quorate.core.partition.KeyHash;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Locale;
 
 /// Tells the requests apart that come with one token. The result is stored, so it never changes.
 public final class Fingerprint {
@@ -11,12 +16,30 @@ public final class Fingerprint {
 
     private long value;
 
-    /// Adds a command. The case of its name does not count.
+    /// Adds a command. The case of its name does not count. `EVAL` counts as `EVALSHA` of its script, because clients
+    /// send either, as the node's cache of scripts requires.
     public void add(int database, Command command, byte[][] arguments) {
+        boolean isEval = command.name().equals("eval");
+        String name = isEval ? "evalsha" : command.name();
         add(database);
         add(arguments.length);
-        add(KeyHash.of(command.name().getBytes(StandardCharsets.US_ASCII)));
-        for (int i = 1; i < arguments.length; i++) add(KeyHash.of(arguments[i]));
+        add(name);
+        int next = 1;
+        if (isEval) add(sha1(arguments[next++]));
+        else if (name.equals("evalsha")) add(Errors.quoted(arguments[next++]).toLowerCase(Locale.ROOT));
+        for (; next < arguments.length; next++) add(KeyHash.of(arguments[next]));
+    }
+
+    private static String sha1(byte[] script) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java has SHA-1", impossible);
+        }
+    }
+
+    private void add(String word) {
+        add(KeyHash.of(word.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private void add(long part) {

@@ -17,6 +17,8 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// A token of `ONCE` in the run of one request. Its row is one of the [KeptRows]:
@@ -87,6 +89,13 @@ public final class OnceToken {
                     + "' of ONCE has come with another command before");
         }
         return Optional.of(ReplyCodec.decode(source));
+    }
+
+    /// A wait that also ends when another attempt with this token is carried out.
+    public Reply awaitedWith(Reply.Blocked blocked) {
+        List<byte[]> rows = new ArrayList<>(blocked.rows());
+        rows.add(row.bytes());
+        return new Reply.Blocked(rows, blocked.type(), blocked.timeoutMillis(), blocked.nothing(), blocked.arguments());
     }
 
     /// Adds the token to the writes of its request.

@@ -11,6 +11,8 @@ import io.quorate.core.once.OnceToken;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,6 +21,9 @@ import java.util.function.Supplier;
 /// the one that writes.
 final class GuardedRuns {
     private static final byte[] ANY_KEY = {};
+
+    /// The home of a token, and the time for which it is kept.
+    private record Keeping(OnceToken.Home home, long millis) {}
 
     private final Partitions partitions;
     private final TransactionCommands transactionCommands;
@@ -53,9 +58,14 @@ final class GuardedRuns {
         Optional<Reply> first = token == null ? Optional.empty() : token.firstReply();
         if (first.isPresent()) {
             if (isExec && connection.queue != null) execution.select(connection.queue.database());
+            // A reply waits for a majority to hold what it has read. A record of its own makes it wait for all.
+            if (request.target.demand().ack() == Ack.ALL)
+                execution.transaction().recordTime();
             return first.get();
         }
         if (token == null) return fenced(request, execution, parts, command);
+        // Nothing may refuse the token once the command has written.
+        Keeping keeping = keepingOf(connection, request, isExec);
         beforeRow.run();
         Reply reply;
         try {
@@ -63,7 +73,15 @@ final class GuardedRuns {
         } catch (Refusal refused) {
             reply = refused.reply();
         }
-        if (isCarriedOut(request.command, isExec, execution, reply)) keep(connection, request, execution, token, reply);
+        if (reply instanceof Reply.Blocked blocked) return token.awaitedWith(blocked);
+        if (!isCarriedOut(request.command, isExec, execution, reply) || !rules.hold(Rule.TOKEN_IS_STORED)) return reply;
+        try {
+            token.keep(reply, keeping.home(), keeping.millis());
+        } catch (IllegalArgumentException _) {
+            execution.takeBack();
+            execution.effect(() -> transactionCommands.spoil(connection, request.command));
+            throw OnceToken.uncovered("its reply is about the connection");
+        }
         return reply;
     }
 
@@ -89,7 +107,7 @@ final class GuardedRuns {
 
     /// False for a reply which means that nothing was applied, or not yet.
     private boolean isCarriedOut(Command command, boolean isExec, Execution execution, Reply reply) {
-        if (reply instanceof Reply.Continued || reply instanceof Reply.Blocked) return false;
+        if (reply instanceof Reply.Continued) return false;
         if (!rules.hold(Rule.REFUSAL_LEAVES_TOKEN)) return true;
         if (reply instanceof Reply.Error) { // a script may write before it fails
             return !command.is(Command.Flag.WRITE) && !execution.transaction().isReadOnly();
@@ -98,23 +116,20 @@ final class GuardedRuns {
         return !isNil || !isExec && !command.is(Command.Flag.BLOCKING);
     }
 
-    private void keep(Connection connection, Request request, Execution execution, OnceToken token, Reply reply) {
-        if (!rules.hold(Rule.TOKEN_IS_STORED)) return;
-        List<byte[]> named = transactionCommands.isExec(request.command)
-                ? TransactionCommands.keysOf(connection)
-                : request.command.keysOf(request.arguments);
+    /// A request for several tables has the longest time of all.
+    private Keeping keepingOf(Connection connection, Request request, boolean isExec) {
+        List<byte[]> named =
+                isExec ? TransactionCommands.keysOf(connection) : request.command.keysOf(request.arguments);
         List<byte[]> keys = request.terms.guards().withLock(named);
         byte[] first = keys.isEmpty() ? ANY_KEY : keys.getFirst();
-        long millis = partitions.tableOf(first).once().millis();
+        Table table = partitions.tableOf(first);
+        if (table.quorum().isPresent() || table.once().isOff()) {
+            throw OnceToken.uncovered("table '" + table.name() + "' keeps no tokens");
+        }
+        long millis = table.once().millis();
         for (int i = 1; i < keys.size(); i++) {
             millis = Math.max(millis, partitions.tableOf(keys.get(i)).once().millis());
         }
-        try {
-            token.keep(reply, new OnceToken.Home(partitions.tableOf(first).name(), HashSlot.of(first)), millis);
-        } catch (IllegalArgumentException _) {
-            execution.takeBack();
-            execution.effect(() -> transactionCommands.spoil(connection, request.command));
-            throw OnceToken.uncovered("its reply is about the connection");
-        }
+        return new Keeping(new OnceToken.Home(table.name(), HashSlot.of(first)), millis);
     }
 }

@@ -32,7 +32,8 @@ final class KeptPlan implements SweepPlan {
     /// The time before which no pass begins.
     private long pauseEndMillis;
 
-    private boolean isPassing;
+    /// Start of the next step; null between passes.
+    private @Nullable RowKey place;
 
     /// The time that the rows of this pass still have together, and their number.
     private double restMillis;
@@ -41,7 +42,7 @@ final class KeptPlan implements SweepPlan {
 
     /// False if the partition is known to have no such rows.
     boolean mayHaveRows() {
-        return !isKnown || isPassing || dueMillis != NEVER;
+        return !isKnown || place != null || dueMillis != NEVER;
     }
 
     /// Learns whether there are rows, from a scan that has passed their beginning.
@@ -52,15 +53,16 @@ final class KeptPlan implements SweepPlan {
 
     @Override
     public @Nullable Scan next(long nowMillis) {
+        if (place != null) return step(place);
         if (nowMillis < dueMillis || nowMillis < pauseEndMillis) return null;
         dueMillis = NEVER;
-        isPassing = true;
         restMillis = 0;
         rowCount = 0;
         return step(KeptRows.FROM);
     }
 
-    private static Scan step(RowKey from) {
+    private Scan step(RowKey from) {
+        place = from;
         return new Scan(from, KeptRows.TO, ROWS_PER_STEP_MAX, Scan.PREFIXES);
     }
 
@@ -90,7 +92,7 @@ final class KeptPlan implements SweepPlan {
             rowCount++;
         }
         if (page.next().isPresent()) return step(page.next().get());
-        isPassing = false;
+        place = null;
         // Rows have half of their lives left on average. Few rows are soon passed over again, whatever their lives.
         long lifeMillis = (long) (2 * restMillis / (double) Math.max(1, rowCount));
         pauseEndMillis = nowMillis + Math.max(PAUSE_MILLIS, Math.min(rowCount, lifeMillis / PASSES_PER_LIFE));
@@ -99,8 +101,7 @@ final class KeptPlan implements SweepPlan {
 
     @Override
     public void abandon() {
-        isPassing = false;
-        dueMillis = 0;
+        // The pass goes on at its place. If it began anew, a busy node might never reach the last rows.
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.commitlog.Room;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowKey;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,11 +78,13 @@ public final class OwnTables implements TableCatalog {
     /// The division of `default` that the node asks for when it forms a cluster. Here one partition has all keys.
     private final Division division;
 
+    private final BooleanSupplier marksFormat;
+
     private @Nullable ShardParts parts;
     private @Nullable Partition partition;
     private Table own = Preset.STRONG.table(TableName.DEFAULT);
     /// Table `default` of the cluster that the data comes from, kept for when the node is part of a cluster
-    /// again; null if the data comes from none.
+    /// again, or as it was altered here; else null.
     private @Nullable Table ofCluster;
 
     private SortedMap<String, Table> byName = new TreeMap<>();
@@ -100,7 +104,13 @@ public final class OwnTables implements TableCatalog {
 
     /// @param division see the option `partition`
     public OwnTables(Division division) {
+        this(division, () -> true);
+    }
+
+    /// @param marksFormat as [Shard.Observer#allowsKeptRows]: older programs cannot read the option `once`
+    public OwnTables(Division division, BooleanSupplier marksFormat) {
         this.division = division;
+        this.marksFormat = marksFormat;
     }
 
     /// Sets the partition and the shard that the tables belong to.
@@ -132,6 +142,10 @@ public final class OwnTables implements TableCatalog {
 
     private static Table table(String name, Durability durability, PlacementClass placement) {
         return new Table(name, Ack.MAJORITY, ReadLevel.LINEARIZABLE, LeaderProof.CONFIRMED, durability, placement);
+    }
+
+    private static Table withOnce(Table table, Table other) {
+        return TableOptions.altered(table, List.of("once=" + other.once().word()));
     }
 
     /// Measured writes, by table.
@@ -177,6 +191,7 @@ public final class OwnTables implements TableCatalog {
     }
 
     private void take(SortedMap<String, Table> tables) {
+        if (ofCluster != null && ofCluster.quorum().isEmpty()) own = withOnce(own, ofCluster);
         byName = tables;
         sinceOffsets.keySet().retainAll(tables.keySet());
         for (String name : tables.keySet())
@@ -345,7 +360,7 @@ public final class OwnTables implements TableCatalog {
 
     @Override
     public void define(Definition definition, Consumer<Outcome> then) {
-        Optional<String> refusal = refusal(definition);
+        Optional<String> refusal = refusal(definition).or(() -> markFormat(definition));
         if (refusal.isPresent()) {
             end(then, new Outcome.Refused(refusal.get()));
             return;
@@ -356,6 +371,25 @@ public final class OwnTables implements TableCatalog {
                 : new KeySearch(target(true), definition.name(), isErasing);
         underWay = new UnderWay(definition, then, search);
         changed();
+    }
+
+    /// Marks the data folder for a table that older programs cannot read.
+    ///
+    /// @return the refusal if that fails
+    private Optional<String> markFormat(Definition definition) {
+        int level = switch (definition) {
+            case Definition.Created(Table table) -> table.levelNeeded();
+            case Definition.Altered(Table table) -> table.levelNeeded();
+            case Definition.Dropped _ -> FeatureLevel.FIRST;
+        };
+        if (level < FeatureLevel.KEPT_ROWS || marksFormat.getAsBoolean()) return Optional.empty();
+        return Optional.of("the file FORMAT cannot be written: the node's log says more");
+    }
+
+    private Optional<String> refusalOfDefault(Table table) {
+        if (table.quorum().isEmpty() && table.equals(withOnce(own, table))) return Optional.empty();
+        return Optional.of("the durability of table default is that of the node: see its configuration (a single node"
+                + " can alter only the option once of this table)");
     }
 
     private Optional<String> refusal(Definition definition) {
@@ -376,7 +410,7 @@ public final class OwnTables implements TableCatalog {
             }
             case Definition.Altered(Table table) ->
                 name.equals(TableName.DEFAULT)
-                        ? Optional.of("the durability of table default is that of the node: see its configuration")
+                        ? refusalOfDefault(table)
                         : meaningless(table, byName.getOrDefault(name, table));
             case Definition.Dropped _ ->
                 name.equals(TableName.DEFAULT) ? Optional.of("table default cannot be dropped") : Optional.empty();
@@ -430,11 +464,18 @@ public final class OwnTables implements TableCatalog {
         }
         Transaction transaction = partition().begin(Request.ofTheShard(target(true)));
         SortedMap<String, Table> kept = new TreeMap<>(changed);
-        if (ofCluster != null) kept.put(TableName.DEFAULT, ofCluster);
+        Table altered = changed.remove(TableName.DEFAULT);
+        if (ofCluster != null) {
+            kept.put(
+                    TableName.DEFAULT,
+                    altered != null && ofCluster.quorum().isEmpty() ? withOnce(ofCluster, altered) : ofCluster);
+        }
         transaction.putRow(ROW, encode(kept));
         WriteSet writeSet = transaction.writeSet();
         if (backpressure.room(writeSet) != Room.READY) return;
         now.offset = partition().append(writeSet, target(true).demand());
+        ofCluster = kept.get(TableName.DEFAULT);
+        if (altered != null) own = altered;
         take(changed);
     }
 

@@ -40,6 +40,12 @@ public final class KeptRows {
         return isKept(row) && row.compareTo(END_OF_LOCKS) < 0;
     }
 
+    /// True for the row of a token of `ONCE`.
+    public static boolean isOnce(RowKey row) {
+        byte[] bytes = row.bytes();
+        return bytes.length > 1 && bytes[0] == RowKey.STATE_SPACE && bytes[1] == ONCE;
+    }
+
     /// The row of a lock.
     public static RowKey lock(int database, byte[] name) {
         return row(new byte[] {RowKey.STATE_SPACE, LOCK, (byte) database}, name);

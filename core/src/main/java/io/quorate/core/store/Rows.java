@@ -84,7 +84,7 @@ public final class Rows {
     /// The newest version of a row; null if it is not in memory.
     @Nullable
     Version find(RowKey key) {
-        Version cached = cache.get(partition, key, newestLsn);
+        Version cached = isCached(key) ? cache.get(partition, key, newestLsn) : null;
         if (cached != null) return cached;
         Version pending = overlay.get(key);
         if (pending != null) return pending;
@@ -92,8 +92,13 @@ public final class Rows {
         if (OrderedStore.isNotResident(value)) return null;
         // That there is no row is worth as much as a row: the store would search all its files again.
         Version version = OrderedStore.isAbsent(value) ? Version.neverWritten(key) : new Version(key, value, 0);
-        cache.put(partition, version);
+        if (isCached(key)) cache.put(partition, version);
         return version;
+    }
+
+    /// False for tokens of `ONCE`. Few of them are ever read again, and they would evict the rows that are in use.
+    private static boolean isCached(RowKey key) {
+        return !KeptRows.isOnce(key);
     }
 
     /// Has the store prepare for a read of a row, unless the row is in memory.
@@ -138,11 +143,12 @@ public final class Rows {
         for (WriteSet.Change change : writeSet.changes()) {
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
+                    hasWrittenRows = true;
+                    if (!isCached(row.key())) continue;
                     var version = new Version(row.key(), row.newValue(), lsn);
                     // The rows of a large record would evict the rows that are in use.
                     if (isLarge || isSweeping && version.isAbsent()) cache.remove(partition, version.key);
                     else cache.put(partition, version);
-                    hasWrittenRows = true;
                 }
                 case WriteSet.Change.DeleteRange _ -> {
                     if (hasWrittenRows) throw new IllegalStateException("record " + lsn + " deletes a range too late");
@@ -216,7 +222,7 @@ public final class Rows {
             if (pending != null) return pending;
         }
         var version = new Version(key, fetched, 0);
-        cache.put(partition, version);
+        if (isCached(key)) cache.put(partition, version);
         return version;
     }
 

@@ -20,6 +20,7 @@ import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.HandStore;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
@@ -195,6 +196,33 @@ class AdoptionTest {
             assertThat(cluster.node(1).stored("k" + i)).isEqualTo("v" + i);
             assertThat(cluster.node(2).stored("k" + i)).isEqualTo("v" + i);
         }
+    }
+
+    @Test
+    void locksAndTokensGoToThePartitionsOfTheirKeys() {
+        Node alone = Node.serving();
+        Node.Session before = alone.connect().say("ONCE t INCR a").say("ONCE u INCR b");
+        before.say("LOCK a 600000").say("LOCK b 600000");
+        HandStore store = settled(alone.rest().afterKill());
+        Adoption.divide(store, formed(new Partitioning(ShardCluster.PARTITIONS)), _ -> {});
+        for (int number = 0; number < ShardCluster.PARTITIONS; number++) {
+            while (store.step()) {}
+            int code = new PartitionId(1, number).code();
+            assertThat(store.rows(code).keySet()).filteredOn(KeptRows::isKept).hasSize(2);
+            store.replace(1 + number, code, store.applied(code), _ -> {}); // its number in the test cluster
+        }
+        while (store.step()) {}
+        var cluster = new ShardCluster(Rules.ALL);
+        cluster.furnish(1, store);
+        ClusterNode first = cluster.node(1);
+        for (int partition = 1; partition <= ShardCluster.PARTITIONS; partition++) {
+            first.assign(partition, new Assignment(1, first.self, List.of(first.self.node()), List.of()));
+        }
+        cluster.rest();
+        var client = first.connect().say("ONCE t INCR a", "ONCE u INCR b", "LOCK a 1");
+        client.say("UNLOCK b " + before.lastHeard());
+        cluster.rest();
+        assertThat(client.heard()).containsExactly("1", "1", "nil", "1");
     }
 
     @Test

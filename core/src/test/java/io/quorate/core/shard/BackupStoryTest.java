@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.HandStore;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Preset;
@@ -96,6 +97,51 @@ class BackupStoryTest {
                 .extracting(listed -> listed.table().name())
                 .containsExactly("default", "fast");
         assertThat(ask(node, "SET a new")).isEqualTo("OK");
+    }
+
+    @Test
+    void locksAndTokensAreInIt() {
+        var client = at(1).say("ONCE t INCR a", "ONCE u INCRBY b 2", "LOCK l 600000");
+        cluster.rest();
+        begin();
+        mark(1);
+        write();
+        Node node = restored();
+        assertThat(ask(node, "ONCE t INCR a")).isEqualTo("1");
+        assertThat(ask(node, "ONCE u INCRBY b 2")).isEqualTo("2");
+        assertThat(ask(node, "MGET a b")).isEqualTo("[1, 2]");
+        assertThat(ask(node, "LOCK l 1")).isEqualTo("nil");
+        assertThat(ask(node, "UNLOCK l " + client.lastHeard())).isEqualTo("1");
+    }
+
+    @Test
+    void noTokenIsInItWithoutItsWrite() {
+        given("SET b 0");
+        begin();
+        mark(1);
+        // Node 3 keeps a view without the tokens open. Node 1 shows a newer one, and some tokens are copied from it.
+        cluster.isolate(3);
+        var writes = new String[40];
+        for (int i = 0; i < writes.length; i++) writes[i] = "ONCE t" + i + " INCR b";
+        given(writes);
+        cluster.rest(Duration.ofSeconds(5));
+        cluster.node(1).mark(cluster.node(1));
+        cluster.rest();
+        for (int i = 0; i < 2; i++) {
+            backup.step();
+            cluster.rest(Duration.ofMillis(50));
+        }
+        assertThat(backup.rows(0).keySet()).anyMatch(KeptRows::isOnce);
+        cluster.heal();
+        cluster.isolate(1);
+        cluster.rest(Duration.ofSeconds(13));
+        while (backup.step()) cluster.settle();
+        cluster.heal();
+        for (int i = 0; i < 10; i++) mark(1);
+        write();
+        Node node = restored();
+        node.given(writes);
+        assertThat(ask(node, "GET b")).isEqualTo("40");
     }
 
     @Test

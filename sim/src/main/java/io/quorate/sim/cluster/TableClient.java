@@ -25,12 +25,18 @@ final class TableClient {
 
     private final ClusterRun<TableProcess> run;
     private final Chance chance;
+    private final Connection.Kind kind;
     /// The node that answered last, by key.
     private final Map<String, NodeId> leaders = new TreeMap<>();
 
     private @Nullable Asked underWay;
 
     TableClient(ClusterRun<TableProcess> run) {
+        this(run, Connection.Kind.DIRECT);
+    }
+
+    TableClient(ClusterRun<TableProcess> run, Connection.Kind kind) {
+        this.kind = kind;
         this.run = run;
         chance = run.chance().split();
     }
@@ -55,7 +61,7 @@ final class TableClient {
 
         void send(List<String[]> requests) {
             process.life().after(0, () -> {
-                Connection made = process.shard().connect(this);
+                Connection made = process.shard().connect(this, kind);
                 connection = made;
                 for (String[] request : requests) process.shard().receive(made, bytes(request));
             });
@@ -112,7 +118,8 @@ final class TableClient {
         return askAll(about, timeoutNanos, then, all);
     }
 
-    private boolean askAll(String about, long timeoutNanos, Consumer<Optional<Reply>> then, List<String[]> requests) {
+    /// Sends requests on one connection. The reply to the last one counts.
+    boolean askAll(String about, long timeoutNanos, Consumer<Optional<Reply>> then, List<String[]> requests) {
         NodeId leader = leaders.get(about);
         NodeId node = leader == null || chance.oneIn(30) ? run.fleet().any(chance) : leader;
         Optional<TableProcess> process = run.fleet().process(node);
