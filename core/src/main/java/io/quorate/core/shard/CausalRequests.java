@@ -25,8 +25,6 @@ final class CausalRequests {
     static final Reply BEHIND =
             Reply.error("TRYAGAIN no node that has all of this session has answered: nothing was done");
 
-    private static final String ELSEWHERE = "TRYAGAIN the keys have moved to another table: nothing was done";
-
     private final ShardEnv env;
     private final Partitions partitions;
     private final Waiting waiting;
@@ -57,14 +55,6 @@ final class CausalRequests {
             SessionToken.decode(terms.after().get());
         else if (rules.hold(Rule.TOKEN_JOINS_SESSION))
             session.merge(terms.after().get());
-    }
-
-    /// Checks that another node has sent the part of the session that a request needs.
-    ///
-    /// @param partition the partition in which that node has looked for the keys
-    /// @throws Refusal if the two nodes know different tables
-    static void admitForwarded(Connection connection, Target target, int partition) {
-        if (connection.isNode() && partition >= 0 && partition != target.number()) throw new Refusal(ELSEWHERE);
     }
 
     /// True if the parts of a split command are causal.

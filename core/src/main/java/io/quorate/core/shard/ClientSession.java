@@ -45,6 +45,12 @@ final class ClientSession {
     /// The token that was merged last; null if it has to be merged again.
     private byte @Nullable [] merged;
 
+    /// The last token of a cluster's session; null if the session has changed since.
+    private byte @Nullable [] encoded;
+
+    /// [Partitions#version()] when the last token was made.
+    private long version;
+
     ClientSession(Partitions partitions, Rules rules) {
         this.partitions = partitions;
         this.rules = rules;
@@ -66,13 +72,13 @@ final class ClientSession {
     /// @param needed the mark that the request was checked against; null unless it is a causal read
     @SuppressWarnings("ReferenceEquality") // the same mark: nothing was added since the request began
     void saw(int partition, Receipt receipt, boolean isCommitted, @Nullable SessionMark needed) {
-        Position version = receipt.version();
+        Position seen = receipt.version();
         boolean hasWritten = !receipt.acknowledgedBy().isEmpty();
-        if (version.epoch() == 0 || !rules.hold(hasWritten ? Rule.SESSION_HAS_WRITES : Rule.SESSION_HAS_READS)) return;
+        if (seen.epoch() == 0 || !rules.hold(hasWritten ? Rule.SESSION_HAS_WRITES : Rule.SESSION_HAS_READS)) return;
         SessionMark mark = marks.getOrDefault(partition, SessionMark.NONE);
-        var point = new SessionMark.Point(version, isCommitted);
+        var point = new SessionMark.Point(seen, isCommitted);
         if (mark == needed && (mark.isOpen() || mark.points().size() > 1 || !mark.covers(point))) {
-            SessionMark unproven = mark.without(each -> each.epoch() < version.epoch());
+            SessionMark unproven = mark.without(each -> each.epoch() < seen.epoch());
             put(partition, unproven.open(false).with(point));
         } else if (!mark.covers(point)) {
             put(partition, mark.with(point));
@@ -127,6 +133,7 @@ final class ClientSession {
     }
 
     private void put(int partition, SessionMark mark) {
+        encoded = null;
         marks.put(partition, mark.points().size() < 2 ? mark : shortened(partition, mark));
     }
 
@@ -148,17 +155,24 @@ final class ClientSession {
             return SessionToken.of(0, Shard.ONLY_PARTITION, SessionMark.NONE.with(point))
                     .encoded();
         }
-        marks.keySet().removeIf(partitions::hasEnded);
+        if (version != partitions.version()) {
+            version = partitions.version();
+            marks.keySet().removeIf(partitions::hasEnded);
+            encoded = null;
+        }
         if (marks.isEmpty()) return new SessionToken(0, 0, marks).encoded();
-        long index = Math.max(tablesIndex, partitions.tablesIndex());
-        return new SessionToken(partitions.origin(), index, marks).encoded();
+        if (encoded == null) {
+            long index = Math.max(tablesIndex, partitions.tablesIndex());
+            encoded = new SessionToken(partitions.origin(), index, marks).encoded();
+        }
+        return encoded;
     }
 
-    /// Adds a token, unless it was the last one to be added.
+    /// Adds a token, unless it was the last one to be added or made.
     ///
     /// @throws Refusal as [#merge(List)], or if the text is no token
     void merge(byte[] text) {
-        if (Arrays.equals(text, merged)) return;
+        if (Arrays.equals(text, merged) || Arrays.equals(text, encoded)) return;
         merge(SessionToken.decode(text));
         merged = text;
     }
@@ -213,5 +227,6 @@ final class ClientSession {
         tablesIndex = 0;
         ownOffset = 0;
         merged = null;
+        encoded = null;
     }
 }

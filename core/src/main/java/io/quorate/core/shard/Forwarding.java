@@ -8,7 +8,6 @@ import io.quorate.core.identity.User;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -196,17 +195,11 @@ final class Forwarding {
     private static void addToSession(Connection connection, Request request, Route.Answered answered) {
         if (connection.session == null) return;
         Target target = request.target;
-        // A leader that knows newer tables may have found the keys in another partition.
-        Receipt receipt = answered.receipt().orElse(null);
-        if (receipt != null && !target.tables().isEmpty() && !isOfSameTables(receipt.table(), target.tables())) return;
-        boolean isCommitted = !target.demand().isEarly();
+        // A leader that knows newer tables may have acknowledged on other terms.
+        boolean isCommitted = !target.demand().isEarly()
+                && answered.receipt().isPresent()
+                && answered.receipt().get().table().equals(target.tables());
         connection.session.answered(target.number(), answered, isCommitted, !target.mayWrite(), request.needs);
-    }
-
-    /// True if two lists of tables have a name in common.
-    private static boolean isOfSameTables(String some, String others) {
-        return some.equals(others)
-                || !Collections.disjoint(List.of(some.split(",", -1)), List.of(others.split(",", -1)));
     }
 
     /// Has another node carry out a request.

@@ -19,6 +19,7 @@ final class Held extends HeldReply {
 
     private boolean isWithReceipt;
     private boolean isReceipt;
+    private boolean isSessionToken;
     private boolean isWithoutReceipt;
 
     /// Null if no log holds the reply back.
@@ -52,6 +53,13 @@ final class Held extends HeldReply {
     static Held receiptOfTheLast() {
         Held held = released(Reply.NULL);
         held.isReceipt = true;
+        return held;
+    }
+
+    /// Stands for a reply: the token of the session, once the replies before it have left.
+    static Held sessionToken() {
+        Held held = released(Reply.NULL);
+        held.isSessionToken = true;
         return held;
     }
 
@@ -121,6 +129,10 @@ final class Held extends HeldReply {
 
     boolean isReceipt() {
         return isReceipt;
+    }
+
+    boolean isSessionToken() {
+        return isSessionToken;
     }
 
     Reply reply() {

@@ -93,7 +93,7 @@ final class PartitionReplies {
 
     /// Answers a request that was run on the committed state, at once.
     void answerShown(Connection connection, Request request, Reply reply) {
-        long shown = Math.min(request.shownOffset, state.offset());
+        long shown = request.shownOffset == Long.MAX_VALUE ? state.offset() : request.shownOffset;
         gate.answer(connection, got(connection, request, Held.released(reply), shown, List.of()));
     }
 

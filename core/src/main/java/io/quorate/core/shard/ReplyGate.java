@@ -77,6 +77,8 @@ final class ReplyGate {
         if (held.isNotDone()) {
             connection.receipt = null;
             client.notDone(held.reply());
+        } else if (held.isSessionToken()) {
+            client.reply(tokenOf(connection));
         } else if (held.isReceipt()) {
             client.reply(connection.receipt().map(its -> reply(connection, its)).orElse(Reply.NULL));
         } else {
@@ -101,8 +103,11 @@ final class ReplyGate {
     }
 
     private Reply reply(Connection connection, Receipt receipt) {
-        Reply token = connection.session == null ? Reply.NULL : Reply.bulk(connection.session.token());
-        return receipt.reply(nodeNames, states.of(receipt.table()), token);
+        return receipt.reply(nodeNames, states.of(receipt.table()), tokenOf(connection));
+    }
+
+    private static Reply tokenOf(Connection connection) {
+        return connection.session == null ? Reply.NULL : Reply.bulk(connection.session.token());
     }
 
     private Reply outcome(Held held) {

@@ -171,6 +171,10 @@ final class Requests {
             gate.answer(connection, Held.receiptOfTheLast());
             return;
         }
+        if (SessionCommands.isSession(command) && arguments.length == 1) {
+            gate.answer(connection, Held.sessionToken());
+            return;
+        }
         // The large values that a bulk reader fetches one by one do not make the node busy.
         if (command.keys().isEmpty()) connection.readsInBulk |= BulkTargets.hasToken(command);
         else if (!connection.readsInBulk) bulkPace.onRequest();
@@ -182,7 +186,6 @@ final class Requests {
             course = terms.needOnePartition() ? null : courseOf(connection, command, arguments, terms);
             if (course == null) target = targets.find(connection, command, arguments, terms, partition);
             isCausal = target == null ? causal.isCausalSplit(connection, command, arguments, terms) : target.isCausal();
-            if (isCausal && target != null) CausalRequests.admitForwarded(connection, target, partition);
         } catch (Refusal elsewhere) {
             refuse(connection, command, elsewhere.reply());
             return;
@@ -196,6 +199,11 @@ final class Requests {
             boolean isNamed = connection.kind() == Connection.Kind.REMOTE;
             int database = isNamed ? terms.database() : connection.queue.database();
             enqueue(connection, connection.queue, command, arguments, terms.in(database));
+            return;
+        }
+        Reply moved = target == null ? null : Targets.misdirected(target, partition);
+        if (moved != null) {
+            refuse(connection, command, moved);
             return;
         }
         if (isCausal || SessionCommands.isSession(command)) {

@@ -28,7 +28,7 @@ final class SessionCommands {
 
     private SessionCommands() {}
 
-    /// True for `SESSION`, which covers the requests before it, and so waits for their replies.
+    /// True for `SESSION`, which covers the requests before it. With arguments it waits for their replies.
     @SuppressWarnings("ReferenceEquality") // a command is declared once
     static boolean isSession(Command command) {
         return command == SESSION;

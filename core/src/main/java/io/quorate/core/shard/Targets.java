@@ -64,6 +64,12 @@ final class Targets {
         return partitions.targetIn(partition, command).partition().log();
     }
 
+    /// The refusal of a request that another node has sent for another partition, because it knows other tables; else
+    /// null. That node would mistake the positions of the two partitions in its client's session.
+    static @Nullable Reply misdirected(Target target, int partition) {
+        return partition >= 0 && target.number() >= 0 && partition != target.number() ? MOVED : null;
+    }
+
     /// Finds the target of a request again if tables were created, dropped or altered while the request waited.
     ///
     /// @return the reason why the request cannot be carried out any more; null if it can
