@@ -1,0 +1,122 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Founding;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.table.TableOptions;
+import io.quorate.sim.run.Chance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// A cluster with the real control plane, commands and routers, for [SessionClient]s. Table `default` has
+/// `read=causal`. Further tables, with partitions of their own, are created during the storm.
+final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
+    /// Longest time until the cluster serves, and each session reads, after the last fault.
+    private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
+
+    private static final long CREATE_NANOS_MAX = 15_000_000_000L;
+    private static final int CLIENTS = 4;
+    private static final int TABLES_MAX = 6;
+
+    /// The options of `default`. Only under the first no acknowledged write is ever lost.
+    private static final List<String> OPTIONS =
+            List.of("AS causal", "AS causal ack=leader", "AS fast read=causal", "AS causal durability=buffered");
+
+    private final ClusterRun<TableProcess> run;
+    private final Chance chance;
+    private final Government<TableProcess> government;
+    private final SessionHistory history;
+    private final List<SessionClient> clients = new ArrayList<>();
+    private final TableClient creator;
+    private int tableCount;
+
+    SessionCluster(ClusterRun<TableProcess> run, Rules rules) {
+        this.run = run;
+        chance = run.chance().split();
+        government = new Government<>(run.fleet());
+        creator = new TableClient(run);
+        String options = chance.oneOf(OPTIONS);
+        history = new SessionHistory(run::violate, !options.equals(OPTIONS.getFirst()));
+        List<Newcomer> founders = new ArrayList<>();
+        int nodeCount = Draws.nodeCount(chance);
+        for (long id = 1; id <= nodeCount; id++) founders.add(ControlledProcess.newcomer(new NodeId(id), 1));
+        Change.Formed founding = Founding.formed(
+                chance.between(1, 1L << 60),
+                new Partitioning(2),
+                founders,
+                TableOptions.created("default", List.of(options.split(" ", -1))));
+        for (Newcomer founder : founders) {
+            run.fleet().add(TableProcess.node(run, founder.process().node(), founding, rules, true, this::ended));
+        }
+        for (int i = 0; i < CLIENTS; i++) clients.add(new SessionClient(run, history, clients));
+    }
+
+    private void ended(TableProcess process) {
+        creator.ended(process);
+        clients.forEach(client -> client.ended(process));
+    }
+
+    @Override
+    public void begin() {
+        clients.forEach(SessionClient::begin);
+        run.after(chance.between(0, CREATE_NANOS_MAX), this::createTable);
+    }
+
+    private void createTable() {
+        if (!run.isOpen() || tableCount == TABLES_MAX) return;
+        run.after(chance.between(0, CREATE_NANOS_MAX), this::createTable);
+        if (creator.isWaiting()) return;
+        String name = "t" + ++tableCount;
+        Consumer<Optional<Reply>> then = reply -> {
+            if (!reply.equals(Optional.of(Reply.OK))) return;
+            run.count("a table is created while sessions run");
+            history.addKey(name + ":k");
+        };
+        creator.ask(name, CREATE_NANOS_MAX, then, "TABLE", "CREATE", name, "AS", "causal", "partition=one");
+    }
+
+    @Override
+    public long operationCount() {
+        return history.operationCount();
+    }
+
+    @Override
+    public void rush() {
+        clients.forEach(SessionClient::act);
+    }
+
+    @Override
+    public Optional<SimNode<TableProcess>> usurp() {
+        return government.usurp(run.trace());
+    }
+
+    @Override
+    public long recoveryNanosMax() {
+        return RECOVERY_NANOS_MAX;
+    }
+
+    @Override
+    public boolean isServing() {
+        return government.isServing();
+    }
+
+    @Override
+    public void check() {
+        for (SessionClient client : clients) {
+            if (!run.await(client::hasReadAll, RECOVERY_NANOS_MAX) && run.isClean()) {
+                run.violate("a session cannot read its keys in the calm");
+            }
+        }
+    }
+
+    @Override
+    public Optional<String> verdict() {
+        return Optional.empty();
+    }
+}
