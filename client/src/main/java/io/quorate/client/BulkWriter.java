@@ -74,6 +74,10 @@ public final class BulkWriter implements AutoCloseable {
         Connection connection;
         try {
             connection = failover.connection();
+            // Behind batches that are under way, a question would wait for all of them.
+            if (window.isEmpty() || !window.getLast().connection().equals(connection)) {
+                failover.prepare(connection, List.of(), timeout);
+            }
         } catch (QuorateException failed) {
             drainTo(0);
             writes.forEach(added -> added.then().accept(Write.unsent(failed)));

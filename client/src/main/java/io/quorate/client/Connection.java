@@ -37,6 +37,8 @@ final class Connection {
     /// Commands that Redis and older nodes lack.
     private static final List<String> NEWER = List.of("once", "fenced", "session");
 
+    private static final Request SESSION = Request.of("SESSION");
+
     private final String address;
     private final StatefulRedisConnection<byte[], byte[]> lettuce;
     private final Duration timeout;
@@ -44,6 +46,13 @@ final class Connection {
 
     /// The server's description of each of [#NEWER], or nil; null until the server was asked.
     private volatile @Nullable List<Reply> newer;
+
+    private @Nullable Session session;
+
+    /// The answer to the last `SESSION`, and to the one that follows it; null if no reply waits for that.
+    private CompletableFuture<Reply> askedToken = CompletableFuture.completedFuture(Reply.NIL);
+
+    private @Nullable CompletableFuture<Reply> nextToken;
 
     Connection(String address, StatefulRedisConnection<byte[], byte[]> lettuce, Duration timeout) {
         this.address = address;
@@ -59,8 +68,77 @@ final class Connection {
         return !isClosed.get() && lettuce.isOpen();
     }
 
+    /// From now on the session gets this connection's token before a caller gets a reply.
+    synchronized void carry(Session carried) {
+        session = carried;
+    }
+
     /// Sends requests in one piece: no request of another thread comes between them.
+    ///
+    /// With a session, a reply counts only with a token that covers it. `SESSION` holds up the requests behind it,
+    /// so only one is under way, and the next one covers all requests that were sent meanwhile.
     synchronized List<CompletableFuture<Reply>> send(List<Request> requests) {
+        if (session == null) return dispatch(requests);
+        List<CompletableFuture<Reply>> replies;
+        CompletableFuture<Reply> token = nextToken;
+        if (token == null && askedToken.isDone()) {
+            List<Request> all = new ArrayList<>(requests);
+            all.add(SESSION);
+            replies = dispatch(all);
+            token = askedToken = noted(replies.get(requests.size()));
+        } else {
+            replies = dispatch(requests);
+            // Not on the connection's own thread, whose requests could overtake a part of a transaction.
+            if (token == null) {
+                token = nextToken = askedToken
+                        .exceptionally(failure -> Reply.NIL)
+                        .thenComposeAsync(
+                                last -> askToken(), lettuce.getResources().eventExecutorGroup());
+            }
+        }
+        List<CompletableFuture<Reply>> covered = new ArrayList<>(requests.size());
+        for (int i = 0; i < requests.size(); i++) covered.add(replies.get(i).thenCombine(token, Connection::covered));
+        return covered;
+    }
+
+    private synchronized CompletableFuture<Reply> askToken() {
+        nextToken = null;
+        askedToken = noted(dispatch(List.of(SESSION)).get(0));
+        return askedToken;
+    }
+
+    /// Passes a token on to the session. Called before the next request is sent, so tokens keep their order.
+    private CompletableFuture<Reply> noted(CompletableFuture<Reply> answer) {
+        Session carried = session;
+        return answer.thenApply(token -> {
+            if (carried != null && token.error().isEmpty()) carried.onToken(this, token.text());
+            return token;
+        });
+    }
+
+    private static Reply covered(Reply reply, Reply token) {
+        // A node that has stopped gives no later token either.
+        boolean isLost = reply.error().isEmpty()
+                && token.error()
+                        .filter(error -> error.startsWith("CLUSTERDOWN"))
+                        .isPresent();
+        if (isLost) throw new QuorateException(token.toString(), true);
+        return reply;
+    }
+
+    /// Adds tokens to the session of this connection.
+    ///
+    /// @return an error if the node refuses one of them
+    /// @throws QuorateException as [#ask] does
+    Reply merge(List<String> tokens, Duration patience) {
+        CompletableFuture<Reply> merged;
+        synchronized (this) {
+            merged = noted(dispatch(List.of(Request.of("SESSION", tokens))).get(0));
+        }
+        return served(await(merged, patience));
+    }
+
+    private synchronized List<CompletableFuture<Reply>> dispatch(List<Request> requests) {
         List<AsyncCommand<byte[], byte[], Reply>> commands = new ArrayList<>(requests.size());
         for (Request request : requests) {
             byte[][] words = request.words();
@@ -112,11 +190,14 @@ final class Connection {
         return address + ": no reply within " + Math.max(0, patience.toMillis()) + " ms";
     }
 
-    /// Sends one request, and waits for its reply.
+    /// Sends one request that is about no key, and waits for its reply.
     ///
     /// @throws QuorateException if none arrives, or an error that may pass
     Reply ask(Request request, Duration patience) {
-        Reply reply = await(send(List.of(request)).get(0), patience);
+        return served(await(dispatch(List.of(request)).get(0), patience));
+    }
+
+    private static Reply served(Reply reply) {
         if (reply.error().filter(Outcomes::isTransient).isPresent()) throw new QuorateException(reply.toString(), true);
         return reply;
     }

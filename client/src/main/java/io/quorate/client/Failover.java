@@ -14,12 +14,20 @@ final class Failover implements AutoCloseable {
 
     private final Connector connector;
     private final List<String> addresses;
+    private final @Nullable Session session;
     private @Nullable Connection current;
 
     /// Index of the address that is tried first for the next connection.
     private int next;
 
+    /// Connections without a session.
     Failover(Connector connector, List<String> addresses) {
+        this(connector, addresses, null);
+    }
+
+    /// @param session null for none
+    Failover(Connector connector, List<String> addresses, @Nullable Session session) {
+        this.session = session;
         this.connector = connector;
         this.addresses = addresses;
     }
@@ -44,6 +52,25 @@ final class Failover implements AutoCloseable {
             }
         }
         throw new QuorateException("cannot connect to " + String.join("; ", reasons), isTransient);
+    }
+
+    /// Other connections to the same addresses, in the same session.
+    Failover another() {
+        return new Failover(connector, addresses, session);
+    }
+
+    /// Brings the session to a connection, ahead of some requests.
+    ///
+    /// @throws QuorateException if the requests must not be sent
+    void prepare(Connection connection, List<Request> requests, Duration patience) {
+        if (session == null) return;
+        try {
+            session.bringTo(connection, patience);
+        } catch (QuorateException failed) {
+            if (failed.isTransient()) leave(connection);
+            throw failed;
+        }
+        session.admit(requests);
     }
 
     /// The connection, if it is open.
@@ -77,6 +104,7 @@ final class Failover implements AutoCloseable {
 
     private List<Reply> readOnce(List<Request> requests) {
         Connection connection = connection();
+        prepare(connection, requests, connector.settings().timeout());
         List<Reply> replies =
                 connection.send(requests).stream().map(connection::await).toList();
         for (Reply reply : replies) {

@@ -11,5 +11,7 @@ public enum Level {
     /// A majority of the replicas answers. For tables without leaders.
     QUORUM,
     /// All replicas answer. For tables without leaders.
-    ALL
+    ALL,
+    /// Any copy answers that has all that the client's session has written and seen. For tables with leaders.
+    CAUSAL
 }

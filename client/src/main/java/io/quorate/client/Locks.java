@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 /// Each method repeats its request after a failure that may pass, until the time-out. It throws [QuorateException] if
 /// the request is refused, or its outcome stays uncertain. A lock that was taken then ends with its lease.
 public final class Locks {
-    private final Connector connector;
     private final Failover shared;
     private final Sender sender;
+    private final Duration timeout;
 
-    Locks(Connector connector, Failover shared, Sender sender) {
-        this.connector = connector;
+    Locks(Failover shared, Sender sender, Duration timeout) {
         this.shared = shared;
         this.sender = sender;
+        this.timeout = timeout;
     }
 
     /// Takes a lock if it is free.
@@ -36,12 +36,12 @@ public final class Locks {
         long start = System.nanoTime();
         Optional<Lock> free = lock(name, lease);
         if (free.isPresent() || wait.isZero()) return free;
-        try (var own = new Failover(connector, connector.settings().addresses())) {
+        try (var own = shared.another()) {
             return lockOf(name, persist(wait, () -> {
                 long millis =
                         Math.max(0, wait.minusNanos(System.nanoTime() - start).toMillis());
                 Write write = Write.of(Request.of("LOCK", name, lease.toMillis(), "WAIT", millis));
-                return sender.send(own, write, timeout().plusMillis(millis));
+                return sender.send(own, write, timeout.plusMillis(millis));
             }));
         }
     }
@@ -63,20 +63,16 @@ public final class Locks {
     }
 
     private Reply ask(Request request) {
-        return persist(Duration.ZERO, () -> sender.send(shared, Write.of(request), timeout()));
+        return persist(Duration.ZERO, () -> sender.send(shared, Write.of(request), timeout));
     }
 
     /// Repeats a write that was refused for a reason that may pass, for the time-out and a wait.
     private Reply persist(Duration wait, Supplier<Outcome> write) {
-        var deadline = Deadline.after(timeout().plus(wait));
+        var deadline = Deadline.after(timeout.plus(wait));
         for (int attempt = 0; ; attempt++) {
             Outcome outcome = write.get();
             if (!Write.blamesNode(outcome) || !deadline.pause(attempt)) return outcome.orThrow();
         }
-    }
-
-    private Duration timeout() {
-        return connector.settings().timeout();
     }
 
     private static Optional<Lock> lockOf(String name, Reply reply) {

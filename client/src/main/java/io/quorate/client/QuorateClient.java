@@ -24,13 +24,15 @@ public final class QuorateClient implements AutoCloseable {
     private static final Duration WATERMARK_PAUSE = Duration.ofMillis(200);
 
     private final Connector connector;
+    private final @Nullable Session session;
     private final Failover failover;
     private final Sender sender;
     private final KeyByKey keyByKey = new KeyByKey();
 
     private QuorateClient(ClientSettings settings) {
         connector = new Connector(settings);
-        failover = new Failover(connector, settings.addresses());
+        session = settings.session() ? new Session() : null;
+        failover = new Failover(connector, settings.addresses(), session);
         sender = new Sender(settings);
     }
 
@@ -56,7 +58,7 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     public Locks locks() {
-        return new Locks(connector, failover, sender);
+        return new Locks(failover, sender, connector.settings().timeout());
     }
 
     // ---- Commands ----
@@ -105,6 +107,30 @@ public final class QuorateClient implements AutoCloseable {
     /// The warning that was logged when a thread asked key by key; empty if none did.
     public Optional<String> keyByKeyHint() {
         return keyByKey.hint();
+    }
+
+    // ---- Session ----
+
+    /// A token for all that this client has written and seen, for [#joinSession] of another client.
+    ///
+    /// @throws IllegalStateException if the settings have no session
+    public String sessionToken() {
+        return session().token().orElseGet(() -> read("SESSION").text());
+    }
+
+    /// Lets the causal reads of this client see at least what a token names.
+    ///
+    /// @throws QuorateException if the token is damaged, or of another cluster; the session stays as it is then
+    /// @throws IllegalStateException if the settings have no session
+    public void joinSession(String token) {
+        var unused = session();
+        if (token.equalsIgnoreCase("RESET")) throw new QuorateException("'" + token + "' is no session token", false);
+        read("SESSION", token);
+    }
+
+    private Session session() {
+        if (session == null) throw new IllegalStateException("the client keeps no session: see withSession()");
+        return session;
     }
 
     // ---- Completeness ----
@@ -182,9 +208,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /// Opens a writer for many commands.
     public BulkWriter bulkWriter() {
-        return new BulkWriter(
-                new Failover(connector, connector.settings().addresses()),
-                connector.settings().timeout());
+        return new BulkWriter(failover.another(), connector.settings().timeout());
     }
 
     /// Sends commands without waiting for each, and returns their outcomes in order.

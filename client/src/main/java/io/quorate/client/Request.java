@@ -80,6 +80,17 @@ public final class Request {
         return behind("FENCED", lock.name(), Long.toString(lock.token()));
     }
 
+    /// The same request, on a copy that has all that a session token names. The token joins the client's session.
+    public Request after(String token) {
+        return behind("AFTER", token);
+    }
+
+    boolean isCausal() {
+        return level == Level.CAUSAL
+                || has("AFTER")
+                || has("AT") && word(placeOf("AT") + 1).equals("CAUSAL");
+    }
+
     /// The same request with words in front of it.
     Request behind(String... modifier) {
         byte[][] all = new byte[modifier.length + words.length][];

@@ -3,6 +3,7 @@ package io.quorate.client;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,9 @@ final class Sender {
 
     /// Random bytes in the tokens of a client: enough for no two clients to draw the same.
     private static final int PREFIX_BYTES = 15;
+
+    /// Hexadecimal digits that number the tokens: nine years of a million writes a second.
+    private static final int COUNTER_DIGITS = 12;
 
     private final boolean usesTokens;
     private final Coverage coverage = new Coverage();
@@ -38,10 +42,16 @@ final class Sender {
         return new Attempts(failover, write, Deadline.after(timeout)).run();
     }
 
+    /// A token that sorts behind the client's earlier ones, which a store inserts fastest.
+    private String nextToken() {
+        return prefix + HexFormat.of().toHexDigits(tokenCount.incrementAndGet(), COUNTER_DIGITS);
+    }
+
     private static Outcome sendOnce(Failover failover, Write write, Duration timeout) {
         Connection connection;
         try {
             connection = failover.connection();
+            failover.prepare(connection, write.requests(), timeout);
             // Another server would stay in MULTI, and queue the requests of other threads.
             if (write.isFenced() && !connection.knows("fenced", timeout)) return withoutLocks(connection);
         } catch (QuorateException failed) {
@@ -73,7 +83,7 @@ final class Sender {
             this.failover = failover;
             this.write = write;
             this.deadline = deadline;
-            withToken = write.once(prefix + Long.toString(tokenCount.incrementAndGet(), Character.MAX_RADIX));
+            withToken = write.once(nextToken());
         }
 
         Outcome run() {
@@ -98,11 +108,13 @@ final class Sender {
                 return failure(false);
             }
             try {
+                failover.prepare(connection, write.requests(), patience());
                 return doubt == null ? first(connection) : repeat(connection);
             } catch (QuorateException unasked) {
                 obstacle = unasked.getMessage();
+                if (!unasked.isTransient()) return failure(false);
                 failover.leave(connection);
-                return unasked.isTransient() ? null : failure(false);
+                return null;
             }
         }
 

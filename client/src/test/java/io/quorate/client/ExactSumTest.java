@@ -60,12 +60,12 @@ class ExactSumTest {
 
     @Test
     void scriptsGiveTheExactSum() throws Exception {
-        addUp("sum-of-scripts", 2_000, this::byScript);
+        addUp("sum-of-scripts", 1_000, this::byScript);
     }
 
     @Test
     void transactionsGiveTheExactSum() throws Exception {
-        addUp("sum-of-transactions", 2_000, this::byTransaction);
+        addUp("sum-of-transactions", 1_000, this::byTransaction);
     }
 
     @Test

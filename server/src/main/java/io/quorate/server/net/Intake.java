@@ -73,7 +73,7 @@ final class Intake {
             input.load(bytes);
             byte[][] request;
             for (boolean isFirst = true; mayGoOn() && (request = decoder.next(input)) != null; isFirst = false) {
-                keyByKey.onRequest(request, isFirst && input.consumed() == unreadBytes && isAnswered());
+                keyByKey.onRequest(request, isFirst && isAnswered());
                 take(request);
             }
             bytes.skipBytes(input.consumed());

@@ -46,8 +46,9 @@ public final class KeyByKey {
             this.address = address;
         }
 
-        /// @param isAlone true if the client has sent nothing else since its last reply
+        /// @param isAlone true if the client has sent nothing before it since its last reply
         void onRequest(byte[][] request, boolean isAlone) {
+            if (isSession(request)) return;
             if (!isAlone || request.length != 2 || !isGet(request[0])) {
                 length = 0;
                 return;
@@ -60,6 +61,11 @@ public final class KeyByKey {
             length = 0;
             if (nanos.getAsLong() - beganNanos <= RUN_NANOS_MAX) note(request[1], address.get());
         }
+    }
+
+    /// True for `SESSION`, which a library that carries session tokens sends behind each request.
+    private static boolean isSession(byte[][] request) {
+        return request.length == 1 && new String(request[0], StandardCharsets.ISO_8859_1).equalsIgnoreCase("SESSION");
     }
 
     private static boolean isGet(byte[] name) {
