@@ -36,6 +36,11 @@
       <version>0.8.7</version>
     </dependency>
     <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>4.8.0</version>
+    </dependency>
+    <dependency>
       <!-- Client and server: the members are started from this jar, too. -->
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>

@@ -145,8 +145,15 @@ final class CassandraNodes implements Store {
             case WRITE_W1, READ_R1 -> "cassandra-one";
             case INCREMENT -> "cassandra-counter";
             case ADD_MEMBER -> "cassandra-set";
-            case WRITE, BUFFERED_WRITE, BUFFERED_WRITE_FROM_JAVA, READ, READ_ANYWHERE ->
-                throw new IllegalArgumentException("Cassandra has no leaders for " + operation);
+            case WRITE,
+                    BUFFERED_WRITE,
+                    BUFFERED_WRITE_FROM_JAVA,
+                    READ,
+                    READ_ANYWHERE,
+                    LOCK,
+                    CAUSAL_READ,
+                    COUNT,
+                    COUNT_ONCE -> throw new IllegalArgumentException("Cassandra has no leaders for " + operation);
         };
     }
 

@@ -102,9 +102,9 @@ public final class ClusterBenchmark {
     }
 
     private List<Contender> contenders(List<ClusterRow> rows, Settings settings, PrintStream progress) {
-        if (!options.peers()) return List.of(Contender.QUORATE);
         List<Contender> all = new ArrayList<>();
         for (Contender each : ClusterRows.contenders(rows)) {
+            if (!options.peers() && each.host() != Contender.QUORATE) continue;
             if (!each.isInstalled()) leaveOut(each.title(), "not installed: " + each.install(), progress);
             else if (each.isBuilt(settings)) all.add(each);
         }
@@ -148,7 +148,7 @@ public final class ClusterBenchmark {
     private Map<Contender, Store> started(List<Contender> contenders, Settings settings, PrintStream progress)
             throws IOException {
         Map<Contender, Store> stores = new EnumMap<>(Contender.class);
-        for (Contender each : contenders) stores.put(each, store(each, settings, progress));
+        for (Contender each : contenders) stores.put(each, store(each.host(), settings, progress));
         return stores;
     }
 
@@ -177,7 +177,8 @@ public final class ClusterBenchmark {
         for (int repeat = 0; repeat < options.repeats(); repeat++) {
             for (Map.Entry<Contender, Store> each : ready.entrySet()) {
                 Calm.await(allBut(each.getValue()));
-                Sample sample = each.getValue().measure(row.load(), WINDOW_WARM_UP, options.window(), repeat);
+                Load load = each.getKey().load(row.load());
+                Sample sample = each.getValue().measure(load, WINDOW_WARM_UP, options.window(), repeat);
                 samples.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(sample);
                 progress.printf(
                         Locale.ROOT,
@@ -210,8 +211,8 @@ public final class ClusterBenchmark {
     /// @return false if the store refuses the operation
     private boolean prepare(Contender contender, Store store, ClusterRow.Loaded row, PrintStream progress)
             throws IOException {
-        Load.Operation operation = row.load().operation();
-        Set<Load.Operation> known = warm.computeIfAbsent(contender, _ -> EnumSet.noneOf(Load.Operation.class));
+        Load.Operation operation = contender.load(row.load()).operation();
+        Set<Load.Operation> known = warm.computeIfAbsent(contender.host(), _ -> EnumSet.noneOf(Load.Operation.class));
         if (known.contains(operation)) return true;
         Optional<String> refusal = store.prepare(operation);
         if (refusal.isPresent()) {

@@ -47,6 +47,6 @@ sealed interface ClusterRow {
     /// True if a store is driven through a Java client.
     default boolean needsJavaClients() {
         return this instanceof Loaded(String _, Load load, List<Aim<Contender>> _)
-                && load.operation() == Operation.BUFFERED_WRITE_FROM_JAVA;
+                && (load.operation() == Operation.BUFFERED_WRITE_FROM_JAVA || load.operation() == Operation.LOCK);
     }
 }

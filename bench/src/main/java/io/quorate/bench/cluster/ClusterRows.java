@@ -5,6 +5,10 @@ import static io.quorate.bench.cluster.Contender.CASSANDRA_PERIODIC;
 import static io.quorate.bench.cluster.Contender.ETCD;
 import static io.quorate.bench.cluster.Contender.HAZELCAST;
 import static io.quorate.bench.cluster.Contender.QUORATE;
+import static io.quorate.bench.cluster.Contender.QUORATE_AT_LEADERS;
+import static io.quorate.bench.cluster.Contender.QUORATE_LINEARIZABLE;
+import static io.quorate.bench.cluster.Contender.QUORATE_WITHOUT_ONCE;
+import static io.quorate.bench.cluster.Contender.REDISSON;
 import static io.quorate.bench.cluster.Contender.REDIS_BUFFERED;
 import static io.quorate.bench.cluster.Contender.REDIS_CLUSTER;
 import static io.quorate.bench.cluster.Contender.REDIS_CLUSTER_WITH_REPLICAS;
@@ -44,6 +48,18 @@ final class ClusterRows {
                     "read 64 plain port",
                     new Load(Operation.READ_ANYWHERE, 64, 1),
                     List.of(Aim.rate(REDIS_CLUSTER, 0.5))),
+            new ClusterRow.Loaded(
+                    "causal read 64",
+                    new Load(Operation.CAUSAL_READ, 64, 1),
+                    List.of(Aim.rate(QUORATE_LINEARIZABLE, 1.5), Aim.rate(QUORATE_AT_LEADERS, 1.5))),
+            new ClusterRow.Loaded(
+                    "once INCR 64",
+                    new Load(Operation.COUNT_ONCE, 64, 1),
+                    List.of(Aim.cpu(QUORATE_WITHOUT_ONCE, 1.15), Aim.rate(QUORATE_WITHOUT_ONCE, 0.87))),
+            new ClusterRow.Loaded(
+                    "lock 64", new Load(Operation.LOCK, 64, 1), List.of(Aim.rate(ETCD, 1), Aim.rate(REDISSON, 1))),
+            new ClusterRow.Loaded(
+                    "lock 1", new Load(Operation.LOCK, 1, 1), List.of(Aim.rate(ETCD, 1), Aim.rate(REDISSON, 1))),
             new ClusterRow.Loaded(
                     "leaderless w=2 fsync",
                     new Load(Operation.WRITE_W2_SYNCED, 64, 1),

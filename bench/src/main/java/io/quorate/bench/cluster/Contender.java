@@ -10,11 +10,17 @@ import java.util.regex.Pattern;
 /// The stores that are compared.
 enum Contender {
     QUORATE("quorate", "", ""),
+    /// The cluster of [#QUORATE] under another load than the row's: see [#load].
+    QUORATE_LINEARIZABLE("quorate, linearizable", "", ""),
+    QUORATE_AT_LEADERS("quorate, linearizable, direct port", "", ""),
+    QUORATE_WITHOUT_ONCE("quorate, without ONCE", "", ""),
     /// Driven through jetcd.
     ETCD("etcd", "etcd", "apt-get install etcd-server"),
     /// Three copies like Quorate's, but a failover may lose acknowledged writes.
     REDIS_FSYNC("redis 1+2, always, WAIT 1", "redis-server", "apt-get install redis-server"),
     REDIS_BUFFERED("redis 1+2, everysec, WAIT 1", "redis-server", "apt-get install redis-server"),
+    /// The servers of [#REDIS_FSYNC], driven through Redisson.
+    REDISSON("redisson, redis 1+2, always", "redis-server", "apt-get install redis-server"),
     /// Keeps a single copy of each key.
     REDIS_CLUSTER("redis cluster, 3 primaries", "redis-server", "apt-get install redis-server"),
     /// Default settings: a primary counts as dead after 15 s.
@@ -56,7 +62,7 @@ enum Contender {
 
     /// True if the project `bench/clients` is needed to start or to drive the store.
     boolean needsJavaClients() {
-        return this == ETCD || this == HAZELCAST || needsCassandra();
+        return this == ETCD || this == REDISSON || this == HAZELCAST || needsCassandra();
     }
 
     /// True if the project `bench/cassandra` is needed to start the store.
@@ -70,13 +76,34 @@ enum Contender {
                 && (settings.builtCassandra().isPresent() || !needsCassandra());
     }
 
+    /// The contender whose running store this one uses: itself, unless Quorate is compared with itself.
+    Contender host() {
+        return switch (this) {
+            case QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE -> QUORATE;
+            default -> this;
+        };
+    }
+
+    /// The load that this contender gets in a row.
+    Load load(Load ofRow) {
+        Load.Operation operation = switch (this) {
+            case QUORATE_LINEARIZABLE -> Load.Operation.READ_ANYWHERE;
+            case QUORATE_AT_LEADERS -> Load.Operation.READ;
+            case QUORATE_WITHOUT_ONCE -> Load.Operation.COUNT;
+            default -> ofRow.operation();
+        };
+        return new Load(operation, ofRow.connections(), ofRow.pipeline());
+    }
+
     /// Starts the store and writes all keys.
     Store start(Settings settings) throws IOException {
         return switch (this) {
-            case QUORATE -> QuorateNodes.start(settings);
+            case QUORATE, QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE ->
+                QuorateNodes.start(settings);
             case ETCD -> EtcdNodes.start(settings);
             case REDIS_FSYNC -> RedisNodes.replicated(Durability.FSYNC, settings);
             case REDIS_BUFFERED -> RedisNodes.replicated(Durability.BUFFERED, settings);
+            case REDISSON -> RedissonNodes.start(settings);
             case REDIS_CLUSTER -> RedisNodes.cluster(0, settings);
             case REDIS_CLUSTER_WITH_REPLICAS -> RedisNodes.cluster(1, settings);
             case HAZELCAST -> HazelcastNodes.start(settings);

@@ -9,15 +9,29 @@ import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Three members of etcd, driven through jetcd.
-record EtcdNodes(List<ServerProcess> servers, JavaClient client) implements Store {
+final class EtcdNodes implements Store {
     private static final int COUNT = 3;
 
+    private final List<ServerProcess> servers;
+    private final Settings settings;
+
+    /// The client for keys; null until they are needed, and written.
+    private @Nullable JavaClient keys;
+
+    private @Nullable JavaClient locks;
+
+    private EtcdNodes(List<ServerProcess> servers, Settings settings) {
+        this.servers = servers;
+        this.settings = settings;
+    }
+
     static Store start(Settings settings) throws IOException {
-        JavaClients clients = settings.javaClients();
         List<Integer> ports = Ports.free(COUNT * 2);
         String members = IntStream.range(0, COUNT)
                 .mapToObj(i -> "m" + i + "=http://127.0.0.1:" + ports.get(COUNT + i))
@@ -34,11 +48,34 @@ record EtcdNodes(List<ServerProcess> servers, JavaClient client) implements Stor
                             ServerCommand.parse("etcd", command), Durability.FSYNC, settings.folder(), ports.get(i));
                 },
                 EtcdGateway::isHealthy,
-                servers -> {
-                    var client = new JavaClient(clients, "etcd", ServerProcess.addresses(servers), "key:", settings);
-                    client.fill();
-                    return new EtcdNodes(servers, client);
-                });
+                servers -> new EtcdNodes(servers, settings));
+    }
+
+    @Override
+    public List<ServerProcess> servers() {
+        return servers;
+    }
+
+    @Override
+    public Optional<String> prepare(Load.Operation operation) throws IOException {
+        client(operation);
+        return Optional.empty();
+    }
+
+    private JavaClient client(Load.Operation operation) throws IOException {
+        if (operation == Load.Operation.LOCK) {
+            if (locks == null) locks = open("etcd-lock");
+            return locks;
+        }
+        if (keys == null) {
+            keys = open("etcd");
+            keys.fill();
+        }
+        return keys;
+    }
+
+    private JavaClient open(String name) throws IOException {
+        return new JavaClient(settings.javaClients(), name, ServerProcess.addresses(servers), "key:", settings);
     }
 
     @Override
@@ -48,9 +85,9 @@ record EtcdNodes(List<ServerProcess> servers, JavaClient client) implements Stor
 
     @Override
     public Sample measure(Load load, Duration warmUp, Duration window, long seed) throws IOException {
-        boolean isWrite = load.operation() == Load.Operation.WRITE;
+        boolean isWrite = load.operation() != Load.Operation.READ;
         int inFlight = load.connections() * load.pipeline();
-        return client.measure(isWrite, inFlight, warmUp, window, seed, new Gauge(servers));
+        return client(load.operation()).measure(isWrite, inFlight, warmUp, window, seed, new Gauge(servers));
     }
 
     @Override
@@ -79,7 +116,8 @@ record EtcdNodes(List<ServerProcess> servers, JavaClient client) implements Stor
 
     @Override
     public void close() throws IOException {
-        client.close();
+        if (keys != null) keys.close();
+        if (locks != null) locks.close();
         Store.super.close();
     }
 }

@@ -30,6 +30,14 @@ record Load(Operation operation, int connections, int pipeline) {
         /// Adds 1 to a counter, with the guarantee of [#WRITE_W2].
         INCREMENT,
         /// Adds a member to a set, with the guarantee of [#WRITE_W2].
-        ADD_MEMBER
+        ADD_MEMBER,
+        /// Takes a free lock and releases it, through a Java client; each step as durable as [#WRITE].
+        LOCK,
+        /// As [#READ_ANYWHERE], but sees only what its connection has written and seen: each node reads its own copy.
+        CAUSAL_READ,
+        /// Adds 1 to a counter, with the guarantee of [#WRITE].
+        COUNT,
+        /// As [#COUNT], under a new token of `ONCE`.
+        COUNT_ONCE
     }
 }

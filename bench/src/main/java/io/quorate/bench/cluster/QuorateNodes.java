@@ -118,15 +118,19 @@ final class QuorateNodes implements RespStore.Routes {
     public KeySpace keys(Load.Operation operation) {
         LeaderlessTable table = LeaderlessTable.of(operation);
         if (table != null) return new KeySpace(table.prefix(), keyCount);
-        return operation == Load.Operation.BUFFERED_WRITE
-                ? new KeySpace(BUFFERED + ":", keyCount)
-                : KeySpace.of(keyCount);
+        return switch (operation) {
+            case BUFFERED_WRITE -> new KeySpace(BUFFERED + ":", keyCount);
+            case COUNT, COUNT_ONCE -> new KeySpace("count:", keyCount);
+            default -> KeySpace.of(keyCount);
+        };
     }
 
     @Override
     public List<Share> shares(Load.Operation operation) throws IOException {
         KeySpace keys = keys(operation);
-        if (operation == Load.Operation.READ_ANYWHERE || LeaderlessTable.of(operation) != null) {
+        if (operation == Load.Operation.READ_ANYWHERE
+                || operation == Load.Operation.CAUSAL_READ
+                || LeaderlessTable.of(operation) != null) {
             return places.stream()
                     .map(place -> Share.all(address(place.port), keys))
                     .toList();

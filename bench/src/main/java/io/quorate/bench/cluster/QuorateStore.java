@@ -10,21 +10,26 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 
 /// A cluster of Quorate, driven by our own load generator or by Lettuce.
 final class QuorateStore implements Store {
     private static final int ANSWER_MILLIS = 10_000;
+
+    /// The operations that a Java client sends, with its name.
+    private static final Map<Load.Operation, String> JAVA_CLIENTS =
+            Map.of(Load.Operation.BUFFERED_WRITE_FROM_JAVA, "lettuce", Load.Operation.LOCK, "quorate-lock");
 
     private final RespStore resp;
     private final List<Integer> directPorts;
     private final String bufferedPrefix;
     private final Settings settings;
     private final Set<LeaderlessTable> created = EnumSet.noneOf(LeaderlessTable.class);
-    private @Nullable JavaClient lettuce;
+    private final Map<String, JavaClient> javaClients = new TreeMap<>();
 
     /// @param directPorts direct ports of the nodes, in the order of the servers
     /// @param bufferedPrefix prefix of the keys in a table with `durability=buffered`
@@ -48,6 +53,7 @@ final class QuorateStore implements Store {
 
     @Override
     public Optional<String> prepare(Load.Operation operation) throws IOException {
+        if (operation == Load.Operation.COUNT_ONCE) resp.fill(Load.Operation.COUNT);
         LeaderlessTable table = LeaderlessTable.of(operation);
         if (table == null || created.contains(table)) return Optional.empty();
         try (var client = new RespClient(servers().getFirst().address(), ANSWER_MILLIS)) {
@@ -62,18 +68,17 @@ final class QuorateStore implements Store {
 
     @Override
     public Sample measure(Load load, Duration warmUp, Duration window, long seed) throws IOException {
-        if (load.operation() != Load.Operation.BUFFERED_WRITE_FROM_JAVA) {
-            return resp.measure(load, warmUp, window, seed);
-        }
-        return lettuce().measure(true, load.connections(), warmUp, window, seed, new Gauge(servers()));
+        String client = JAVA_CLIENTS.get(load.operation());
+        if (client == null) return resp.measure(load, warmUp, window, seed);
+        return javaClient(client).measure(true, load.connections(), warmUp, window, seed, new Gauge(servers()));
     }
 
-    private JavaClient lettuce() throws IOException {
-        JavaClient open = lettuce;
+    private JavaClient javaClient(String name) throws IOException {
+        JavaClient open = javaClients.get(name);
         if (open == null) {
             List<InetSocketAddress> nodes = servers().stream().map(this::direct).toList();
-            open = new JavaClient(settings.javaClients(), "lettuce", nodes, bufferedPrefix, settings);
-            lettuce = open;
+            open = new JavaClient(settings.javaClients(), name, nodes, bufferedPrefix, settings);
+            javaClients.put(name, open);
         }
         return open;
     }
@@ -90,7 +95,7 @@ final class QuorateStore implements Store {
 
     @Override
     public void close() throws IOException {
-        if (lettuce != null) lettuce.close();
+        javaClients.values().forEach(JavaClient::close);
         resp.close();
     }
 }

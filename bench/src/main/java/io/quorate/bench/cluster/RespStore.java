@@ -2,6 +2,7 @@ package io.quorate.bench.cluster;
 
 import io.quorate.bench.figures.Gauge;
 import io.quorate.bench.figures.Sample;
+import io.quorate.bench.load.Argument;
 import io.quorate.bench.load.KeySpace;
 import io.quorate.bench.load.LoadGenerator;
 import io.quorate.bench.load.LoadPlan;
@@ -93,9 +94,12 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
     private Request request(Load.Operation operation) {
         return switch (operation) {
             case WRITE, BUFFERED_WRITE, WRITE_W2_SYNCED, WRITE_W2, WRITE_W1 -> write(Request.set(valueBytes));
-            case INCREMENT -> write(Request.increment());
+            case INCREMENT, COUNT -> write(Request.increment());
+            case COUNT_ONCE -> Request.increment().behind(new Argument.Literal("ONCE"), new Argument.Token());
+            case CAUSAL_READ -> Request.get().behind(new Argument.Literal("AT"), new Argument.Literal("causal"));
             case ADD_MEMBER -> write(Request.addMember(MEMBERS));
-            case BUFFERED_WRITE_FROM_JAVA -> throw new IllegalArgumentException("this load generator is not Lettuce");
+            case BUFFERED_WRITE_FROM_JAVA, LOCK ->
+                throw new IllegalArgumentException("this load generator is not Lettuce");
             case READ, READ_ANYWHERE, READ_R2, READ_R1 -> Request.get();
         };
     }

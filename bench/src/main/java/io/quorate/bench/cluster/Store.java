@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A running store: the processes of one cluster, in which all keys are written.
+/// A running store: the processes of one cluster, in which all keys are written by the time of its first load.
 interface Store extends AutoCloseable {
     /// All processes of the store.
     List<ServerProcess> servers();

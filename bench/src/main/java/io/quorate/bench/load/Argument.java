@@ -10,6 +10,10 @@ public sealed interface Argument {
     /// The key of this request, drawn from the run's [KeySpace].
     record Key() implements Argument {}
 
+    /// A token that no other request has, whatever the seed of the run. As in the Java client, a random
+    /// number for the sender is followed by a counter; each has twelve digits.
+    record Token() implements Argument {}
+
     /// Bytes that do not compress: letters and digits from a random offset in a random pool.
     ///
     /// @param bytes 0 to 64 MiB

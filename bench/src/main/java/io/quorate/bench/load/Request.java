@@ -1,5 +1,6 @@
 package io.quorate.bench.load;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +51,13 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
                 "SADD",
                 List.of(new Argument.Literal("SADD"), new Argument.Key(), new Argument.Member("member:", members)),
                 ExpectedReply.INTEGER);
+    }
+
+    /// The same request behind a modifier, such as `AT causal`.
+    public Request behind(Argument... modifier) {
+        List<Argument> all = new ArrayList<>(List.of(modifier));
+        all.addAll(arguments);
+        return new Request(name, all, expected, then);
     }
 
     /// The same request, followed by `WAIT 1`: complete once one replica of Redis has the write as well.

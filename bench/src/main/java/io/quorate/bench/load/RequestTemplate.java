@@ -19,6 +19,11 @@ final class RequestTemplate {
 
     private final byte[] encoded;
     private final Hole[] holes;
+
+    /// The start of all tokens. Not from the seed, which windows share: a token that came again would write nothing.
+    private final long tokenPrefix = new SplittableRandom().nextLong(KeySpace.COUNT_MAX);
+
+    private long tokenCount;
     /// Source of the values; [#POOL_BYTES] longer than the longest value.
     private final byte[] pool;
 
@@ -27,6 +32,8 @@ final class RequestTemplate {
         record Key(int offset) implements Hole {}
 
         record Member(int offset, long count) implements Hole {}
+
+        record Token(int offset) implements Hole {}
 
         record Value(int offset, int bytes) implements Hole {}
     }
@@ -62,6 +69,8 @@ final class RequestTemplate {
                 case Argument.Key() -> found.add(new Hole.Key(numbered(out, keys.prefix())));
                 case Argument.Member(String prefix, long count) ->
                     found.add(new Hole.Member(numbered(out, prefix), count));
+                case Argument.Token() ->
+                    found.add(new Hole.Token(numbered(out, "0".repeat(KeySpace.DIGITS)) - KeySpace.DIGITS));
                 case Argument.Value(int bytes) -> {
                     header(out, '$', bytes);
                     found.add(new Hole.Value(out.size(), bytes));
@@ -90,6 +99,10 @@ final class RequestTemplate {
             switch (hole) {
                 case Hole.Key(int offset) -> digits(out, start + offset, key);
                 case Hole.Member(int offset, long count) -> digits(out, start + offset, random.nextLong(count));
+                case Hole.Token(int offset) -> {
+                    digits(out, start + offset, tokenPrefix);
+                    digits(out, start + offset + KeySpace.DIGITS, tokenCount++);
+                }
                 case Hole.Value(int offset, int bytes) ->
                     out.put(start + offset, pool, random.nextInt(POOL_BYTES), bytes);
             }

@@ -34,6 +34,10 @@ class LeaderlessTableTest {
                         Operation.BUFFERED_WRITE,
                         Operation.BUFFERED_WRITE_FROM_JAVA,
                         Operation.READ,
-                        Operation.READ_ANYWHERE);
+                        Operation.READ_ANYWHERE,
+                        Operation.LOCK,
+                        Operation.CAUSAL_READ,
+                        Operation.COUNT,
+                        Operation.COUNT_ONCE);
     }
 }

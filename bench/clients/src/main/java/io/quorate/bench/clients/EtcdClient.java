@@ -13,21 +13,25 @@ final class EtcdClient implements Client {
     /// A channel is a single connection, which would be the bottleneck.
     private static final int CHANNELS_PER_MEMBER = 4;
 
-    private final List<io.etcd.jetcd.Client> channels = new ArrayList<>();
-    private final List<KV> stores = new ArrayList<>();
+    private final List<io.etcd.jetcd.Client> channels;
+    private final List<KV> stores;
     private final AtomicInteger turn = new AtomicInteger();
 
     /// @param members addresses as `host:port`
     EtcdClient(List<String> members) {
+        channels = channels(members);
+        stores = channels.stream().map(io.etcd.jetcd.Client::getKVClient).toList();
+    }
+
+    /// Opens channels to all members.
+    static List<io.etcd.jetcd.Client> channels(List<String> members) {
+        List<io.etcd.jetcd.Client> channels = new ArrayList<>();
         for (int i = 0; i < CHANNELS_PER_MEMBER; i++) {
             for (String member : members) {
-                var channel = io.etcd.jetcd.Client.builder()
-                        .endpoints("http://" + member)
-                        .build();
-                channels.add(channel);
-                stores.add(channel.getKVClient());
+                channels.add(io.etcd.jetcd.Client.builder().endpoints("http://" + member).build());
             }
         }
+        return channels;
     }
 
     private KV next() {

@@ -59,6 +59,9 @@ public final class Main {
                 new CassandraClient(nodes, CassandraClient.Column.COUNTER, ConsistencyLevel.QUORUM);
             case "cassandra-set" -> new CassandraClient(nodes, CassandraClient.Column.SET, ConsistencyLevel.QUORUM);
             case "etcd" -> new EtcdClient(nodes);
+            case "etcd-lock" -> new LockClient(new EtcdLocks(nodes));
+            case "quorate-lock" -> new LockClient(new QuorateLocks(nodes));
+            case "redisson-lock" -> new LockClient(new RedissonLocks(nodes));
             case "hazelcast" -> new HazelcastMap(nodes);
             case "lettuce" -> new LettuceClient(nodes);
             default -> throw new IllegalArgumentException("no client for " + store);
