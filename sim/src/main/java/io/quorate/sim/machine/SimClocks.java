@@ -44,14 +44,24 @@ public final class SimClocks {
 
     /// Changes the speed of both clocks, within the bound and often to the bound itself.
     public void changeSpeed() {
-        saidNanos = monotonicNanos();
-        sinceNanos = time.nowNanos();
         long ppm = switch (chance.below(3)) {
             case 0 -> driftPpmMax;
             case 1 -> -driftPpmMax;
             default -> chance.between(-driftPpmMax, driftPpmMax);
         };
+        setSpeed(ppm);
+    }
+
+    /// Lets both clocks run faster than true time by some parts per million; slower if negative.
+    public void setSpeed(long ppm) {
+        saidNanos = monotonicNanos();
+        sinceNanos = time.nowNanos();
         speed = 1 + ppm / 1e6;
+    }
+
+    /// Moves the wall clock ahead; back if negative.
+    public void jump(long nanos) {
+        wallOffsetNanos += nanos;
     }
 
     /// Sets the wall clock back as far as the bound allows.

@@ -1,0 +1,36 @@
+package io.quorate.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.run.SeedResult;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class ClockSimulationTest {
+    @Test
+    void wrongClocksBreakNoPromiseOfAnyKindOfTable() {
+        Set<String> happened = new TreeSet<>();
+        for (long seed = 1; seed <= ClockSimulation.KINDS; seed++) {
+            SeedResult result = ClockSimulation.run(seed);
+            assertThat(result.violation())
+                    .as("./quorate sim --profile clocks --seed %d", seed)
+                    .isEmpty();
+            assertThat(result.counts())
+                    .containsKeys(ClockFaults.AHEAD, ClockFaults.BACK, ClockFaults.DRIFTS, ClockFaults.REPEATS);
+            happened.addAll(result.counts().keySet());
+        }
+        assertThat(happened).containsAll(ClockSimulation.RARE_EVENTS);
+    }
+
+    @Test
+    void aLeaseThatIsMeasuredByTheWallClockIsCaught() {
+        var violations = LongStream.of(4, 8, 12)
+                .mapToObj(seed -> ClockSimulation.runWithout(Rule.LOCK_IGNORES_WALL_CLOCK, seed))
+                .flatMap(result -> result.violation().stream());
+
+        assertThat(violations.findFirst().orElse("none")).contains("a lease of 800 ms");
+    }
+}
