@@ -31,6 +31,8 @@ final class LeaderlessExplanation {
                 + (isSynced() ? "" : " They sync it within a second.") + " All others get it as well.");
         lines.add("Read: " + read());
         lines.add("Concurrent writes: " + concurrent());
+        lines.add("Order: there is no log offset; " + order() + " Nothing is ordered by now().");
+        lines.add("Locks, ONCE and causal reads: refused, since they need a leader.");
         lines.add("A node crashes: " + crash());
         lines.add("The network is cut: " + cut());
         lines.add("A process is paused: as when a node crashes; what it has missed is sent to it afterwards.");
@@ -75,6 +77,15 @@ final class LeaderlessExplanation {
         };
     }
 
+    private String order() {
+        return switch (conflict) {
+            case LWW -> "the writes to a key are ordered by hybrid clock.";
+            case SIBLINGS -> "a write replaces the values that it has seen. The hybrid clock only stamps it.";
+            case CRDT ->
+                "increments and elements merge in any order, and values that are set are ordered by hybrid clock.";
+        };
+    }
+
     private String crash() {
         String lost = w == 1 && n > 1
                 ? "if its disk is lost, too, so are acknowledged writes that it had not sent yet."
@@ -91,9 +102,11 @@ final class LeaderlessExplanation {
     }
 
     private String clock() {
-        return conflict == Conflict.LWW
-                ? "it decides between concurrent writes, and when keys expire."
-                : "it decides only when keys expire.";
+        if (conflict == Conflict.SIBLINGS) return "it decides only when keys expire.";
+        if (conflict == Conflict.CRDT)
+            return "it decides between values that are set concurrently, and when keys expire.";
+        return "it decides between " + (2 * w > n ? "concurrent writes" : "writes, even if one began after the other")
+                + ", and when keys expire. A node whose clock is further off than max-clock-skew starts no write.";
     }
 
     private String pacelc() {

@@ -10,11 +10,13 @@ import java.util.List;
 public final class TableExplanation {
     private final Table table;
     private final TableSetting setting;
+    private final TimeExplanation time;
     private final List<String> lines = new ArrayList<>();
 
     private TableExplanation(Table table, TableSetting setting) {
         this.table = table;
         this.setting = setting;
+        time = new TimeExplanation(table, setting);
     }
 
     /// Each line has one or two sentences.
@@ -39,10 +41,11 @@ public final class TableExplanation {
         lines.add(table.name() + ": " + String.join(" ", TableOptions.of(table)));
         lines.add("Write: " + write());
         lines.add("Read: " + read());
+        lines.addAll(time.promises());
         lines.add("A node crashes: " + crash());
         lines.add("The network is cut: " + cut());
         lines.add("A process is paused: " + pause());
-        lines.add("A clock is wrong: " + clock());
+        lines.addAll(time.wrongClock());
         lines.add("Power is lost: " + power());
         lines.add("PACELC: " + pacelc());
         if (table.placement().isWhole()) lines.add("One partition: " + onePartition());
@@ -63,6 +66,13 @@ public final class TableExplanation {
     }
 
     private String read() {
+        if (table.read() == ReadLevel.CAUSAL) {
+            return "it sees at least what its session has written or read, at any replica; one that is behind waits"
+                    + " briefly, then asks the leader. It may miss writes of other sessions"
+                    + (isLeaderEnough() || !isSynced()
+                            ? ", and answers -SESSIONLOST if a write of its session was lost."
+                            : ".");
+        }
         if (table.read() != ReadLevel.LINEARIZABLE) {
             return "it sees some past state; at the leader, every write that the leader has executed. Replicas"
                     + " converge.";
@@ -102,16 +112,6 @@ public final class TableExplanation {
                 ? "a leader that resumes may acknowledge a few more writes before it learns that it was deposed; these"
                         + " writes are lost."
                 : "a leader that was deposed meanwhile can acknowledge nothing when it resumes: its epoch is refused.";
-    }
-
-    private String clock() {
-        boolean isLeased = table.reads() == LeaderProof.LEASE && table.read() == ReadLevel.LINEARIZABLE;
-        return isLeased
-                ? "reads trust that no monotonic clock drifts by more than the margin of the leases, and that the clock"
-                        + " keeps running while a machine is paused; otherwise a read may be stale. Wall clocks only"
-                        + " affect deadlines of keys."
-                : "no promise depends on a clock. The leader's clock decides when keys expire, and an expired key does"
-                        + " not come back.";
     }
 
     private String power() {
@@ -160,7 +160,9 @@ public final class TableExplanation {
         lines.add("Write: it is acknowledged when this node " + has() + "."
                 + (isSynced() ? "" : " It is synced within a second."));
         lines.add("Read: it sees every write that completed before it began.");
+        lines.addAll(time.promises());
         lines.add("The node crashes: nothing acknowledged is lost; nothing is served until it is back.");
+        lines.addAll(time.wrongClock());
         lines.add("Power is lost: "
                 + (isSynced()
                         ? "nothing acknowledged is lost."

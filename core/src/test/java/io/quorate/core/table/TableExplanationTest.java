@@ -25,7 +25,7 @@ class TableExplanationTest {
         assertThat(explained(THREE))
                 .contains("a majority of the replicas has synced it to its disk")
                 .contains("A node crashes: nothing acknowledged is lost")
-                .contains("no promise depends on a clock")
+                .contains("no promise about writes, reads or their order depends on a clock")
                 .contains("PC/EC")
                 .contains("3 replicas, on 3 members in 3 zones: 1 replica may be down and writes go on.");
     }
@@ -42,7 +42,58 @@ class TableExplanationTest {
     @Test
     void aLeaseNamesTheClockThatItTrusts() {
         assertThat(explained(THREE, "reads=lease")).contains("trust that no monotonic clock drifts");
-        assertThat(explained(THREE, "reads=lease", "read=eventual")).contains("no promise depends on a clock");
+        assertThat(explained(THREE, "reads=lease", "read=eventual")).contains("only reads AT linearizable trust");
+    }
+
+    @Test
+    void eachKindOfTableSaysWhatOrdersItsWrites() {
+        assertThat(explained(THREE)).contains("a partition are ordered by log offset", "nothing is ordered by now()");
+        assertThat(explained(TableSetting.SINGLE_NODE))
+                .contains("Order: writes are ordered by log offset", "nothing is ordered by now()");
+        assertThat(explained(THREE, "replication=quorum", "conflict=lww"))
+                .contains("ordered by hybrid clock", "Nothing is ordered by now()", "between concurrent writes");
+        assertThat(explained(THREE, "replication=quorum", "conflict=lww", "w=1"))
+                .contains("it decides between writes, even if one began after the other");
+        assertThat(explained(THREE, "replication=quorum", "conflict=siblings"))
+                .contains("The hybrid clock only stamps", "Nothing is ordered by now()", "only when keys expire");
+        assertThat(explained(THREE, "replication=quorum", "conflict=crdt"))
+                .contains("merge in any order", "it decides between values that are set concurrently");
+    }
+
+    @Test
+    void locksNameTheClocksOfTheirLeasesOrTheReasonOfTheirRefusal() {
+        assertThat(explained(THREE, "durability=buffered"))
+                .contains("synced before its reply, also with durability=buffered")
+                .contains("fencing tokens and fences rest on no clock")
+                .contains("monotonic clock of the leader that gave it", "next leader's wall clock may end it early");
+        assertThat(explained(TableSetting.SINGLE_NODE)).contains("After a restart the wall clock ends it early");
+        assertThat(explained(THREE, "AS", "fast")).contains("Locks: refused").doesNotContain("fencing");
+        assertThat(explained(THREE, "replication=quorum")).contains("Locks, ONCE and causal reads: refused");
+    }
+
+    @Test
+    void onceNamesItsTimeAndWhatLosesAToken() {
+        String lost = "its token is lost with it";
+        assertThat(explained(THREE, "once=5m"))
+                .contains("a token is kept for 5m", "tokens of ONCE expire by the hybrid clock")
+                .doesNotContain(lost);
+        assertThat(explained(THREE, "ack=leader", "read=eventual")).contains(lost);
+        assertThat(explained(TableSetting.SINGLE_NODE, "durability=buffered")).contains(lost);
+        assertThat(explained(THREE, "once=off")).contains("ONCE: refused").doesNotContain("tokens of ONCE");
+    }
+
+    @Test
+    void aCausalReadSeesItsSession() {
+        assertThat(causal(Ack.MAJORITY))
+                .contains("what its session has written or read")
+                .doesNotContain("SESSIONLOST");
+        assertThat(causal(Ack.LEADER)).contains("-SESSIONLOST");
+    }
+
+    private static String causal(Ack ack) {
+        var placement = new PlacementClass(3, Zones.ANY);
+        var table = new Table("t", ack, ReadLevel.CAUSAL, LeaderProof.CONFIRMED, Durability.FSYNC, placement);
+        return String.join("\n", TableExplanation.of(table, THREE, new Measured(new TableFigures(), 0, 0, List.of())));
     }
 
     @Test
