@@ -12,6 +12,7 @@ enum Subcommand {
     START,
     STATUS,
     TABLES,
+    CLOCKS,
     NODE,
     CONFIG,
     RESTORE,
@@ -41,6 +42,7 @@ enum Subcommand {
             case START -> new StartCommand();
             case STATUS -> new StatusCommand();
             case TABLES -> new TablesCommand();
+            case CLOCKS -> new ClocksCommand();
             case NODE -> new NodeCommand();
             case CONFIG -> new ConfigCommand();
             case RESTORE -> new RestoreCommand();

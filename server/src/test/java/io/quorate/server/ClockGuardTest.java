@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
@@ -14,6 +15,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClockGuardTest {
     private static final int NODES = 3;
     private static final String ALARM = "the clock of this node is ";
+    private static final Pattern OFFSET = Pattern.compile("from (n\\d) to (n\\d) offset-us (-?\\d+) error-us (\\d+)");
 
     @TempDir
     private Path folder;
@@ -95,6 +99,42 @@ class ClockGuardTest {
         return info;
     }
 
+    private String page(int node, String path) throws Exception {
+        URI uri = URI.create("http://127.0.0.1:" + ports.get(node - 1).get(3) + path);
+        try (var client = HttpClient.newHttpClient()) {
+            return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
+        }
+    }
+
+    /// Checks that `CLOCKS` on a node has all pairs, each with the true offset within its bound.
+    private void assertMeasured(int asked, long aheadMillisOfN1) throws IOException {
+        List<MatchResult> offsets = List.of();
+        String words = "";
+        while (offsets.size() < NODES * (NODES - 1)) { // on a busy machine a node may be silent for a while
+            words = ask(asked, "CLOCKS").replaceAll("[*$]\\d+\r\n|:", "").replace("\r\n", " ");
+            offsets = OFFSET.matcher(words).results().toList();
+        }
+        for (MatchResult offset : offsets) {
+            int sign = (offset.group(2).equals("n1") ? 1 : 0) - (offset.group(1).equals("n1") ? 1 : 0);
+            assertThat(Long.parseLong(offset.group(3)))
+                    .as(words)
+                    .isCloseTo(sign * aheadMillisOfN1 * 1_000, within(Long.parseLong(offset.group(4))));
+        }
+        assertThat(words).contains(aheadMillisOfN1 == 0 ? "probably-wrong silent" : "probably-wrong n1 silent");
+    }
+
+    /// Checks that a node whose clock is right names n1 wherever an operator looks.
+    private void assertAlarmAboutN1(int node) throws Exception {
+        String alarm = "the clock of n1 is ";
+        for (String info = ""; !info.contains(alarm); ) info = ask(node, "INFO quorate");
+        for (String view = ""; !view.contains(alarm); ) view = page(node, "/cluster");
+        String offset = "quorate_clock_offset_seconds{node=\"n1\"}";
+        for (String metrics = ""; !metrics.contains(offset) || metrics.contains("quorate_alarms 0"); ) {
+            metrics = page(node, "/metrics");
+        }
+    }
+
     @Test
     void aNodeWithAWrongClockHasOthersWriteUntilItIsRight() throws Exception {
         String create = "TABLE CREATE device replication=quorum r=2 w=2 conflict=lww";
@@ -102,6 +142,8 @@ class ClockGuardTest {
         for (String error = "-"; error.startsWith("-"); ) error = ask(1, "SET device:1 first");
         for (long aheadMillis : new long[] {600_000, -600_000}) {
             setClock(1, aheadMillis);
+            assertMeasured(aheadMillis > 0 ? 1 : 3, aheadMillis);
+            assertAlarmAboutN1(2);
             assertThat(alarms(1, true)).containsPattern(ALARM + (aheadMillis > 0 ? "\\d+ ms ahead" : "\\d+ ms behind"));
             assertThat(ask(1, "WITHRECEIPT SET device:1 detour"))
                     .contains("+OK", "answered-by")
@@ -109,6 +151,8 @@ class ClockGuardTest {
             assertThat(ask(2, "SET device:1 newer")).startsWith("+OK");
             assertThat(ask(1, "GET device:1")).startsWith("$5\r\nnewer\r\n");
             setClock(1, 0);
+            assertMeasured(2, 0);
+            while (ask(2, "INFO quorate").contains("the clock of")) Thread.onSpinWait();
             alarms(1, false);
             assertThat(ask(1, "WITHRECEIPT SET device:1 own")).contains("+OK", "answered-by\r\n$2\r\nn1\r\n");
             assertThat(ask(2, "GET device:1")).startsWith("$3\r\nown\r\n");

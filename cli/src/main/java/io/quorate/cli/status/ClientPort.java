@@ -31,7 +31,9 @@ public record ClientPort(String host, int port, String password) implements Clus
                 : List.of(text(reply));
     }
 
-    private @Nullable Object reply(String... request) throws IOException {
+    /// Sends a request whose reply has any form.
+    @Nullable
+    Object reply(String... request) throws IOException {
         try (var client = new RespClient(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX)) {
             if (!password.isEmpty()) client.call("AUTH", bytes(password));
             String[] words = new String[request.length];

@@ -17,12 +17,14 @@ import java.util.TreeMap;
 /// @param index number of metadata changes known to the node
 /// @param controller name of the controller, if known
 /// @param hearsMajority whether the node and the members that it hears are a majority
+/// @param clockAlarms the node's alarms about clocks
 public record ClusterReport(
         String cluster,
         String asked,
         long index,
         Optional<String> controller,
         boolean hearsMajority,
+        List<String> clockAlarms,
         List<Member> members,
         List<Partition> partitions) {
 
@@ -91,6 +93,7 @@ public record ClusterReport(
                 said.getLong("index"),
                 text(said, "controller"),
                 said.getBoolean("hears-majority"),
+                said.hasPath("clock-alarms") ? said.getStringList("clock-alarms") : List.of(),
                 said.getConfigList("members").stream()
                         .map(ClusterReport::member)
                         .toList(),

@@ -37,7 +37,10 @@ public final class StatusReport {
                 + said.controller().orElse("none is known") + "; change " + said.index() + " of its metadata";
         String noMajority =
                 said.hearsMajority() ? "" : "\n" + said.asked() + " hears no majority: what it knows is old";
-        return head + "\n" + table + "\n" + epochs() + moves() + noMajority;
+        String alarms = said.clockAlarms().stream()
+                .map(alarm -> "\nalarm at " + said.asked() + ": " + alarm)
+                .collect(Collectors.joining());
+        return head + "\n" + table + "\n" + epochs() + moves() + noMajority + alarms;
     }
 
     /// The members ordered by name. The report has them in the order of their random identities.

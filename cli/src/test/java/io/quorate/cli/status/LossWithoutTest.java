@@ -18,7 +18,7 @@ class LossWithoutTest {
         List<String> replicas = Stream.of(names).limit(3).toList();
         var partition = new ClusterReport.Partition(
                 "p0", 0, 16_384, 1, Optional.of(names[0]), replicas, Optional.empty(), true, true, new TreeMap<>());
-        return new ClusterReport("c", names[0], 1, Optional.of(names[0]), true, members, List.of(partition));
+        return new ClusterReport("c", names[0], 1, Optional.of(names[0]), true, List.of(), members, List.of(partition));
     }
 
     @Test

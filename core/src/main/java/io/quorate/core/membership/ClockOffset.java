@@ -5,7 +5,7 @@ package io.quorate.core.membership;
 /// A message contains the peer's clock reading at its departure. It was on its way for some part of the round trip, so
 /// the middle is wrong by at most half of the round trip. The best measurement is kept. Its error bound grows with the
 /// possible drift of two clocks, until a newer measurement is better. A measurement that contradicts it shows that a
-/// clock was set, and replaces it. that contradicts it means that a clock was set, and replaces it.
+/// clock was set, and replaces it.
 ///
 /// @see <a href="https://www.rfc-editor.org/rfc/rfc5905#section-8">RFC 5905, sections 8 and 10</a>
 public final class ClockOffset {
@@ -42,9 +42,23 @@ public final class ClockOffset {
 
     /// The better one of this measurement and a newer one.
     ClockOffset improvedBy(ClockOffset newer) {
-        long errorNow = errorMicros(newer.measuredNanos);
-        boolean isContradicted = Math.abs(newer.offsetMicros - offsetMicros) > errorNow + newer.errorMicros;
-        return isContradicted || newer.errorMicros <= errorNow ? newer : this;
+        boolean isContradicted = unexplainedMicros(newer) > 0;
+        return isContradicted || newer.errorMicros <= errorMicros(newer.measuredNanos) ? newer : this;
+    }
+
+    /// The part of the difference to a newer measurement that errors and drift do not explain; at most 0 if they do.
+    long unexplainedMicros(ClockOffset newer) {
+        return Math.abs(newer.offsetMicros - offsetMicros) - errorMicros(newer.measuredNanos) - newer.errorMicros;
+    }
+
+    /// Our monotonic clock at the time of the measurement.
+    long measuredNanos() {
+        return measuredNanos;
+    }
+
+    /// Bound on the error at the time of the measurement, in microseconds.
+    long ownErrorMicros() {
+        return errorMicros;
     }
 
     /// The peer's wall clock minus ours, in microseconds.
@@ -52,7 +66,7 @@ public final class ClockOffset {
         return offsetMicros;
     }
 
-    /// Bound on the error of the offset, in microseconds, unless a clock was set since the last message.
+    /// Bound on the error of the offset, in microseconds, unless a clock was set since the measurement.
     public long errorMicros(long nowNanos) {
         return errorMicros + driftMicros(nowNanos - measuredNanos);
     }

@@ -154,23 +154,45 @@ public final class Membership {
         return Optional.ofNullable(peers.get(node)).flatMap(Peer::clockOffset);
     }
 
+    /// The newest measurement of the wall clock of a peer; empty if there is none, or this node does not hear the peer.
+    public Optional<ClockReading> clockReading(NodeId node) {
+        return Optional.ofNullable(peers.get(node))
+                .filter(peer -> peer.sight() == Sight.HEARD)
+                .flatMap(peer -> peer.clockHistory().reading());
+    }
+
+    /// True if both clocks of the newest measurement of a peer were read after a moment of our monotonic clock.
+    public boolean isClockReadAfter(NodeId node, long nanos) {
+        Peer peer = peers.get(node);
+        return peer != null && peer.clockHistory().isReadAfter(nanos);
+    }
+
     /// How far this node's wall clock is off, as a majority of the nodes agree: microseconds, positive if it is ahead.
     /// Empty if the clock is right, or too few nodes have been heard to tell whose clock is wrong.
     ///
     /// @param allowedMicros how far two clocks may differ
     public OptionalLong skewMicros(long allowedMicros) {
         long now = env.monotonicNanos();
-        List<Long> ahead = new ArrayList<>();
-        List<Long> behind = new ArrayList<>();
+        List<Long> leads = new ArrayList<>();
         for (Peer peer : peers.values()) {
             if (peer.clockOffset().isEmpty()) continue;
             ClockOffset offset = peer.clockOffset().get();
             long off = -offset.offsetMicros();
-            if (Math.abs(off) - offset.errorMicros(now) <= allowedMicros) continue;
-            (off > 0 ? ahead : behind).add(off);
+            if (Math.abs(off) - offset.errorMicros(now) > allowedMicros) leads.add(off);
         }
+        return agreedSkewMicros(leads, peers.size() + 1);
+    }
+
+    /// The median of the differences on whose direction a majority of the nodes agree; empty if there is no majority.
+    ///
+    /// @param leads how far one node's clock is ahead of each clock that is too far from it, microseconds
+    /// @param nodeCount number of all nodes, including that one
+    public static OptionalLong agreedSkewMicros(List<Long> leads, int nodeCount) {
+        List<Long> ahead = new ArrayList<>();
+        List<Long> behind = new ArrayList<>();
+        for (long lead : leads) (lead > 0 ? ahead : behind).add(lead);
         List<Long> agreed = ahead.size() > behind.size() ? ahead : behind;
-        if (2 * agreed.size() <= peers.size() + 1) return OptionalLong.empty();
+        if (2 * agreed.size() <= nodeCount) return OptionalLong.empty();
         Collections.sort(agreed);
         return OptionalLong.of(agreed.get(agreed.size() / 2));
     }
@@ -185,9 +207,10 @@ public final class Membership {
         Stamps stamps = heartbeat.stamps();
         if (!own.observer().equals(sender.id())) return;
         if (!sender.heard(own.incarnation().start(), stamps, now)) return;
+        // The monotonic clock is read after the wall clock, so that a pause before either counts as round trip.
         stamps.echo()
                 .filter(echo -> echo.start() == incarnation.start())
-                .ifPresent(echo -> sender.measure(stamps, echo, env.wallMicros(), now));
+                .ifPresent(echo -> sender.measure(stamps, echo, env.wallMicros(), env.monotonicNanos()));
         see(sender, Sight.HEARD, now);
         onRow(own, now);
         for (Row row : heartbeat.relayed()) onRow(row, now);

@@ -28,6 +28,7 @@ final class Peer {
     private Optional<Arrival> newest = Optional.empty();
 
     private Optional<ClockOffset> clockOffset = Optional.empty();
+    private final ClockHistory clockHistory = new ClockHistory();
 
     /// @param start start number of the process that sent the heartbeat
     /// @param sentNanos time of sending, on the peer's monotonic clock
@@ -66,6 +67,10 @@ final class Peer {
 
     Optional<ClockOffset> clockOffset() {
         return clockOffset;
+    }
+
+    ClockHistory clockHistory() {
+        return clockHistory;
     }
 
     double phi(long nowNanos) {
@@ -165,6 +170,7 @@ final class Peer {
         var newer = ClockOffset.measured(stamps.wallMicros(), wallMicros, boundedNanos, echo.heldNanos(), nowNanos);
         clockOffset =
                 Optional.of(clockOffset.map(known -> known.improvedBy(newer)).orElse(newer));
+        clockHistory.add(newer);
     }
 
     /// Discounts a time in which this process was stopped (M1).

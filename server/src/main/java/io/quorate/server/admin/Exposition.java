@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.log.Reception;
+import io.quorate.core.membership.ClockReading;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.server.cluster.ClusterFigures;
 import io.quorate.server.cluster.ClusterFigures.MemberFigures;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /// A node's metrics for Prometheus. Built on the shard's thread, from counters that exist anyway.
@@ -210,6 +212,35 @@ public final class Exposition {
                 "Log entries that the node lacks, in the partitions that this node leads.",
                 cluster,
                 MemberFigures::lagEntries);
+        clocks(
+                "quorate_clock_offset_seconds",
+                "Clock of that node minus the clock of this one.",
+                cluster,
+                clock -> Optional.of(clock.offsetMicros()));
+        clocks(
+                "quorate_clock_error_seconds",
+                "Bound on the error of the offset.",
+                cluster,
+                clock -> Optional.of(clock.errorMicros()));
+        clocks(
+                "quorate_clock_drift_ratio",
+                "Seconds that the offset grows by in a second.",
+                cluster,
+                clock -> clock.drift().map(ClockReading.Drift::ppm));
+    }
+
+    private void clocks(
+            String name, String help, ClusterFigures cluster, Function<ClockReading, Optional<Long>> millionths) {
+        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        for (MemberFigures member : cluster.members()) {
+            Optional<Long> figure = member.clock().flatMap(millionths);
+            if (figure.isEmpty()) continue;
+            gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                    .value(figure.get() / MICROS_PER_SECOND)
+                    .labels(Labels.of("node", member.name()))
+                    .build());
+        }
+        all.metricSnapshot(gauge.build());
     }
 
     private void members(String name, String help, ClusterFigures cluster, ToLongFunction<MemberFigures> figure) {

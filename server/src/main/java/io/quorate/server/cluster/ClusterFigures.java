@@ -10,6 +10,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Reception;
 import io.quorate.core.log.Reign;
+import io.quorate.core.membership.ClockReading;
 import io.quorate.core.node.HostedReplica;
 import io.quorate.core.node.Node;
 import io.quorate.core.table.LeaderlessFigures;
@@ -64,8 +65,15 @@ public record ClusterFigures(
     /// @param isSuspected whether the reporting node suspects the member
     /// @param leads partitions whose assigned leader is the member
     /// @param lagEntries log entries that the member lacks, in all partitions led by the reporting node
+    /// @param clock the member's clock against that of the reporting node, if the member is heard
     public record MemberFigures(
-            String name, String zone, String state, boolean isSuspected, int leads, long lagEntries) {}
+            String name,
+            String zone,
+            String state,
+            boolean isSuspected,
+            int leads,
+            long lagEntries,
+            Optional<ClockReading> clock) {}
 
     /// Collects the figures. On the shard's thread.
     public static ClusterFigures of(ClusterNode cluster) {
@@ -74,6 +82,7 @@ public record ClusterFigures(
 
     /// Counts in one pass over the partitions, then one over the members.
     private static final class Count {
+        private final ClusterNode cluster;
         private final NodeId self;
         private final Node node;
         private final Metadata metadata;
@@ -87,6 +96,7 @@ public record ClusterFigures(
         private long epochs;
 
         Count(ClusterNode cluster) {
+            this.cluster = cluster;
             self = cluster.self();
             node = cluster.node();
             metadata = node.metadata();
@@ -168,7 +178,8 @@ public record ClusterFigures(
                     member.state().name().toLowerCase(Locale.ROOT),
                     isSuspected(member.id()),
                     leads.getOrDefault(member.id(), 0),
-                    lag.getOrDefault(member.id(), 0L));
+                    lag.getOrDefault(member.id(), 0L),
+                    cluster.clockOf(member.id()));
         }
     }
 }

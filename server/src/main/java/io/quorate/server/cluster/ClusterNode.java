@@ -2,6 +2,8 @@ package io.quorate.server.cluster;
 
 import io.quorate.core.backup.ClusterBackup;
 import io.quorate.core.backup.RowSink;
+import io.quorate.core.clocks.ClockSurvey;
+import io.quorate.core.clocks.ClockTable;
 import io.quorate.core.command.Command;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
@@ -15,12 +17,14 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Standing;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaPorts;
+import io.quorate.core.membership.ClockReading;
 import io.quorate.core.node.HostedReplica;
 import io.quorate.core.node.LeaderlessCopy;
 import io.quorate.core.node.LeaderlessPorts;
@@ -57,8 +61,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -108,12 +112,13 @@ public final class ClusterNode implements PeerListener, Membership {
     private final TableMap map;
     private final ClusterShard shard;
     private final ClusterBackup backup;
+    private final ClockWatch clockWatch;
     private @Nullable Runnable whenServing;
     private boolean isRemoved;
     /// The other members of the cluster.
     private List<NodeId> others = List.of();
     private @Nullable Tracking tracking;
-    private volatile List<String> clockAlarm = List.of();
+    private @Nullable ClockSurvey clockSurvey;
 
     public ClusterNode(Parts parts, ShardTerms terms) {
         this.parts = parts;
@@ -159,6 +164,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 parts.store(),
                 LogLimits.DEFAULT.chunkBytesMax(),
                 new KnownMetadata(self(), node, map));
+        clockWatch = new ClockWatch(node, map::nameOf, terms.clockSkewMax());
     }
 
     /// The default configuration, but with the operator's limit for the commit log, as far as the heap allows.
@@ -213,7 +219,10 @@ public final class ClusterNode implements PeerListener, Membership {
         tracking.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
         this.tracking = tracking;
         scripts.join(env, () -> others, node.replicas()::carry);
-        return new OneServer(parts.standing().process(), env, node, shard, map, exchange);
+        var whole = new OneServer(parts.standing().process(), env, node, shard, map, exchange);
+        clockSurvey =
+                new ClockSurvey(parts.standing().process(), new SurveyEnv(), node.membership(), node.replicas()::carry);
+        return whole;
     }
 
     /// Replays the commit log, then takes part in the cluster.
@@ -230,26 +239,28 @@ public final class ClusterNode implements PeerListener, Membership {
 
     private void beat() {
         parts.network().beat(node.pulse());
-        lookAtClock();
+        clockWatch.look();
         env.scheduleTick(BEAT_NANOS, this::beat);
     }
 
-    private void lookAtClock() {
-        OptionalLong skew = node.skewMillis();
-        if (skew.isPresent() == !clockAlarm.isEmpty()) return;
-        clockAlarm = skew.isEmpty() ? List.of() : List.of(clockAlarm(skew.getAsLong()));
-        if (skew.isPresent()) NodeLog.warn("clock.off", "ahead-by-millis", skew.getAsLong());
-        else NodeLog.info("clock.right");
-    }
-
-    private static String clockAlarm(long aheadMillis) {
-        return "the clock of this node is " + Math.abs(aheadMillis) + " ms " + (aheadMillis > 0 ? "ahead of" : "behind")
-                + " the others: set it right; until then it starts no write to tables with conflict=lww";
-    }
-
-    /// The alarm about this node's clock; empty if it is right. Any thread may call.
+    /// The alarms about clocks; empty if they agree. Any thread may call.
     public List<String> clockAlarm() {
-        return clockAlarm;
+        return clockWatch.alarms();
+    }
+
+    /// This node's newest measurement of another node's clock; empty if there is none.
+    Optional<ClockReading> clockOf(NodeId other) {
+        return Optional.ofNullable(clockSurvey).flatMap(survey -> survey.reading(other));
+    }
+
+    @Override
+    public void compareClocks(Consumer<ClockTable> then) {
+        Objects.requireNonNull(clockSurvey).ask(then);
+    }
+
+    @Override
+    public String nameOf(NodeId other) {
+        return map.nameOf(other);
     }
 
     /// Hands leadership over to other nodes that are ready, so that clients do not notice the stop.
@@ -390,8 +401,6 @@ public final class ClusterNode implements PeerListener, Membership {
     // ---- What the protocols ask for ----
 
     private final class NodeEnv implements io.quorate.core.node.NodeEnv {
-        private static final long MICROS_PER_MILLI = 1_000;
-
         @Override
         public long monotonicNanos() {
             return env.monotonicNanos();
@@ -399,7 +408,7 @@ public final class ClusterNode implements PeerListener, Membership {
 
         @Override
         public long wallMicros() {
-            return env.wallMillis() * MICROS_PER_MILLI;
+            return parts.network().clock().micros();
         }
 
         @Override
@@ -436,6 +445,27 @@ public final class ClusterNode implements PeerListener, Membership {
         @Override
         public void failed(String why) {
             parts.failed().accept(why);
+        }
+    }
+
+    private final class SurveyEnv implements ClockSurvey.Env {
+        @Override
+        public long monotonicNanos() {
+            return env.monotonicNanos();
+        }
+
+        @Override
+        public void schedule(long delayNanos, Runnable task) {
+            env.schedule(delayNanos, task);
+        }
+
+        @Override
+        public int level(NodeId other) {
+            return node.metadata()
+                    .members()
+                    .find(other)
+                    .map(member -> member.description().level())
+                    .orElse(FeatureLevel.FIRST);
         }
     }
 

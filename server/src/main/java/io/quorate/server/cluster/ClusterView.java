@@ -49,7 +49,9 @@ public final class ClusterView {
     /// The view as JSON. On the shard's thread.
     public static String of(ClusterNode node) {
         var view = new ClusterView(node.self(), node.node(), node.monotonicNanos());
-        return ConfigValueFactory.fromMap(view.all()).render(ConfigRenderOptions.concise());
+        Map<String, Object> all = view.all();
+        all.put("clock-alarms", node.clockAlarm());
+        return ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
     }
 
     private Map<String, Object> all() {

@@ -1,6 +1,8 @@
 package io.quorate.server.command;
 
+import io.quorate.core.clocks.ClockTable;
 import io.quorate.core.control.Rearrangement;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.MemberRequests;
 import java.util.function.Consumer;
 
@@ -8,6 +10,14 @@ import java.util.function.Consumer;
 public interface Membership {
     /// The cluster as this node sees it, in JSON.
     String report();
+
+    /// The name of a node, or its identity if the node is unknown.
+    String nameOf(NodeId node);
+
+    /// Collects the measurements that the nodes have of each other's clocks.
+    ///
+    /// @param then receives them, never inside the call
+    void compareClocks(Consumer<ClockTable> then);
 
     /// Adds, replaces or removes a node.
     ///

@@ -25,6 +25,7 @@ public final class NodeCommands {
         all.add(new CommandCommands(host).command());
         all.addAll(new ClusterCommands(host).commands());
         all.add(new MemberCommands(host).command());
+        all.add(new ClocksCommand(host).command());
         all.add(new BulkCommands(host).command());
         return all;
     }

@@ -75,7 +75,8 @@ public final class Keys {
             Duration.ofMillis(500),
             """
             How far the clock of a node may differ from the others. A node whose clock is further off, as a majority \
-            of the nodes agree, starts no write to tables with `conflict=lww`, and raises an alarm.\
+            of the nodes agree, starts no write to tables with `conflict=lww`. Both nodes of a pair that differs by \
+            more raise an alarm.\
             """);
     public static final Key<Boolean> PEER_FAULTS = fixed("peer-faults", new Flag(), false, """
         Lets anybody who reaches the admin port isolate this node from others, drop and delay its messages to \

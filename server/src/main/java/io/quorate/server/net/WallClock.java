@@ -1,5 +1,8 @@
 package io.quorate.server.net;
 
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+
 /// The wall clock of a node, which a test cluster can set wrong. Any thread may call.
 public final class WallClock {
     private volatile long aheadMillis;
@@ -7,6 +10,12 @@ public final class WallClock {
     /// Milliseconds since 1970.
     public long millis() {
         return System.currentTimeMillis() + aheadMillis;
+    }
+
+    /// Microseconds since 1970.
+    public long micros() {
+        Instant now = Instant.now();
+        return now.getEpochSecond() * 1_000_000 + now.getLong(ChronoField.MICRO_OF_SECOND) + aheadMillis * 1_000;
     }
 
     /// Sets how far the clock is ahead, negative if it is behind.

@@ -1,0 +1,258 @@
+package io.quorate.core.clocks;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.membership.ClockReading;
+import io.quorate.core.membership.Membership;
+import io.quorate.core.membership.Sight;
+import io.quorate.core.membership.Verdict;
+import io.quorate.core.node.Carriage;
+import io.quorate.core.node.Passenger;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the measurements that all nodes have of each other's clocks.
+///
+/// A node answers only with measurements that it has made since the question arrived. So a clock that was set before a
+/// survey began is never shown as it was before. One survey runs at a time; later requests share the next one.
+///
+/// ```
+/// question: | 1 u8 | start of the asking process | number |
+/// answer:   | 2 u8 | start of the asking process | number | count | reading... |
+/// reading:  | node | offset signed | error | has drift u8 [| ppm signed | error |] |
+/// ```
+///
+/// All methods are called on the node's thread.
+public final class ClockSurvey implements Passenger {
+    /// The surroundings of a survey.
+    public interface Env {
+        long monotonicNanos();
+
+        void schedule(long delayNanos, Runnable task);
+
+        /// The [FeatureLevel] of another node.
+        int level(NodeId node);
+    }
+
+    private static final int QUESTION = 1;
+    private static final int ANSWER = 2;
+    private static final int READING_BYTES_MIN = NodeId.BYTES + 3;
+
+    /// The level of nodes that answer questions, and that read their clocks in microseconds.
+    private static final int LEVEL = 3;
+
+    /// Error of the whole milliseconds in the heartbeats of older nodes.
+    private static final long OLDER_RESOLUTION_MICROS = 1_000;
+
+    private static final long LOOK_NANOS = 20_000_000;
+
+    /// Interval at which a question is repeated: it may be lost, and so may its answer.
+    private static final long REPEAT_NANOS = 250_000_000;
+
+    /// Longest wait for new measurements. One takes a round trip and a heartbeat interval.
+    private static final long MEASURE_NANOS_MAX = 2_000_000_000L;
+
+    /// Longest wait for answers.
+    private static final long SURVEY_NANOS_MAX = 2 * MEASURE_NANOS_MAX;
+
+    private record Question(long start, long number, long arrivedNanos) {}
+
+    private static final class Survey {
+        final long number;
+        final long beganNanos;
+        final List<Consumer<ClockTable>> askers;
+        final SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers = new TreeMap<>();
+        long repeatNanos;
+
+        Survey(long number, long beganNanos, List<Consumer<ClockTable>> askers) {
+            this.number = number;
+            this.beganNanos = beganNanos;
+            this.askers = askers;
+            repeatNanos = beganNanos;
+        }
+    }
+
+    private final ProcessId self;
+    private final Env env;
+    private final Membership membership;
+    private final Carriage carriage;
+
+    /// The newest open question of each node, including this one.
+    private final SortedMap<NodeId, Question> questions = new TreeMap<>();
+
+    private final List<Consumer<ClockTable>> nextAskers = new ArrayList<>();
+    private @Nullable Survey survey;
+    private long lastNumber;
+    private boolean isLookScheduled;
+
+    /// @param carry makes the sender of messages to other nodes, given their receiver:
+    ///     [io.quorate.core.node.Replicas#carry]
+    public ClockSurvey(ProcessId self, Env env, Membership membership, Function<Passenger, Carriage> carry) {
+        this.self = self;
+        this.env = env;
+        this.membership = membership;
+        carriage = carry.apply(this);
+    }
+
+    /// Asks all nodes. This takes one or two heartbeat intervals, and some seconds if a node that is heard is slow.
+    ///
+    /// @param then receives the result once, never inside the call
+    public void ask(Consumer<ClockTable> then) {
+        nextAskers.add(then);
+        lookSoon();
+    }
+
+    /// This node's newest measurement of another node that it hears; empty if there is none.
+    public Optional<ClockReading> reading(NodeId node) {
+        return membership
+                .clockReading(node)
+                .map(reading -> isOlder(node) ? reading.widenedBy(OLDER_RESOLUTION_MICROS) : reading);
+    }
+
+    @Override
+    public void receive(NodeId from, ByteSource message) {
+        switch (message.getByte()) {
+            case QUESTION -> onQuestion(from, message.getVarint(), message.getVarint());
+            case ANSWER -> onAnswer(from, message.getVarint(), message.getVarint(), readings(message));
+            default -> {} // sent by a newer version
+        }
+    }
+
+    private void onQuestion(NodeId from, long start, long number) {
+        Question open = questions.get(from);
+        if (open != null && open.start() == start && number <= open.number()) return;
+        questions.put(from, new Question(start, number, env.monotonicNanos()));
+        lookSoon();
+    }
+
+    private void onAnswer(NodeId from, long start, long number, SortedMap<NodeId, ClockReading> readings) {
+        if (survey != null && start == self.start() && number == survey.number) survey.answers.put(from, readings);
+    }
+
+    private void lookSoon() {
+        if (isLookScheduled) return;
+        isLookScheduled = true;
+        env.schedule(LOOK_NANOS, this::look);
+    }
+
+    private void look() {
+        isLookScheduled = false;
+        long now = env.monotonicNanos();
+        new TreeMap<>(questions).forEach((asker, question) -> {
+            if (isMeasured(question) || now - question.arrivedNanos() >= MEASURE_NANOS_MAX) answer(asker, question);
+        });
+        if (survey == null && !nextAskers.isEmpty()) {
+            survey = new Survey(++lastNumber, now, List.copyOf(nextAskers));
+            nextAskers.clear();
+            onQuestion(self.node(), self.start(), lastNumber);
+        }
+        if (survey != null) pursue(survey, now);
+        if (survey != null || !questions.isEmpty() || !nextAskers.isEmpty()) lookSoon();
+    }
+
+    // ---- Asking ----
+
+    private void pursue(Survey open, long now) {
+        List<NodeId> awaited = membership.verdicts().stream()
+                .filter(Verdict::isAlive)
+                .map(Verdict::node)
+                .filter(node -> !isOlder(node) && !open.answers.containsKey(node))
+                .toList();
+        boolean isOver = awaited.isEmpty() || now - open.beganNanos >= SURVEY_NANOS_MAX;
+        if (isOver && open.answers.containsKey(self.node())) {
+            end(open);
+        } else if (now - open.repeatNanos >= 0) {
+            open.repeatNanos = now + REPEAT_NANOS;
+            for (NodeId node : awaited) carriage.send(node, sink -> putHead(sink, QUESTION, self.start(), open.number));
+        }
+    }
+
+    private void end(Survey ended) {
+        survey = null;
+        SortedSet<NodeId> nodes = new TreeSet<>(List.of(self.node()));
+        SortedSet<NodeId> older = new TreeSet<>();
+        for (Verdict verdict : membership.verdicts()) {
+            nodes.add(verdict.node());
+            if (verdict.isAlive() && isOlder(verdict.node())) older.add(verdict.node());
+        }
+        // Nodes may differ about the members for a moment.
+        ended.answers.keySet().retainAll(nodes);
+        ended.answers.values().forEach(readings -> readings.keySet().retainAll(nodes));
+        var table = new ClockTable(nodes, older, ended.answers);
+        ended.askers.forEach(asker -> asker.accept(table));
+    }
+
+    private boolean isOlder(NodeId node) {
+        return env.level(node) < LEVEL;
+    }
+
+    // ---- Answering ----
+
+    private boolean isMeasured(Question question) {
+        return membership.verdicts().stream()
+                .filter(verdict -> verdict.sight() == Sight.HEARD)
+                .allMatch(verdict -> membership.isClockReadAfter(verdict.node(), question.arrivedNanos()));
+    }
+
+    private void answer(NodeId asker, Question question) {
+        questions.remove(asker);
+        SortedMap<NodeId, ClockReading> readings = new TreeMap<>();
+        for (Verdict verdict : membership.verdicts()) {
+            NodeId node = verdict.node();
+            if (!membership.isClockReadAfter(node, question.arrivedNanos())) continue;
+            reading(node).ifPresent(reading -> readings.put(node, reading));
+        }
+        if (asker.equals(self.node())) {
+            onAnswer(asker, question.start(), question.number(), readings);
+            return;
+        }
+        carriage.send(asker, sink -> {
+            putHead(sink, ANSWER, question.start(), question.number());
+            sink.putVarint(readings.size());
+            readings.forEach((node, reading) -> put(sink, node, reading));
+        });
+    }
+
+    // ---- Encoding ----
+
+    private static void putHead(ByteSink sink, int kind, long start, long number) {
+        sink.putByte(kind);
+        sink.putVarint(start);
+        sink.putVarint(number);
+    }
+
+    private static void put(ByteSink sink, NodeId node, ClockReading reading) {
+        node.encode(sink);
+        sink.putSignedVarint(reading.offsetMicros());
+        sink.putVarint(reading.errorMicros());
+        sink.putByte(reading.drift().isPresent() ? 1 : 0);
+        reading.drift().ifPresent(drift -> {
+            sink.putSignedVarint(drift.ppm());
+            sink.putVarint(drift.errorPpm());
+        });
+    }
+
+    private static SortedMap<NodeId, ClockReading> readings(ByteSource source) {
+        SortedMap<NodeId, ClockReading> readings = new TreeMap<>();
+        for (int left = source.getCount(READING_BYTES_MIN); left > 0; left--) {
+            NodeId node = NodeId.decode(source);
+            long offsetMicros = source.getSignedVarint();
+            long errorMicros = source.getVarint();
+            Optional<ClockReading.Drift> drift = source.getByte() == 0
+                    ? Optional.empty()
+                    : Optional.of(new ClockReading.Drift(source.getSignedVarint(), source.getVarint()));
+            readings.put(node, new ClockReading(offsetMicros, errorMicros, drift));
+        }
+        return readings;
+    }
+}

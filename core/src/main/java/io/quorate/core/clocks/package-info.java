@@ -1,0 +1,12 @@
+/// The comparison of the wall clocks of all nodes, for `CLOCKS`.
+///
+/// Each node measures the others with its heartbeats: see `membership`. Begin at [ClockSurvey], which collects these
+/// measurements; [ClockTable] says which clock is probably wrong. May use `identity`, `membership`, `node` and `wire`.
+/// Used by `server`.
+///
+/// Holds: at some moment of a survey, the true offset of two clocks lay within the bound that the survey names.
+/// After Mills 2010, RFC 5905, section 8.
+@NullMarked
+package io.quorate.core.clocks;
+
+import org.jspecify.annotations.NullMarked;
