@@ -121,7 +121,8 @@ final class SimCommand implements Callable<Integer> {
             description =
                     "The simulated system: node, one node with its disk (the default); log, a cluster that replicates"
                             + " logs; commands, a cluster whose nodes run commands; tables, one with changing tables;"
-                            + " quorum, a cluster with a table that has no leaders; watermark, one whose watermarks are asked for.")
+                            + " quorum, a cluster with a table that has no leaders; watermark, one whose watermarks are asked for;"
+                            + " lock, session and once, clusters whose clients use these; clocks, clusters with wrong clocks.")
     private Profile profile = Profile.NODE;
 
     @Option(

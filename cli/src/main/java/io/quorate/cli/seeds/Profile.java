@@ -2,9 +2,13 @@ package io.quorate.cli.seeds;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.Simulation;
+import io.quorate.sim.cluster.ClockSimulation;
 import io.quorate.sim.cluster.ClusterSimulation;
 import io.quorate.sim.cluster.CommandSimulation;
+import io.quorate.sim.cluster.LockSimulation;
+import io.quorate.sim.cluster.OnceSimulation;
 import io.quorate.sim.cluster.QuorumSimulation;
+import io.quorate.sim.cluster.SessionSimulation;
 import io.quorate.sim.cluster.TableSimulation;
 import io.quorate.sim.cluster.WatermarkSimulation;
 import io.quorate.sim.run.SeedResult;
@@ -57,7 +61,20 @@ public enum Profile {
             WatermarkSimulation.RARE_EVENTS,
             WatermarkSimulation.UNIT_TESTED,
             WatermarkSimulation::run,
-            WatermarkSimulation::runWithout);
+            WatermarkSimulation::runWithout),
+    /// A cluster whose clients contend for locks.
+    LOCK(LockSimulation.RULES, LockSimulation.RARE_EVENTS, Map.of(), LockSimulation::run, LockSimulation::runWithout),
+    /// A cluster whose clients read causally from any copy.
+    SESSION(
+            SessionSimulation.RULES,
+            SessionSimulation.RARE_EVENTS,
+            SessionSimulation.UNIT_TESTED,
+            SessionSimulation::run,
+            SessionSimulation::runWithout),
+    /// A cluster whose clients repeat their writes under `ONCE`.
+    ONCE(OnceSimulation.RULES, OnceSimulation.RARE_EVENTS, Map.of(), OnceSimulation::run, OnceSimulation::runWithout),
+    /// Clusters of each kind whose clocks go wrong.
+    CLOCKS(List.of(), ClockSimulation.RARE_EVENTS, Map.of(), ClockSimulation::run, ClockSimulation::runWithout);
 
     private final List<Rule> rules;
     private final List<String> rareEvents;
