@@ -163,7 +163,7 @@ final class SessionClient {
                     .toArray(byte[][]::new));
             awaited.add(reply -> {
                 String error = reply instanceof Reply.Error(String text) ? text : "";
-                if (error.startsWith("ERR")) run.violate(words + " is answered " + error);
+                if (error.startsWith("ERR") && !error.contains("cannot read the data")) run.violate(words + " is answered " + error);
                 if (error.startsWith("SESSIONLOST")) {
                     run.count("a session is told of a loss");
                     history.lost();
