@@ -61,9 +61,10 @@ final class CausalRequests {
     ///
     /// @throws Refusal if a table or the cluster cannot give that level
     boolean isCausalSplit(Connection connection, Command command, byte[][] arguments, Terms terms) {
-        if (command.keys().isEmpty() || terms.count().isPresent()) return false;
+        if (command.keys().isEmpty()
+                || terms.count().isPresent() && terms.after().isEmpty()) return false;
         Optional<ReadLevel> level = connection.levelOf(terms);
-        boolean isAsked = terms.after().isPresent() || level.equals(Optional.of(ReadLevel.CAUSAL));
+        boolean isAsked = connection.asksForCausal(terms);
         if (!isAsked && level.isPresent()) return false;
         boolean isCausal = isAsked;
         for (byte[] key : command.keysOf(arguments)) {
@@ -144,8 +145,12 @@ final class CausalRequests {
         if (needs.isOpen() && !request.target.mayWrite()) request.target = request.target.confirmed();
         Target target = request.target;
         PartitionLog log = target.partition().log();
+        if (!target.mayBeStale() || request.isLong || needs.isOpen()) return Request.NEWEST;
         // A leader's newest state has the writes of this connection that are not answered yet.
-        if (!target.mayBeStale() || request.isLong || needs.isOpen() || log.epoch() != 0) return Request.NEWEST;
+        if (log.epoch() != 0) {
+            boolean isAtOnce = log.isAllApplied() && standingOf(log, needs) == PartitionLog.Standing.COMMITTED;
+            return isAtOnce ? Long.MAX_VALUE : Request.NEWEST;
+        }
         boolean isBehind = standingOf(log, needs) == PartitionLog.Standing.BEHIND && rules.hold(Rule.COPY_HAS_SESSION);
         return isBehind ? Request.NEWEST : log.shownOffset(target.demand());
     }

@@ -279,6 +279,11 @@ public final class Connection implements Caller {
         return Optional.of(terms.level().filter(ReadLevel.LINEARIZABLE::equals).orElse(ReadLevel.CAUSAL));
     }
 
+    /// True if a request depends on its session, whatever the tables of its keys say.
+    boolean asksForCausal(Terms terms) {
+        return terms.after().isPresent() || levelOf(terms).orElse(null) == ReadLevel.CAUSAL;
+    }
+
     /// Forgets the connection's database, its consistency level, its session and its last receipt.
     void resetLevel() {
         if (session != null) session.reset();

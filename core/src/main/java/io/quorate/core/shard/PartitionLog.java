@@ -23,6 +23,11 @@ interface PartitionLog {
         LOST
     }
 
+    /// True if every entry of this copy is committed, and part of the state that readers see.
+    default boolean isAllApplied() {
+        return false;
+    }
+
     /// The standing of a session's position here.
     default Standing standingOf(SessionMark.Point point) {
         return Standing.BEHIND;

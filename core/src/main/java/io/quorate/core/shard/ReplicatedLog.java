@@ -140,6 +140,11 @@ final class ReplicatedLog implements PartitionLog {
     // ---- Reads and replies ----
 
     @Override
+    public boolean isAllApplied() {
+        return state.offset() == replica.log().end().offset();
+    }
+
+    @Override
     public Standing standingOf(SessionMark.Point point) {
         ReplicaLog log = replica.log();
         Position position = point.position();

@@ -116,7 +116,15 @@ final class SlotPartitions implements Partitions {
         List<byte[]> keys =
                 terms.guards().withLock(isExec ? TransactionCommands.keysOf(connection) : command.keysOf(arguments));
         boolean mayWrite = isExec ? TransactionCommands.mayWrite(connection) : command.mayWrite();
-        if (keys.isEmpty()) return isExec ? targetOfQueue(connection, command) : targetWithoutKeys(command);
+        if (keys.isEmpty()) {
+            Target target = isExec ? targetOfQueue(connection, command) : targetWithoutKeys(command);
+            // A script, alone or in a transaction, may use keys that it does not name.
+            boolean usesKeys =
+                    target.number() >= 0 && (isExec || !command.keys().isEmpty());
+            if (!usesKeys || !connection.asksForCausal(terms)) return target;
+            admitSessions();
+            return target.causal();
+        }
         if (isExec) refuseAllKeysOfSome(connection);
         int slot = HashSlot.of(keys.getFirst());
         Table first = map.tableOf(keys.getFirst());
@@ -130,7 +138,7 @@ final class SlotPartitions implements Partitions {
         }
         int number = map.partitionOf(first, slot);
         Optional<ReadLevel> level = connection.levelOf(terms);
-        boolean isCausal = terms.after().isPresent() || level.orElse(null) == ReadLevel.CAUSAL;
+        boolean isCausal = connection.asksForCausal(terms);
         Demand demand = NONE;
         String tables = "";
         for (byte[] key : keys) {
@@ -175,8 +183,9 @@ final class SlotPartitions implements Partitions {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders, and a transaction needs one: use a"
                     + " table with replication=log");
         }
-        boolean isCausal = terms.count().isEmpty() && connection.levelOf(terms).orElse(null) == ReadLevel.CAUSAL;
-        if (isCausal || terms.after().isPresent()) throw CausalRequests.withoutLeaders(table);
+        if (terms.count().isEmpty()
+                ? connection.asksForCausal(terms)
+                : terms.after().isPresent()) throw CausalRequests.withoutLeaders(table);
         if (terms.level().isPresent()) {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders: use one, quorum or all in place of "
                     + Levels.word(terms.level().get()));

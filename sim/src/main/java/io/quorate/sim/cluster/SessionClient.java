@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.Client;
 import io.quorate.core.shard.Connection;
@@ -12,11 +13,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A client that sends pipelines of reads and writes to any node, and takes its token from connection to connection.
 final class SessionClient {
-    private static final long TIMEOUT_NANOS = 3_000_000_000L;
+    private static final long TIMEOUT_NANOS = 1_000_000_000L;
     private static final long THINK_NANOS_MAX = 700_000_000;
     private static final int PIPELINE_MAX = 4;
 
@@ -27,17 +29,24 @@ final class SessionClient {
     private final Chance chance;
     private final SessionHistory history;
     private final List<SessionClient> all;
+    private final Supplier<NodeId> nodes;
 
     /// The newest answer to `SESSION`; null before the first.
     private @Nullable Token token;
 
     private @Nullable Line line;
 
+    /// Number of keys when the session began.
+    private int keyCount;
+
     /// Number of keys that were read in the calm.
     private int readCount;
 
     /// @param all the clients whose tokens this one may be handed
-    SessionClient(ClusterRun<TableProcess> run, SessionHistory history, List<SessionClient> all) {
+    /// @param nodes chooses the node of each connection
+    SessionClient(
+            ClusterRun<TableProcess> run, SessionHistory history, List<SessionClient> all, Supplier<NodeId> nodes) {
+        this.nodes = nodes;
         this.run = run;
         this.history = history;
         this.all = all;
@@ -54,13 +63,20 @@ final class SessionClient {
 
     /// Sends a pipeline, unless one is under way.
     void act() {
+        // The first client uses only the newest key, so no position of another partition keeps it from a stale copy.
+        boolean isNarrow = equals(all.getFirst());
+        if (isNarrow && keyCount != history.keys().size()) {
+            keyCount = history.keys().size();
+            if (line != null) line.close();
+            token = null;
+        }
         Line now = freeLine();
         if (now == null) return;
-        Token handed = chance.oneIn(4) ? chance.oneOf(all).token : null;
+        Token handed = !isNarrow && chance.oneIn(4) ? chance.oneOf(all).token : null;
         if (handed != null) run.count("a token is handed to another client");
         for (int count = 1 + chance.below(PIPELINE_MAX); count > 0; count--) {
             List<String> keys = history.keys();
-            String key = chance.oneIn(4) ? keys.getLast() : keys.get(chance.below(3));
+            String key = isNarrow || chance.oneIn(4) ? keys.getLast() : keys.get(chance.below(3));
             boolean isCausal = handed != null || !chance.oneIn(4);
             List<String> words = new ArrayList<>();
             if (handed != null) words.addAll(List.of("AFTER", handed.text()));
@@ -68,7 +84,8 @@ final class SessionClient {
             // A node that does not know a new table takes its keys for those of `default`, whose reads are causal too.
             else if (chance.oneIn(2)) words.addAll(List.of("AT", "causal"));
             if (chance.oneIn(3)) now.write(words, key, isCausal, handed);
-            else now.read(words, chance.oneIn(4) ? List.of(key, "a", "b") : List.of(key), isCausal, handed);
+            else
+                now.read(words, !isNarrow && chance.oneIn(4) ? List.of(key, "a", "b") : List.of(key), isCausal, handed);
             handed = null;
         }
         now.finish();
@@ -93,7 +110,7 @@ final class SessionClient {
         if (line != null && !line.awaited.isEmpty()) return null;
         if (line != null && chance.oneIn(3)) line.close();
         if (line == null) {
-            line = run.fleet().process(run.fleet().any(chance)).map(Line::new).orElse(null);
+            line = run.fleet().process(nodes.get()).map(Line::new).orElse(null);
             if (line != null && token != null) line.resume(token);
         }
         return line;
@@ -163,7 +180,8 @@ final class SessionClient {
                     .toArray(byte[][]::new));
             awaited.add(reply -> {
                 String error = reply instanceof Reply.Error(String text) ? text : "";
-                if (error.startsWith("ERR") && !error.contains("cannot read the data")) run.violate(words + " is answered " + error);
+                if (error.startsWith("ERR") && !error.contains("cannot read the data"))
+                    run.violate(words + " is answered " + error);
                 if (error.startsWith("SESSIONLOST")) {
                     run.count("a session is told of a loss");
                     history.lost();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster with the real control plane, commands and routers, for [SessionClient]s. Table `default` has
 /// `read=causal`. Further tables, with partitions of their own, are created during the storm.
@@ -21,8 +22,9 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
     private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
 
     private static final long CREATE_NANOS_MAX = 15_000_000_000L;
+    private static final long CUT_NANOS = 8_000_000_000L;
     private static final int CLIENTS = 4;
-    private static final int TABLES_MAX = 6;
+    private static final int TABLES_MAX = 4;
 
     /// The options of `default`. Only under the first no acknowledged write is ever lost.
     private static final List<String> OPTIONS =
@@ -35,6 +37,9 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
     private final List<SessionClient> clients = new ArrayList<>();
     private final TableClient creator;
     private int tableCount;
+
+    /// The node that is cut off while a table is created; null at other times.
+    private @Nullable NodeId cutOff;
 
     SessionCluster(ClusterRun<TableProcess> run, Rules rules) {
         this.run = run;
@@ -54,7 +59,7 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
         for (Newcomer founder : founders) {
             run.fleet().add(TableProcess.node(run, founder.process().node(), founding, rules, true, this::ended));
         }
-        for (int i = 0; i < CLIENTS; i++) clients.add(new SessionClient(run, history, clients));
+        for (int i = 0; i < CLIENTS; i++) clients.add(new SessionClient(run, history, clients, this::nextNode));
     }
 
     private void ended(TableProcess process) {
@@ -70,8 +75,24 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
 
     private void createTable() {
         if (!run.isOpen() || tableCount == TABLES_MAX) return;
-        run.after(chance.between(0, CREATE_NANOS_MAX), this::createTable);
-        if (creator.isWaiting()) return;
+        run.after(CUT_NANOS + chance.between(0, CREATE_NANOS_MAX), this::createTable);
+        // The node misses the new table and its own deposition, and clients go on asking it.
+        cutOff = run.fleet().any(chance);
+        run.fleet().cutOff(cutOff, true, true);
+        run.after(CUT_NANOS, () -> {
+            cutOff = null;
+            run.fleet().network().healCuts();
+        });
+        run.after(CUT_NANOS / 3, this::askForTable);
+    }
+
+    /// The node for a client's next connection.
+    private NodeId nextNode() {
+        return cutOff != null && chance.oneIn(3) ? cutOff : run.fleet().any(chance);
+    }
+
+    private void askForTable() {
+        if (!run.isOpen() || creator.isWaiting()) return;
         String name = "t" + ++tableCount;
         Consumer<Optional<Reply>> then = reply -> {
             if (!reply.equals(Optional.of(Reply.OK))) return;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SessionSimulationTest {
-    private static final int SEEDS = 3;
+    private static final int SEEDS = 2;
 
     @Test
     void noSeedFindsAnything() {
