@@ -49,11 +49,6 @@ final class Connection {
 
     private @Nullable Session session;
 
-    /// The answer to the last `SESSION`, and to the one that follows it; null if no reply waits for that.
-    private CompletableFuture<Reply> askedToken = CompletableFuture.completedFuture(Reply.NIL);
-
-    private @Nullable CompletableFuture<Reply> nextToken;
-
     Connection(String address, StatefulRedisConnection<byte[], byte[]> lettuce, Duration timeout) {
         this.address = address;
         this.lettuce = lettuce;
@@ -75,36 +70,16 @@ final class Connection {
 
     /// Sends requests in one piece: no request of another thread comes between them.
     ///
-    /// With a session, a reply counts only with a token that covers it. `SESSION` holds up the requests behind it,
-    /// so only one is under way, and the next one covers all requests that were sent meanwhile.
+    /// With a session, `SESSION` follows them, and their replies count only with its token.
     synchronized List<CompletableFuture<Reply>> send(List<Request> requests) {
         if (session == null) return dispatch(requests);
-        List<CompletableFuture<Reply>> replies;
-        CompletableFuture<Reply> token = nextToken;
-        if (token == null && askedToken.isDone()) {
-            List<Request> all = new ArrayList<>(requests);
-            all.add(SESSION);
-            replies = dispatch(all);
-            token = askedToken = noted(replies.get(requests.size()));
-        } else {
-            replies = dispatch(requests);
-            // Not on the connection's own thread, whose requests could overtake a part of a transaction.
-            if (token == null) {
-                token = nextToken = askedToken
-                        .exceptionally(failure -> Reply.NIL)
-                        .thenComposeAsync(
-                                last -> askToken(), lettuce.getResources().eventExecutorGroup());
-            }
-        }
-        List<CompletableFuture<Reply>> covered = new ArrayList<>(requests.size());
-        for (int i = 0; i < requests.size(); i++) covered.add(replies.get(i).thenCombine(token, Connection::covered));
-        return covered;
-    }
-
-    private synchronized CompletableFuture<Reply> askToken() {
-        nextToken = null;
-        askedToken = noted(dispatch(List.of(SESSION)).get(0));
-        return askedToken;
+        List<Request> all = new ArrayList<>(requests);
+        all.add(SESSION);
+        List<CompletableFuture<Reply>> replies = dispatch(all);
+        CompletableFuture<Reply> token = noted(replies.get(requests.size()));
+        return replies.subList(0, requests.size()).stream()
+                .map(reply -> reply.thenCombine(token, Connection::covered))
+                .toList();
     }
 
     /// Passes a token on to the session. Called before the next request is sent, so tokens keep their order.

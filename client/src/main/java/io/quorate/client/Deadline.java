@@ -1,11 +1,15 @@
 package io.quorate.client;
 
 import java.time.Duration;
+import java.util.List;
 
 /// The time that the attempts of one request have together.
 ///
 /// @param startNanos of [System#nanoTime()]
 record Deadline(long startNanos, Duration length) {
+    /// Pauses between attempts: short while a failover may end. The last one is repeated.
+    private static final List<Integer> PAUSES_MILLIS = List.of(0, 0, 10, 25, 50, 100, 200, 200, 500);
+
     static Deadline after(Duration length) {
         return new Deadline(System.nanoTime(), length);
     }
@@ -25,7 +29,7 @@ record Deadline(long startNanos, Duration length) {
     /// @param attempt 0 for the first one
     /// @return false if there is no time for another attempt, or the thread is interrupted
     boolean pause(int attempt) {
-        Duration pause = Failover.pauseAfter(attempt);
+        Duration pause = Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1)));
         if (left(length).compareTo(pause) <= 0) return false;
         try {
             Failover.pause(pause);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection to the first of several addresses that answers, and to the next one when it breaks. Thread-safe.
 final class Failover implements AutoCloseable {
-    /// Pauses between the attempts of a request. The last one is repeated until the time is over.
+    /// Pauses between the attempts of a read. The last one is repeated until the time is over.
     private static final List<Integer> PAUSES_MILLIS = List.of(0, 50, 200, 500, 1_000);
 
     private final Connector connector;
@@ -97,7 +97,7 @@ final class Failover implements AutoCloseable {
                         && System.nanoTime() - start
                                 > connector.settings().timeout().toNanos();
                 if (!failed.isTransient() || isLate) throw failed;
-                pause(pauseAfter(attempt));
+                pause(Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1))));
             }
         }
     }
@@ -136,11 +136,6 @@ final class Failover implements AutoCloseable {
                 .copy()
                 .orTimeout(connector.settings().timeout().toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((reply, failure) -> connection.close());
-    }
-
-    /// @param attempt 0 for the first one
-    static Duration pauseAfter(int attempt) {
-        return Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1)));
     }
 
     static void pause(Duration time) {
