@@ -54,11 +54,12 @@ class TutorialTest {
             compare(step, printed, new Shown(step.shown(), true));
             return;
         }
-        boolean isTable = step.command().matches("\\./quorate (dev )?status.*");
+        boolean isTable = step.command().matches("\\./quorate ((dev )?status|clocks).*");
+        boolean mayLag = isTable || step.command().contains(" at eventual ");
         var shown = new Shown(step.shown().stream().map(this::here).toList(), isTable);
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         List<String> printed = terminal.type(here(step.command()));
-        while (!shown.matches(printed) && (isTable || isRefusal(printed)) && System.nanoTime() < deadline) {
+        while (!shown.matches(printed) && (mayLag || isRefusal(printed)) && System.nanoTime() < deadline) {
             printed = terminal.type(here(step.command()));
         }
         compare(step, printed, shown);
