@@ -95,9 +95,15 @@ final class CausalRequests {
         ClientSession session = connection.session;
         if (connection.isNode() || session == null) return false;
         if (connection.away.holdUp(target) && awaitsEarlier(connection, again)) return true;
-        if (!target.mayBeStale() || connection.hasAwaitedCopy) return false;
         PartitionLog log = target.partition().log();
-        if (log.epoch() != 0 || log.shownOffset(target.demand()) == Request.NEWEST) return false;
+        if (log.epoch() != 0) {
+            // A deposed leader passes the request on, with the positions of the writes that it still acknowledges.
+            return !connection.held.isEmpty()
+                    && standingOf(log, session.needs(target.number())) == PartitionLog.Standing.BEHIND
+                    && awaitsEarlier(connection, again);
+        }
+        if (!target.mayBeStale() || connection.hasAwaitedCopy) return false;
+        if (log.shownOffset(target.demand()) == Request.NEWEST) return false;
         SessionMark needs = session.needs(target.number());
         if (needs.isOpen() || standingOf(log, needs) != PartitionLog.Standing.BEHIND) return false;
         env.schedule(CATCH_UP_NANOS, pause(connection, () -> {
@@ -121,7 +127,7 @@ final class CausalRequests {
 
     // ---- Attempts ----
 
-    /// The positions that a causal request needs; they are fixed when it first asks.
+    /// The positions that a causal request needs; they are fixed for one attempt.
     static SessionMark needs(Connection connection, Request request) {
         if (request.needs != null) return request.needs;
         int partition = request.target.number();
@@ -141,6 +147,7 @@ final class CausalRequests {
     ///
     /// @return as [PartitionLog#shownOffset]
     long shownOffset(Connection connection, Request request) {
+        if (!connection.isNode()) request.needs = null; // earlier requests may have ended while this one waited
         SessionMark needs = needs(connection, request);
         if (needs.isOpen() && !request.target.mayWrite()) request.target = request.target.confirmed();
         Target target = request.target;

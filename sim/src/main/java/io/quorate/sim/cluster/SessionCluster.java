@@ -7,6 +7,8 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
@@ -36,6 +38,10 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
     private final SessionHistory history;
     private final List<SessionClient> clients = new ArrayList<>();
     private final TableClient creator;
+
+    /// Table `default`.
+    private final Table usual;
+
     private int tableCount;
 
     /// The node that is cut off while a table is created; null at other times.
@@ -47,15 +53,12 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
         government = new Government<>(run.fleet());
         creator = new TableClient(run);
         String options = chance.oneOf(OPTIONS);
+        usual = TableOptions.created("default", List.of(options.split(" ", -1)));
         history = new SessionHistory(run::violate, !options.equals(OPTIONS.getFirst()));
         List<Newcomer> founders = new ArrayList<>();
         int nodeCount = Draws.nodeCount(chance);
         for (long id = 1; id <= nodeCount; id++) founders.add(ControlledProcess.newcomer(new NodeId(id), 1));
-        Change.Formed founding = Founding.formed(
-                chance.between(1, 1L << 60),
-                new Partitioning(2),
-                founders,
-                TableOptions.created("default", List.of(options.split(" ", -1))));
+        Change.Formed founding = Founding.formed(chance.between(1, 1L << 60), new Partitioning(2), founders, usual);
         for (Newcomer founder : founders) {
             run.fleet().add(TableProcess.node(run, founder.process().node(), founding, rules, true, this::ended));
         }
@@ -97,7 +100,8 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
         Consumer<Optional<Reply>> then = reply -> {
             if (!reply.equals(Optional.of(Reply.OK))) return;
             run.count("a table is created while sessions run");
-            history.addKey(name + ":k");
+            // A deposed leader that acknowledges alone may take the new table's keys for its own: docs/sessions.md.
+            if (usual.ack() != Ack.LEADER) history.addKey(name + ":k");
         };
         creator.ask(name, CREATE_NANOS_MAX, then, "TABLE", "CREATE", name, "AS", "causal", "partition=one");
     }
