@@ -36,6 +36,9 @@ final class ClientSession {
     /// Marks that were found to be lost. They are forgotten when the client is told.
     private final SortedMap<Integer, SessionMark> lost = new TreeMap<>();
 
+    /// True once the client was told of a loss.
+    private boolean hasForgotten;
+
     /// The highest [Partitions#tablesIndex()] of the tokens that were merged.
     private long tablesIndex;
 
@@ -105,10 +108,12 @@ final class ClientSession {
     }
 
     /// Learns that a reply leaves.
-    ///
-    /// @param seen newest offset that its request has written or read on this node
-    void told(Reply reply, long seen) {
-        ownOffset = Math.max(ownOffset, seen);
+    void told(Reply reply, Held held) {
+        ownOffset = Math.max(ownOffset, held.seen());
+        Receipt receipt = held.receipt();
+        // A deposed leader may show a position again that was forgotten while this reply waited in line.
+        if (hasForgotten && receipt != null && held.isEarly())
+            saw(held.request().target.number(), receipt, false, null);
         // The error of a split write quotes that of its part.
         if (lost.isEmpty() || !(reply instanceof Reply.Error(String text) && text.contains(LOST))) return;
         // The next read asks the leader, so the session keeps all that has survived.
@@ -121,6 +126,7 @@ final class ClientSession {
         });
         lost.clear();
         merged = null;
+        hasForgotten = true;
     }
 
     /// Learns that a partition's log lacks a position of a mark for good.

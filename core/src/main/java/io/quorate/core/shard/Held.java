@@ -85,6 +85,11 @@ final class Held extends HeldReply {
         return Objects.requireNonNull(connection);
     }
 
+    /// True if this node's log has let the reply go before its position was committed, or may have.
+    boolean isEarly() {
+        return request != null && request.target.demand().isEarly();
+    }
+
     Request request() {
         return Objects.requireNonNull(request);
     }

@@ -91,7 +91,7 @@ final class ReplyGate {
     private Reply noted(Connection connection, Held held, Reply reply) {
         Receipt receipt = held.receipt();
         ClientSession session = connection.session;
-        if (session != null && held.isReleased() && !connection.isNode()) session.told(reply, held.seen());
+        if (session != null && held.isReleased() && !connection.isNode()) session.told(reply, held);
         if (reply instanceof Reply.Error) {
             connection.receipt = null;
             return reply;
