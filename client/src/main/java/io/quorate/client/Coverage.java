@@ -45,7 +45,7 @@ final class Coverage {
                 tables = null; // the next refusal asks again
             }
         } else if (error.startsWith(UNCOVERED)) {
-            remember(write.shape());
+            if (!error.startsWith(UNCOVERED + "its reply is larger")) remember(write.shape());
         } else if (error.startsWith("CROSSSLOT") && write.isDivisible() && !write.isFenced()) {
             // Keys of one slot lie apart only in tables of different placement, and their shape is that of all others.
             if (write.isApart()) remember(write.shape());

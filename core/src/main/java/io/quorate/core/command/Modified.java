@@ -60,6 +60,16 @@ public record Modified(byte[][] arguments, Terms terms) {
         }
     }
 
+    /// The command behind the modifiers of a request, even if their values are wrong; null if there is none.
+    public static @Nullable Command behind(CommandTable commands, byte[][] request) {
+        for (int place = 0; place < request.length; ) {
+            Command command = commands.find(request[place]);
+            if (command == null || !isModifier(command)) return command;
+            place += -command.arity() - 1;
+        }
+        return null;
+    }
+
     /// Removes the modifiers from a request, however many there are.
     ///
     /// @throws Refusal if a modifier is given twice or is invalid

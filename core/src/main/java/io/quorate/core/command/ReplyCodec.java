@@ -31,6 +31,9 @@ public final class ReplyCodec {
     /// More levels than any reply has: scripts answer up to 100.
     private static final int DEPTH_MAX = 128;
 
+    /// The kind of a reply with its length or its number, on average.
+    private static final long ELEMENT_BYTES = 4;
+
     private ReplyCodec() {}
 
     /// @throws IllegalArgumentException if a reply is about a connection, or has more levels than [#decode] takes
@@ -108,6 +111,29 @@ public final class ReplyCodec {
         sink.putByte(kind);
         sink.putVarint(elements.size());
         for (Reply element : elements) encode(element, sink, depth + 1);
+    }
+
+    /// About the size of an encoded reply, without encoding it.
+    public static long bytesOf(Reply reply) {
+        return ELEMENT_BYTES
+                + switch (reply) {
+                    case Reply.Simple(String text) -> text.length();
+                    case Reply.Error(String text) -> text.length();
+                    case Reply.Verbatim(String _, String text) -> text.length();
+                    case Reply.Bulk bulk -> bulk.length();
+                    case Reply.Array(List<Reply> elements) -> bytesOf(elements);
+                    case Reply.Pairs(List<Reply> elements) -> bytesOf(elements);
+                    case Reply.Members(List<Reply> elements) -> bytesOf(elements);
+                    case Reply.Couples(List<Reply> elements) -> bytesOf(elements);
+                    case Reply.ByKey(List<Reply> elements) -> bytesOf(elements);
+                    default -> 0;
+                };
+    }
+
+    private static long bytesOf(List<Reply> elements) {
+        long bytes = 0;
+        for (Reply element : elements) bytes += bytesOf(element);
+        return bytes;
     }
 
     /// @throws MalformedException if the bytes are no reply

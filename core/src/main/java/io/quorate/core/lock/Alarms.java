@@ -10,6 +10,9 @@ import java.util.TreeSet;
 final class Alarms {
     private record Alarm(long dueNanos, RowKey lock) {}
 
+    /// Longest delay of a timer, which cannot be cancelled when an earlier alarm replaces it.
+    private static final long TIMER_NANOS_MAX = 1_000_000_000;
+
     private final LockEnv env;
     private final SortedMap<RowKey, Alarm> byLock = new TreeMap<>();
     private final TreeSet<Alarm> byTime =
@@ -46,7 +49,7 @@ final class Alarms {
 
     private void setTimer() {
         if (byTime.isEmpty() || byTime.first().dueNanos() >= timerDueNanos) return;
-        timerDueNanos = byTime.first().dueNanos();
+        timerDueNanos = Math.min(byTime.first().dueNanos(), env.monotonicNanos() + TIMER_NANOS_MAX);
         long number = ++timerNumber;
         env.schedule(Math.max(0, timerDueNanos - env.monotonicNanos()), () -> {
             if (number == timerNumber) ring();
@@ -56,8 +59,9 @@ final class Alarms {
     private void ring() {
         timerDueNanos = Long.MAX_VALUE;
         long now = env.monotonicNanos();
-        while (!byTime.isEmpty() && byTime.first().dueNanos() <= now) {
+        while (!byTime.isEmpty()) {
             RowKey lock = byTime.first().lock();
+            if (byTime.first().dueNanos() > now && env.waitingCount(lock) > 0) break;
             cancel(lock);
             env.wake(lock);
         }

@@ -38,6 +38,9 @@ public final class OnceToken {
             .syntax("token command [arg [arg ...]]")
             .does(_ -> Reply.error(Errors.wrongArity("once")));
 
+    /// Largest reply that is kept: it is copied several times on its way into the log.
+    public static final int REPLY_BYTES_MAX = 8 << 20;
+
     private static final int ROW_BYTES = 48;
 
     /// The table and the slot of the request's first key. They name the row's partition when a single node's data

@@ -5,6 +5,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Guards;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.lock.Fences;
 import io.quorate.core.once.Fingerprint;
 import io.quorate.core.once.OnceToken;
@@ -75,14 +76,25 @@ final class GuardedRuns {
         }
         if (reply instanceof Reply.Blocked blocked) return token.awaitedWith(blocked);
         if (!isCarriedOut(request.command, isExec, execution, reply) || !rules.hold(Rule.TOKEN_IS_STORED)) return reply;
+        if (ReplyCodec.bytesOf(reply) > OnceToken.REPLY_BYTES_MAX) {
+            throw takenBack(
+                    connection,
+                    request,
+                    execution,
+                    "its reply is larger than " + (OnceToken.REPLY_BYTES_MAX >> 20) + " MiB");
+        }
         try {
             token.keep(reply, keeping.home(), keeping.millis());
         } catch (IllegalArgumentException _) {
-            execution.takeBack();
-            execution.effect(() -> transactionCommands.spoil(connection, request.command));
-            throw OnceToken.uncovered("its reply is about the connection");
+            throw takenBack(connection, request, execution, "its reply is about the connection");
         }
         return reply;
+    }
+
+    private Refusal takenBack(Connection connection, Request request, Execution execution, String why) {
+        execution.takeBack();
+        execution.effect(() -> transactionCommands.spoil(connection, request.command));
+        return OnceToken.uncovered(why);
     }
 
     private Reply fenced(Request request, Execution execution, List<Queue.Entry> parts, Supplier<Reply> command) {
@@ -110,7 +122,7 @@ final class GuardedRuns {
         if (reply instanceof Reply.Continued) return false;
         if (!rules.hold(Rule.REFUSAL_LEAVES_TOKEN)) return true;
         if (reply instanceof Reply.Error) { // a script may write before it fails
-            return !command.is(Command.Flag.WRITE) && !execution.transaction().isReadOnly();
+            return !command.is(Command.Flag.WRITE) && execution.transaction().hasWrittenBesideExpiry();
         }
         boolean isNil = reply instanceof Reply.Null || reply instanceof Reply.NullArray;
         return !isNil || !isExec && !command.is(Command.Flag.BLOCKING);

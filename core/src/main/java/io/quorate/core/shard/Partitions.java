@@ -62,6 +62,11 @@ interface Partitions {
     /// @throws Refusal while that table is being created, moved or dropped
     Table tableOf(byte[] key);
 
+    /// The epoch in which this node leads a partition; 0 on a single node.
+    default long epochOf(int partition) {
+        return 0;
+    }
+
     /// True if the table of a key has no leaders.
     default boolean isLeaderless(byte[] key) {
         return false;

@@ -138,7 +138,7 @@ final class Requests {
             byte[][] whole = request;
             modified = internalErrors.guard(first, () -> admission.modified(connection, whole));
         } catch (Refusal refused) {
-            refuse(connection, first, refused.reply());
+            refuse(connection, Modified.behind(commands, request), refused.reply());
             return;
         }
         begin(connection, modified.arguments(), modified.terms().in(database), partition, epoch);

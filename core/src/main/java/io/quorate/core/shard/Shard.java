@@ -166,7 +166,9 @@ public final class Shard {
             throw new Refusal("MISCONF the file FORMAT cannot be written: nothing was done; the node's log says more");
         };
         var locks = new LockCommands(
-                new ShardLocks(env, keyWaits, elsewhere::epochOf, this::serveKeys, beforeKeptRow), rules);
+                new ShardLocks(
+                        env, keyWaits, number -> home().partitions().epochOf(number), this::serveKeys, beforeKeptRow),
+                rules);
         this.commands = new CommandTable(
                 commands,
                 transactionCommands.commands(),

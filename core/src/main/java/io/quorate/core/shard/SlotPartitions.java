@@ -415,6 +415,11 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public long epochOf(int partition) {
+        return byNumber.getOr(partition, absent).log().epoch();
+    }
+
+    @Override
     public Table tableOf(byte[] key) {
         return map.tableOf(key);
     }

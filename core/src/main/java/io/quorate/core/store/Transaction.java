@@ -23,6 +23,9 @@ public final class Transaction extends RowTransaction {
     private long missCount;
     private long expiredCount;
     private long expiredFieldCount;
+
+    /// The writes that have deleted keys past their deadlines.
+    private long expiryWriteCount;
     private KeyEvents events = KeyEvents.NONE;
     /// Keys whose values must not change, because a command copies them in pieces.
     private Predicate<Key> held = _ -> false;
@@ -311,6 +314,11 @@ public final class Transaction extends RowTransaction {
         if (!isFound && !events.isOff()) changes().missed(key);
     }
 
+    /// True if more was written than the deletion of keys that were found past their deadlines.
+    public boolean hasWrittenBesideExpiry() {
+        return !isReadOnly() && writeCount() > expiryWriteCount;
+    }
+
     /// Number of lookups that found a key.
     public long hitCount() {
         return hitCount;
@@ -345,7 +353,9 @@ public final class Transaction extends RowTransaction {
 
     private void deletePast(Key key, Head head) {
         if (!isWriter || !rules().hold(Rule.EXPIRY_IS_LOGGED)) return;
+        long before = writeCount();
         delete(key, head);
+        expiryWriteCount += writeCount() - before;
         expiredCount++;
         if (!events.isOff()) changes().expired(key);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Table;
@@ -98,6 +99,27 @@ class OnceStoryTest {
                 .containsExactly("OK", "ERR value is not an integer or out of range", "1", "1", "1");
     }
 
+    @Test
+    void aWriteWhoseReplyIsTooLargeToKeepIsNotCarriedOut() {
+        Command verbose = Command.named("verbose")
+                .arity(2)
+                .flags(Command.Flag.WRITE)
+                .keys(KeyRange.one(1, KeyRange.Use.RW))
+                .does(execution -> {
+                    execution.transaction().remove(execution.key(1));
+                    return Reply.bulk(new byte[9 << 20]);
+                });
+        node = Node.serving(Node.CONFIG, verbose);
+        assertThat(ask("SET k v", "ONCE t VERBOSE k", "GET k"))
+                .containsExactly("OK", UNCOVERED + "its reply is larger than 8 MiB", "v");
+    }
+
+    @Test
+    void aWrongTokenBeforeExecEndsTheTransaction() {
+        assertThat(ask("MULTI", "INCR n", "FENCED l nil EXEC", "GET n"))
+                .containsExactly("OK", "QUEUED", "ERR value is not an integer or out of range", "nil");
+    }
+
     /// Stands for a script that increments its key and then fails.
     private Command failing() {
         return Command.named("failing")
@@ -118,6 +140,20 @@ class OnceStoryTest {
         node = Node.serving(Node.CONFIG, failing());
         assertThat(ask("ONCE t FAILING n", "ONCE t FAILING n", "GET n"))
                 .containsExactly("ERR too late", "ERR too late", "1");
+    }
+
+    @Test
+    void anErrorAfterTheDeletionOfAnExpiredKeyDoesNotUseTheTokenUp() {
+        Command demanding = Command.named("demanding")
+                .arity(2)
+                .flags(Command.Flag.MAY_REPLICATE)
+                .keys(KeyRange.one(1, KeyRange.Use.RW))
+                .does(run -> run.transaction().exists(run.key(1)) ? Reply.OK : Reply.error("ERR absent"));
+        node = Node.serving(Node.CONFIG, demanding);
+        ask("SET k v PX 60000");
+        node.env.jumpWall(Duration.ofMinutes(2));
+        assertThat(ask("ONCE t DEMANDING k", "SET k v", "ONCE t DEMANDING k"))
+                .containsExactly("ERR absent", "OK", "OK");
     }
 
     @Test
