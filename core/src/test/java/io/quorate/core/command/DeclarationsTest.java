@@ -102,10 +102,10 @@ class DeclarationsTest {
     @Test
     void reservedCommandsAreNotListed() {
         var table = new CommandTable(DataCommands.all(CommandLimits.of(1)));
-        assertThat(table.find("lock".getBytes(StandardCharsets.US_ASCII))).isNotNull();
+        assertThat(table.find("hotkeys".getBytes(StandardCharsets.US_ASCII))).isNotNull();
         assertThat(table.listed())
                 .extracting(Command::name)
-                .doesNotContain("lock")
+                .doesNotContain("hotkeys")
                 .contains("get");
     }
 
