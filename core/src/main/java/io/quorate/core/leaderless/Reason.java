@@ -33,6 +33,7 @@ enum Reason {
         put(all, ORDER, "ltrim", "rpop", "rpush", "rpushx", "lmove", "lmpop", "rpoplpush");
         put(all, ORDER, "blpop", "brpop", "blmove", "blmpop", "brpoplpush");
         put(all, NEWEST, "bzpopmin", "bzpopmax", "bzmpop");
+        put(all, ORDER, "lock", "renew", "unlock");
         put(
                 all,
                 ORDER,
