@@ -5,7 +5,7 @@
 /// at each later start, [io.quorate.server.cluster.ClusterNode] runs the node: the protocols of
 /// [io.quorate.core.node.Node] and the commands of [io.quorate.core.shard.ClusterShard] on one thread, over the
 /// connections of [io.quorate.server.peer.PeerBridge].
-/// May use `command`, `config`, `core`, `log`, `peer` and `storage`.
+/// May use `command`, `config`, `core`, `log`, `net`, `peer` and `storage`.
 @NullMarked
 package io.quorate.server.cluster;
 

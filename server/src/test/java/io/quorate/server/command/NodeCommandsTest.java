@@ -323,7 +323,7 @@ class NodeCommandsTest {
             assertThat(jedis.commandCount()).isEqualTo(containersAndCommands);
             assertThat(jedis.commandList())
                     .contains("get", "multi", "client|list", "backup")
-                    .doesNotContain("lock");
+                    .doesNotContain("hotkeys");
         }
     }
 
