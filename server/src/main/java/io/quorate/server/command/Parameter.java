@@ -108,7 +108,9 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
     private static <T> Parameter of(Key<T> key) {
         return key.isLive()
                 ? new Parameter(
-                        key.name(), configuration -> configuration.print(key), (base, value) -> base.with(key, value))
+                        key.name(),
+                        configuration -> configuration.print(key),
+                        (base, value) -> base.replacing(key, value))
                 : fixed(key.name(), configuration -> configuration.print(key));
     }
 

@@ -5,8 +5,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A valid value for every key. Immutable.
@@ -20,15 +22,20 @@ public final class Configuration {
     /// Distance of the default port for other nodes from the clients' port.
     public static final int PEER_PORT_DISTANCE = 10_000;
 
-    private static final Configuration DEFAULTS = new Configuration(new IdentityHashMap<>(), null);
+    private static final Configuration DEFAULTS =
+            new Configuration(new IdentityHashMap<>(), new IdentityHashMap<>(), null);
 
     /// Keys that were set. By identity: a key is its one declaration.
     private final IdentityHashMap<Key<?>, Object> changed;
+    /// Values of secret keys that were read from files. They are never written.
+    private final IdentityHashMap<Key<?>, Object> fromFiles;
     /// The settings file; null if there is none.
     private final @Nullable Path file;
 
-    private Configuration(IdentityHashMap<Key<?>, Object> changed, @Nullable Path file) {
+    private Configuration(
+            IdentityHashMap<Key<?>, Object> changed, IdentityHashMap<Key<?>, Object> fromFiles, @Nullable Path file) {
         this.changed = changed;
+        this.fromFiles = fromFiles;
         this.file = file;
     }
 
@@ -37,9 +44,15 @@ public final class Configuration {
         return DEFAULTS;
     }
 
-    /// The value of a key.
+    /// The value of a key. The value of a secret key may come from its file.
     @SuppressWarnings("unchecked") // only `with` writes here, and stores a value of the key's own type
     public <T> T get(Key<T> key) {
+        Object secret = key.isSecret() ? fromFiles.get(key) : null;
+        return secret == null ? given(key) : (T) secret;
+    }
+
+    @SuppressWarnings("unchecked") // as above
+    private <T> T given(Key<T> key) {
         return (T) changed.getOrDefault(key, key.byDefault());
     }
 
@@ -58,16 +71,40 @@ public final class Configuration {
         return key.kind().print(get(key));
     }
 
-    /// A copy with one value changed.
+    /// A copy with one value changed. The file of a secret is read now.
+    ///
+    /// @throws ConfigurationException if the key names the file of a secret, and the file has none
     public <T> Configuration with(Key<T> key, T value) {
         var values = new IdentityHashMap<>(changed);
         values.put(key, value);
-        return new Configuration(values, file);
+        if (!(key.kind() instanceof Kind.SecretFile form)) return new Configuration(values, fromFiles, file);
+        var secrets = new IdentityHashMap<>(fromFiles);
+        String path = key.kind().print(value);
+        if (path.isEmpty()) secrets.remove(form.secret());
+        else secrets.put(form.secret(), SecretFiles.read(key.name(), path));
+        return new Configuration(values, secrets, file);
+    }
+
+    /// As [#with(Key, String)], for `CONFIG SET`: a secret replaces its file, and a file its secret.
+    public Configuration replacing(Key<?> key, String text) {
+        boolean namesNoFile = key.kind() instanceof Kind.SecretFile && text.isEmpty();
+        Key<?> other = namesNoFile ? null : SecretFiles.otherForm(key).orElse(null);
+        return (other == null ? this : with(other, "")).with(key, text);
+    }
+
+    /// A copy with the secrets that their files contain now.
+    ///
+    /// @param files the keys that name the files
+    /// @throws ConfigurationException if a file has no secret
+    public Configuration withSecretsReread(Collection<Key<?>> files) {
+        Configuration result = this;
+        for (Key<?> key : files) result = result.with(key, print(key));
+        return result;
     }
 
     /// A copy that names the file from which settings were read.
     Configuration readFrom(Path settings) {
-        return new Configuration(changed, settings);
+        return new Configuration(changed, fromFiles, settings);
     }
 
     /// True if settings were read from a file.
@@ -76,15 +113,30 @@ public final class Configuration {
     }
 
     /// Writes the values of some keys into the settings file, whose other lines stay. They survive a loss of power when
-    /// this returns.
+    /// this returns. A secret that came from a file is not written.
     ///
     /// @return false if there is no settings file
     /// @throws ConfigurationException if the file has a form in which they cannot be written
     /// @throws IOException if the file cannot be written
     public boolean rewrite(Collection<Key<?>> keys) throws IOException {
         if (file == null) return false;
-        SettingsRewrite.write(file, keys.stream().collect(Collectors.toMap(Key::name, this::print)));
+        Map<String, String> before = SettingsFile.read(file);
+        var settings = new HashMap<String, String>();
+        for (Key<?> key : keys) {
+            // Both forms of a secret change together, or the file would have both or neither.
+            Key<?> other = SecretFiles.otherForm(key).orElse(key);
+            for (Key<?> each : List.of(key, other)) {
+                String value = written(each);
+                boolean isUnusedForm = !other.equals(key) && value.isEmpty() && !before.containsKey(each.name());
+                if (!isUnusedForm) settings.put(each.name(), value);
+            }
+        }
+        SettingsRewrite.write(file, settings);
         return true;
+    }
+
+    private <T> String written(Key<T> key) {
+        return key.kind().print(given(key));
     }
 
     /// A copy with one value changed, read from text.
@@ -98,6 +150,14 @@ public final class Configuration {
     ///
     /// @throws ConfigurationException if they do not
     public Configuration checked() {
+        for (Key<?> key : Keys.all()) {
+            if (key.kind() instanceof Kind.SecretFile form
+                    && fromFiles.containsKey(form.secret())
+                    && !given(form.secret()).isEmpty()) {
+                throw new ConfigurationException(key.name() + ": " + print(key) + " ("
+                        + form.secret().name() + " is set, too; must be only one of the two)");
+            }
+        }
         boolean isOpen = get(Keys.REQUIREPASS).isEmpty() && get(Keys.PROTECTED_MODE);
         if (isOpen && !isLoopback(get(Keys.HOST))) {
             throw new ConfigurationException("host: " + get(Keys.HOST)

@@ -308,7 +308,17 @@ public final class Keys {
 
     /// All keys, in the order of the manual.
     public static List<Key<?>> all() {
-        return List.copyOf(ALL);
+        var all = new ArrayList<>(ALL);
+        // Encryption.
+
+        // Other nodes.
+
+        // Users.
+        all.addAll(UserKeys.all());
+
+        // Abuse and audit.
+
+        return List.copyOf(all);
     }
 
     private static Key<Long> packed(String name, long byDefault, String about) {

@@ -219,6 +219,29 @@ sealed interface Kind<T> {
         }
     }
 
+    /// The name of a file that contains the value of a secret key.
+    record SecretFile(Key<String> secret) implements Kind<String> {
+        @Override
+        public String parse(String text) {
+            return text;
+        }
+
+        @Override
+        public String print(String value) {
+            return value;
+        }
+
+        @Override
+        public String show(String value) {
+            return value.isEmpty() ? "(empty)" : value;
+        }
+
+        @Override
+        public String describe() {
+            return "a file";
+        }
+    }
+
     /// Classes of keyspace events, as letters of Redis in the order in which Redis prints them.
     record EventClasses() implements Kind<String> {
         private static final String ALL = "g$lshzxetd";

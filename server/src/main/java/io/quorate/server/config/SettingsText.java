@@ -43,15 +43,24 @@ final class SettingsText {
     /// @return the text, with `\n` at the end of each line
     /// @throws ConfigurationException if a line would be read differently than it is written
     static String read(String source, byte[] bytes) {
-        Charset charset = charset(bytes);
-        String text = charset.decode(ByteBuffer.wrap(bytes)).toString();
-        if (text.startsWith("\uFEFF")) text = text.substring(1);
-        text = text.replace("\r\n", "\n").replace('\r', '\n');
+        String text = decoded(bytes);
         if (text.indexOf('\0') >= 0) {
             throw new ConfigurationException("config: " + source + " (contains zero bytes; must be a text file)");
         }
-        new SettingsText(source, charset.equals(WINDOWS)).check(text);
+        new SettingsText(source, isGuessed(bytes)).check(text);
         return text;
+    }
+
+    /// The text of a file without a byte order mark, with `\n` at the end of each line.
+    static String decoded(byte[] bytes) {
+        String text = charset(bytes).decode(ByteBuffer.wrap(bytes)).toString();
+        if (text.startsWith("\uFEFF")) text = text.substring(1);
+        return text.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /// True if a file is neither UTF-8 nor UTF-16.
+    static boolean isGuessed(byte[] bytes) {
+        return charset(bytes).equals(WINDOWS);
     }
 
     private static Charset charset(byte[] bytes) {
