@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +48,12 @@ public final class QuorateCluster implements AutoCloseable {
 
     private final Path folder;
     private final List<Ports> ports;
+    private final IntFunction<List<String>> settings;
     /// The running nodes, with null for a stopped one.
     private final List<@Nullable Node> nodes;
 
-    private QuorateCluster(Path folder, List<Ports> ports) {
+    private QuorateCluster(Path folder, List<Ports> ports, IntFunction<List<String>> settings) {
+        this.settings = settings;
         this.folder = folder;
         this.ports = new ArrayList<>(ports);
         nodes = new ArrayList<>(ports.size());
@@ -63,8 +66,16 @@ public final class QuorateCluster implements AutoCloseable {
     /// @param folder for the nodes' data; must be empty, because older data names other ports
     /// @throws StartException if it cannot
     public static QuorateCluster start(int count, Path folder) throws StartException {
+        return start(count, folder, _ -> List.of());
+    }
+
+    /// As [#start(int, Path)], with further settings.
+    ///
+    /// @param settings gives assignments such as `requirepass=secret` for the number of a node, at each of its starts
+    public static QuorateCluster start(int count, Path folder, IntFunction<List<String>> settings)
+            throws StartException {
         if (count < 1) throw new IllegalArgumentException("count: " + count + " (must be at least 1)");
-        var cluster = new QuorateCluster(folder, freePorts(count));
+        var cluster = new QuorateCluster(folder, freePorts(count), settings);
         try {
             for (int node = 0; node < count; node++) cluster.open(node);
             for (int node = 0; node < count; node++) cluster.awaitReady(node);
@@ -154,6 +165,7 @@ public final class QuorateCluster implements AutoCloseable {
         assignments.add("peer-port=" + its.peer());
         assignments.add("admin-port=-1");
         assignments.add("data=" + folder.resolve(name));
+        assignments.addAll(settings.apply(node));
         Configuration configuration = Configuration.defaults();
         for (String assignment : assignments) configuration = Sources.set(configuration, assignment);
         nodes.set(node, Node.start(configuration));
