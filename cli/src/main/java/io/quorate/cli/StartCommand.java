@@ -5,13 +5,18 @@ import io.quorate.server.StartException;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.Ports;
 import io.quorate.server.config.Sources;
+import io.quorate.server.config.TlsKeys;
 import io.quorate.server.log.LogLines;
+import io.quorate.server.tls.Hangup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate start`: runs a node in the foreground until it is stopped.
@@ -27,7 +32,10 @@ final class StartCommand implements Callable<Integer> {
     @Option(names = "--host", paramLabel = "H", description = "Address for clients (default: 127.0.0.1).")
     private @Nullable String host;
 
-    @Option(names = "--port", paramLabel = "P", description = "Port for clients (default: 6379; 0: any free port).")
+    @Option(
+            names = "--port",
+            paramLabel = "P",
+            description = "Port for clients (default: 6379; 0: any free port; -1: none).")
     private @Nullable String port;
 
     @Option(
@@ -75,8 +83,11 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--direct-port",
             paramLabel = "P",
-            description = "Port for cluster clients (default: the port + 1000).")
+            description = "Port for cluster clients (default: the port + 1000; -1: none).")
     private @Nullable String directPort;
+
+    @Mixin
+    private TlsPortOptions tls;
 
     @Option(names = "--data", paramLabel = "DIR", description = "Folder for the data (default: ./data).")
     private @Nullable String data;
@@ -102,8 +113,13 @@ final class StartCommand implements Callable<Integer> {
     public Integer call() throws StartException {
         if (isUntilInputEnds) Lifeline.hold();
         Configuration configuration = configuration();
-        LogLines.install(configuration.get(Keys.HOST) + ":" + configuration.print(Keys.PORT));
+        Key<Long> mainPort = configuration.get(Keys.PORT) == Ports.NONE ? TlsKeys.PORT : Keys.PORT;
+        LogLines.install(configuration.get(Keys.HOST) + ":" + configuration.print(mainPort));
+        var started = new CompletableFuture<Node>();
+        if (!configuration.get(TlsKeys.CERT_FILE).isEmpty())
+            Hangup.onEach(() -> started.join().credentials().reload());
         var node = Node.start(configuration);
+        started.complete(node);
         // A JVM that is ended by a signal exits with 128 plus the signal's number, but a node that was stopped
         // properly must exit with 0. So the shutdown hook ends the process.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
@@ -139,6 +155,7 @@ final class StartCommand implements Callable<Integer> {
         for (Given given : options()) {
             if (given.value() != null) configuration = configuration.with(given.key(), given.value());
         }
+        configuration = tls.addTo(configuration);
         if (unprotected) configuration = configuration.with(Keys.PROTECTED_MODE, false);
         return configuration.checked();
     }

@@ -19,14 +19,15 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.Ports;
 import io.quorate.server.log.NodeLog;
-import io.quorate.server.net.Listener;
 import io.quorate.server.net.Transport;
 import io.quorate.server.peer.PeerBridge;
 import io.quorate.server.peer.PeerConfig;
 import io.quorate.server.peer.PeerFaults;
 import io.quorate.server.peer.PeerLimits;
 import io.quorate.server.peer.PeerListener;
+import io.quorate.server.tls.Credentials;
 import io.quorate.storage.StandingFile;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
@@ -38,8 +39,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The parts of a cluster's node outside its shard: the ports for other nodes and for cluster clients, and the file
-/// that names its cluster. Also used while the node is still joining.
+/// The parts of a cluster's node outside its shard: the port for other nodes, and the file that names its cluster.
+/// Also used while the node is still joining.
 final class ClusterPorts {
     /// Most processors with which the connections to other nodes share the shard's thread.
     private static final int SHARED_PROCESSORS_MAX = 2;
@@ -53,7 +54,6 @@ final class ClusterPorts {
     private final StandingFile file;
     private final Standing standing;
     private final PeerBridge network;
-    private final Listener direct;
     private final Optional<PeerFaults> faults;
     private @Nullable PeerListener listener;
     /// Division of the table `default`, if this node forms the cluster.
@@ -71,7 +71,6 @@ final class ClusterPorts {
             StandingFile file,
             Standing standing,
             PeerBridge network,
-            Listener direct,
             Division division,
             Optional<PeerFaults> faults) {
         this.loop = loop;
@@ -80,7 +79,6 @@ final class ClusterPorts {
         this.file = file;
         this.standing = standing;
         this.network = network;
-        this.direct = direct;
         this.division = division;
         this.faults = faults;
     }
@@ -88,16 +86,16 @@ final class ClusterPorts {
     /// Opens the ports if the node was given other nodes, or if its folder says that it belongs to a cluster; empty
     /// for a single node. Blocks on the disk.
     ///
-    /// @param port the port of plain clients
     /// @param bugs receives exceptions that tasks have thrown: the node must then stop
     static Optional<ClusterPorts> open(
             EventLoop loop,
             Transport transport,
-            Configuration configuration,
-            int port,
+            Ports ports,
+            Credentials credentials,
             Storage storage,
             Consumer<Throwable> bugs)
             throws StartException {
+        Configuration configuration = ports.configuration();
         try {
             Optional<Standing> known = storage.standing().read();
             boolean belongs = known.flatMap(Standing::cluster).isPresent();
@@ -106,35 +104,24 @@ final class ClusterPorts {
                 return Optional.empty();
             }
             refuseDurability(configuration);
-            OwnAddresses addresses = OwnAddresses.of(configuration, port);
+            OwnAddresses addresses = OwnAddresses.of(ports);
             Standing standing = known.orElseGet(
                             () -> Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE))))
                     .startedAgain();
             var newcomer = new Newcomer(standing.process(), description(configuration, addresses));
             storage.standing().write(standing);
             PeerBridge network = network(loop, transport, configuration, addresses, bugs);
-            try {
-                Listener direct = Listener.open(
-                        loop, transport, configuration, addresses.own().direct().port());
-                Optional<PeerFaults> faults =
-                        configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
-                return Optional.of(new ClusterPorts(
-                        loop,
-                        addresses,
-                        newcomer,
-                        storage.standing(),
-                        standing,
-                        network,
-                        direct,
-                        configuration.get(Keys.PARTITION),
-                        faults));
-            } catch (IOException failure) {
-                network.awaitEnd();
-                throw new StartException(
-                        "direct-port: " + addresses.own().direct().port() + " cannot be opened: " + failure.getMessage()
-                                + " (set another with --direct-port)",
-                        failure);
-            }
+            Optional<PeerFaults> faults =
+                    configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
+            return Optional.of(new ClusterPorts(
+                    loop,
+                    addresses,
+                    newcomer,
+                    storage.standing(),
+                    standing,
+                    network,
+                    configuration.get(Keys.PARTITION),
+                    faults));
         } catch (UnusableStoreException unusable) {
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
         } catch (IOException failure) {
@@ -206,11 +193,6 @@ final class ClusterPorts {
                         "this node was started with partition=one, but table default of its cluster has partition=hash:"
                                 + " the option counts when a cluster is formed (TABLE CREATE makes tables with"
                                 + " partition=one)"));
-    }
-
-    /// The port of cluster clients.
-    Listener direct() {
-        return direct;
     }
 
     PeerBridge network() {
@@ -358,7 +340,6 @@ final class ClusterPorts {
     /// On the shard's thread.
     void close() {
         stopGathering();
-        direct.close();
         network.close();
         NodeLog.info("cluster.left");
     }

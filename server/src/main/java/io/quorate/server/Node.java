@@ -5,7 +5,6 @@ import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.control.Standing;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.admin.AdminServer;
 import io.quorate.server.admin.Exposition;
@@ -15,20 +14,21 @@ import io.quorate.server.cluster.ClusterView;
 import io.quorate.server.command.EarlyCommands;
 import io.quorate.server.command.Facts;
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.config.Ports;
 import io.quorate.server.log.NodeLog;
-import io.quorate.server.net.Listener;
 import io.quorate.server.net.Transport;
 import io.quorate.server.net.WallClock;
+import io.quorate.server.tls.Credentials;
+import io.quorate.server.tls.Handshakes;
 import io.quorate.storage.NativeFolder;
 import io.quorate.storage.StoreEstimates;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -71,11 +71,12 @@ public final class Node {
 
     private final EventLoopGroup group;
     private final EventLoop loop;
+    private final Credentials credentials;
     private final AtomicReference<State> state = new AtomicReference<>(State.STARTING);
     private final CountDownLatch served = new CountDownLatch(1);
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
 
-    private @Nullable Listener listener;
+    private @Nullable ClientPorts clientPorts;
     private volatile @Nullable Storage storage;
     private @Nullable ClusterPorts cluster;
     private @Nullable Watch watch;
@@ -83,7 +84,8 @@ public final class Node {
     private @Nullable AdminServer admin;
     private volatile int status;
 
-    private Node(Transport transport) {
+    private Node(Transport transport, Credentials credentials) {
+        this.credentials = credentials;
         group = transport.newGroup("shard");
         loop = group.next();
     }
@@ -95,9 +97,10 @@ public final class Node {
         Configuration checked = MemoryPlan.ofThisProcess()
                 .fit(OpenFiles.ofThisProcess().fit(configuration))
                 .checked();
+        Credentials credentials = readCredentials(checked);
         chooseNativeFolder(checked);
         var transport = Transport.best();
-        var node = new Node(transport);
+        var node = new Node(transport, credentials);
         boolean isOpen = false;
         try {
             node.open(checked, transport);
@@ -110,6 +113,14 @@ public final class Node {
             }
         }
         return node;
+    }
+
+    private static Credentials readCredentials(Configuration configuration) throws StartException {
+        try {
+            return Credentials.of(configuration);
+        } catch (ConfigurationException wrong) {
+            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        }
     }
 
     private static void chooseNativeFolder(Configuration configuration) throws StartException {
@@ -125,17 +136,22 @@ public final class Node {
 
     private void open(Configuration configuration, Transport transport) throws StartException {
         long began = System.nanoTime();
-        Listener port = listen(configuration, transport);
-        listener = port;
+        var handshakes = new Handshakes(credentials);
+        var listening = new ClientPorts(loop, transport, configuration, handshakes);
+        clientPorts = listening;
+        Ports numbers = listening.numbers();
         Storage data = Storage.open(configuration, this::onShard);
         storage = data;
         var watching = new Watch(data.folder(), () -> hostConfiguration(configuration), this::estimates);
         watch = watching;
         watching.start();
-        var facts = new NodeFacts(watching, transport.name(), port.port());
-        cluster = ClusterPorts.open(loop, transport, configuration, port.port(), data, this::bug)
+        credentials.logAlarms();
+        watching.also(credentials::logAlarms);
+        var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes);
+        cluster = ClusterPorts.open(loop, transport, numbers, credentials, data, this::bug)
                 .orElse(null);
-        admin = openAdmin(configuration, port.port());
+        if (cluster != null) listening.openDirect();
+        admin = openAdmin(configuration, numbers);
         onLoop(() -> run(configuration, data, facts, watching, began));
         // A node of a cluster may wait long for the others; its log says so.
         if (cluster == null) awaitServing();
@@ -153,7 +169,7 @@ public final class Node {
                     began);
             return;
         }
-        loop.schedule(() -> greet(configuration, ports, facts), GREETING_MILLIS, TimeUnit.MILLISECONDS);
+        loop.schedule(() -> greet(configuration, facts), GREETING_MILLIS, TimeUnit.MILLISECONDS);
         new ClusterEntry(
                         ports,
                         data,
@@ -172,11 +188,10 @@ public final class Node {
 
     /// Answers clients while the node waits for other nodes, which may take for ever. Most starts are quicker, and
     /// their clients wait.
-    private void greet(Configuration configuration, ClusterPorts ports, Facts facts) {
-        if (listener == null || state.get() != State.STARTING) return;
+    private void greet(Configuration configuration, Facts facts) {
+        if (clientPorts == null || state.get() != State.STARTING) return;
         var answers = new EarlyCommands(configuration, facts, this::whatIsWaitedFor, this::stop);
-        listener.greet(answers);
-        ports.direct().greet(answers);
+        clientPorts.greet(answers);
     }
 
     private Optional<StoreEstimates> estimates() {
@@ -252,18 +267,17 @@ public final class Node {
                 this::stop);
         host = shardHost;
         shardHost.start(() -> {
-            if (listener != null) listener.accept(shardHost.clients(), shardHost.shard(), Connection.Kind.PLAIN);
-            if (cluster != null) {
-                cluster.direct().accept(shardHost.clients(), shardHost.shard(), Connection.Kind.DIRECT);
-            }
+            if (clientPorts != null) clientPorts.accept(shardHost.clients(), shardHost.shard());
             if (cluster != null) cluster.compareDivision();
             state.compareAndSet(State.STARTING, State.SERVING);
             NodeLog.info(
                     "node.ready",
                     "port",
-                    port(),
+                    port() == Ports.NONE ? "none" : port(),
                     "admin-port",
                     adminPort().map(Object::toString).orElse("none"),
+                    "tls-port",
+                    tlsPort() == Ports.NONE ? "none" : tlsPort(),
                     "data",
                     data.folder(),
                     "durability",
@@ -281,39 +295,9 @@ public final class Node {
         fail("bug: " + thrown);
     }
 
-    private Listener listen(Configuration configuration, Transport transport) throws StartException {
-        try {
-            return Listener.open(loop, transport, configuration, configuration.count(Keys.PORT));
-        } catch (IOException failure) {
-            if (!isOfThisMachine(configuration.get(Keys.HOST))) {
-                throw new StartException(
-                        "host: " + configuration.get(Keys.HOST)
-                                + " is not an address of this machine (set one that is, or"
-                                + " 0.0.0.0 for all of them; --advertise sets the address that others use)",
-                        failure);
-            }
-            throw new StartException(
-                    "port: " + configuration.get(Keys.PORT) + " on " + configuration.get(Keys.HOST)
-                            + " cannot be opened: " + failure.getMessage() + " (set another with --port)",
-                    failure);
-        }
-    }
-
-    private static boolean isOfThisMachine(String host) throws StartException {
-        try {
-            InetAddress address = InetAddress.getByName(host);
-            return address.isLoopbackAddress()
-                    || address.isAnyLocalAddress()
-                    || NetworkInterface.getByInetAddress(address) != null;
-        } catch (IOException unknown) {
-            throw new StartException("host: " + host + " (unknown host; must be an address of this machine)", unknown);
-        }
-    }
-
-    private @Nullable AdminServer openAdmin(Configuration configuration, int port) throws StartException {
-        long wanted = configuration.get(Keys.ADMIN_PORT);
-        if (wanted < 0) return null;
-        int adminPort = (int) (wanted > 0 ? wanted : port + Configuration.ADMIN_PORT_DISTANCE);
+    private @Nullable AdminServer openAdmin(Configuration configuration, Ports numbers) throws StartException {
+        int adminPort = numbers.admin();
+        if (adminPort == Ports.NONE) return null;
         try {
             return AdminServer.open(new InetSocketAddress(configuration.get(Keys.HOST), adminPort), new Source());
         } catch (IOException | IllegalArgumentException failure) {
@@ -336,9 +320,19 @@ public final class Node {
         }
     }
 
-    /// The port of plain clients.
+    /// The port of plain clients; -1 if it is switched off.
     public int port() {
-        return listener == null ? 0 : listener.port();
+        return clientPorts == null ? 0 : clientPorts.numbers().plain();
+    }
+
+    /// The port of clients with TLS; -1 if it is switched off.
+    public int tlsPort() {
+        return clientPorts == null ? 0 : clientPorts.numbers().tls();
+    }
+
+    /// The node's key, certificates and authorities.
+    public Credentials credentials() {
+        return credentials;
     }
 
     /// The port for operators; empty if it is switched off.
@@ -379,6 +373,7 @@ public final class Node {
     private void finish() {
         ShardHost shardHost = host;
         if (shardHost == null) {
+            if (clientPorts != null) clientPorts.close();
             if (cluster != null) cluster.close();
             closeElsewhere();
             return;
@@ -406,8 +401,7 @@ public final class Node {
     }
 
     private void stopTaking(ShardHost shardHost) {
-        if (listener != null) listener.close();
-        if (cluster != null) cluster.direct().close();
+        if (clientPorts != null) clientPorts.close();
         shardHost.clients().stopReading();
     }
 
@@ -425,7 +419,7 @@ public final class Node {
         NodeLog.error("node.failed", "why", why);
         served.countDown();
         if (state.getAndSet(State.STOPPING) == State.STOPPING) return;
-        if (listener != null) listener.close();
+        if (clientPorts != null) clientPorts.close();
         if (host != null) sayFarewell(host);
         else closeElsewhere();
     }

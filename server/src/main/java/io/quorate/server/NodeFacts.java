@@ -2,6 +2,9 @@ package io.quorate.server;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.quorate.server.command.Facts;
+import io.quorate.server.config.Ports;
+import io.quorate.server.tls.Credentials;
+import io.quorate.server.tls.Handshakes;
 import io.quorate.storage.StoreEstimates;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -17,16 +20,20 @@ final class NodeFacts implements Facts {
 
     private final Watch watch;
     private final String transport;
-    private final int port;
+    private final Ports ports;
+    private final Credentials credentials;
+    private final Handshakes handshakes;
     private final long startedMillis = System.currentTimeMillis();
     private final String runId;
 
     private volatile Supplier<List<String>> more = List::of;
 
-    NodeFacts(Watch watch, String transport, int port) {
+    NodeFacts(Watch watch, String transport, Ports ports, Credentials credentials, Handshakes handshakes) {
         this.watch = watch;
         this.transport = transport;
-        this.port = port;
+        this.ports = ports;
+        this.credentials = credentials;
+        this.handshakes = handshakes;
         byte[] id = new byte[RUN_ID_BYTES];
         new SecureRandom().nextBytes(id);
         runId = HexFormat.of().formatHex(id);
@@ -50,7 +57,22 @@ final class NodeFacts implements Facts {
 
     @Override
     public int port() {
-        return port;
+        return Math.max(0, ports.plain());
+    }
+
+    @Override
+    public int tlsPort() {
+        return Math.max(0, ports.tls());
+    }
+
+    @Override
+    public Credentials credentials() {
+        return credentials;
+    }
+
+    @Override
+    public long failedHandshakeCount() {
+        return handshakes.failedCount();
     }
 
     @Override
@@ -120,6 +142,7 @@ final class NodeFacts implements Facts {
     public List<String> alarms() {
         List<String> all = new ArrayList<>(watch.alarms());
         all.addAll(more.get());
+        all.addAll(credentials.alarms());
         return List.copyOf(all);
     }
 }

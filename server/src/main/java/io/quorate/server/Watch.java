@@ -44,6 +44,11 @@ final class Watch implements AutoCloseable {
         thread.scheduleWithFixedDelay(shrinker::look, 1, 1, TimeUnit.SECONDS);
     }
 
+    /// Runs one more check once a second.
+    void also(Runnable check) {
+        thread.scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
+    }
+
     /// The figures, at most a second old. Any thread may call.
     Vitals vitals() {
         return vitals;

@@ -19,6 +19,11 @@ public interface Leaders {
     /// Address, as `host:port`, at which clients with a map of the cluster reach a process's node; empty if unknown.
     Optional<String> directAddress(ProcessId process);
 
+    /// As [#directAddress], for clients with TLS.
+    default Optional<String> tlsDirectAddress(ProcessId process) {
+        return Optional.empty();
+    }
+
     /// True if a process is known to have ended, because its node runs a newer one.
     default boolean hasEnded(ProcessId process) {
         return false;

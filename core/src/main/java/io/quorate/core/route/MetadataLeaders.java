@@ -69,11 +69,21 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
 
     @Override
     public Optional<String> directAddress(ProcessId process) {
+        return address(process, false);
+    }
+
+    @Override
+    public Optional<String> tlsDirectAddress(ProcessId process) {
+        return address(process, true);
+    }
+
+    private Optional<String> address(ProcessId process, boolean isTls) {
         return metadata.get()
                 .members()
                 .find(process.node())
                 .flatMap(member -> Addresses.of(member.description()))
-                .map(addresses -> addresses.direct().toString());
+                .flatMap(addresses -> addresses.forClusterClients(isTls))
+                .map(Addresses.Endpoint::toString);
     }
 
     @Override

@@ -101,10 +101,11 @@ public final class Router implements Elsewhere, Passenger {
     }
 
     @Override
-    public Optional<String> addressOfLeader(int partition) {
+    public Optional<String> addressOfLeader(int partition, boolean isTls) {
         return leaders.of(partition)
                 .filter(leads -> !leads.process().equals(self))
-                .flatMap(leads -> leaders.directAddress(leads.process()));
+                .flatMap(leads ->
+                        isTls ? leaders.tlsDirectAddress(leads.process()) : leaders.directAddress(leads.process()));
     }
 
     @Override

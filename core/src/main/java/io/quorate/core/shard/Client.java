@@ -32,6 +32,11 @@ public interface Client {
         return true;
     }
 
+    /// True if the client has come with TLS, and so is to be sent to the TLS ports of other nodes.
+    default boolean isTls() {
+        return false;
+    }
+
     /// The node that forwards the client's requests; empty for a client of this node.
     default Optional<NodeId> node() {
         return Optional.empty();

@@ -12,7 +12,7 @@ public interface Elsewhere {
         }
 
         @Override
-        public Optional<String> addressOfLeader(int partition) {
+        public Optional<String> addressOfLeader(int partition, boolean isTls) {
             return Optional.empty();
         }
     };
@@ -25,6 +25,9 @@ public interface Elsewhere {
         return 0;
     }
 
-    /// The leader of a partition as `host:port`, for clients that keep a map of the cluster; empty if unknown.
-    Optional<String> addressOfLeader(int partition);
+    /// The leader of a partition as `host:port`, for clients that keep a map of the cluster; empty if unknown,
+    /// or if the leader has no port for them.
+    ///
+    /// @param isTls whether the client speaks TLS
+    Optional<String> addressOfLeader(int partition, boolean isTls);
 }

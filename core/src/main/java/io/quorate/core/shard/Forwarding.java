@@ -9,6 +9,7 @@ import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Forwards requests whose partitions another node leads, or tells their clients which node leads.
@@ -67,7 +68,7 @@ final class Forwarding {
                 // A client's map shows only the leaders of `default`. If redirected for another table, the
                 // client would send its request here again for ever.
                 boolean isOnMap = partitions.isOnMap(request.target.number()) && !BulkTargets.hasToken(request.command);
-                yield isOnMap ? known(moved(request, refusal)) : forward(connection, request, refusal);
+                yield isOnMap ? known(moved(connection, request, refusal)) : forward(connection, request, refusal);
             }
             case REMOTE -> refuse(connection, request, refusal);
         };
@@ -99,13 +100,17 @@ final class Forwarding {
     }
 
     /// Redirects a client that keeps a map of the cluster, if the leader is known.
-    private Reply moved(Request request, Reply refusal) {
+    private Reply moved(Connection connection, Request request, Reply refusal) {
         List<byte[]> keys = request.command.keysOf(request.arguments);
         if (keys.isEmpty()) return refusal; // a transaction: its commands were redirected when they were queued
-        return elsewhere
-                .addressOfLeader(request.target.number())
-                .map(address -> Reply.error("MOVED " + HashSlot.of(keys.getFirst()) + " " + address))
-                .orElse(refusal);
+        int partition = request.target.number();
+        int slot = HashSlot.of(keys.getFirst());
+        boolean isTls = connection.client().isTls();
+        Optional<String> address = elsewhere.addressOfLeader(partition, isTls);
+        if (address.isPresent()) return Reply.error("MOVED " + slot + " " + address.get());
+        if (elsewhere.addressOfLeader(partition, !isTls).isEmpty()) return refusal;
+        return Reply.error("CLUSTERDOWN the leader of slot " + slot + " has no " + (isTls ? "tls-" : "")
+                + "direct-port: nothing was done");
     }
 
     /// True if another node may carry out a request that this one refuses: the client is not told to go there.

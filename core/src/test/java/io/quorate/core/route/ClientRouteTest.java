@@ -530,7 +530,7 @@ class ClientRouteTest {
     void theAddressOfALeaderIsToldUnlessItIsThisProcess() {
         hand.lead(B, 1, 1);
         assertThat(List.of(A, B, 3))
-                .map(partition -> hand.router.addressOfLeader(partition).orElse("none"))
+                .map(partition -> hand.router.addressOfLeader(partition, false).orElse("none"))
                 .containsExactly("host2:6379", "none", "none");
     }
 }

@@ -66,6 +66,16 @@ public final class Exposition {
         gauge("quorate_resident_memory_bytes", "Resident memory of the process.", facts.residentBytes());
         gauge("quorate_disk_free_bytes", "Free space on the data's disk.", facts.diskFreeBytes());
         gauge("quorate_alarms", "Alarms for the operator.", facts.alarms().size());
+        facts.credentials().expiry().ifPresent(expiry -> {
+            gauge(
+                    "quorate_tls_certificate_expiry_time_seconds",
+                    "End of the first certificate that the node depends on, in seconds since 1970.",
+                    expiry.getEpochSecond());
+            counter(
+                    "quorate_tls_failed_handshakes",
+                    "Connections of clients that were refused because of TLS.",
+                    facts.failedHandshakeCount());
+        });
         counter(
                 "quorate_processor_seconds",
                 "Processor time of the process.",

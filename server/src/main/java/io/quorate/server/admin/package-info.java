@@ -2,7 +2,7 @@
 ///
 /// Begin at [AdminServer]; [Exposition] turns a node's figures into Prometheus's text. Requests are answered on
 /// virtual threads; the shard's thread is asked for its own state, and may take 2 s. Used by the node.
-/// May use `cluster`, `command`, `core`, `log`, `net`, `stats` and `storage`.
+/// May use `cluster`, `command`, `core`, `log`, `net`, `stats`, `storage` and `tls`.
 @NullMarked
 package io.quorate.server.admin;
 

@@ -12,6 +12,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /// A blocking connection to a server that speaks the Redis protocol.
@@ -54,20 +57,41 @@ public final class RespClient implements AutoCloseable {
         this(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), answerMillis);
     }
 
+    /// Connects without TLS.
+    ///
     /// @param answerMillis longest wait for the connection and for a reply
     /// @throws IOException if the server cannot be reached
     public RespClient(InetSocketAddress server, int answerMillis) throws IOException {
+        this(server, answerMillis, null);
+    }
+
+    /// @param answerMillis longest wait for the connection and for a reply
+    /// @param tls null for a connection without TLS; else the server's certificate must name the host of `server`
+    /// @throws IOException if the server cannot be reached, or the handshake fails
+    public RespClient(InetSocketAddress server, int answerMillis, @Nullable SSLContext tls) throws IOException {
         this.server = server.getHostString() + ":" + server.getPort();
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(answerMillis);
             socket.connect(server, answerMillis);
-            in = new BufferedInputStream(socket.getInputStream());
-            out = new BufferedOutputStream(socket.getOutputStream(), PIECE_LENGTH);
+            Socket used = tls == null ? socket : secure(socket, server, tls);
+            in = new BufferedInputStream(used.getInputStream());
+            out = new BufferedOutputStream(used.getOutputStream(), PIECE_LENGTH);
         } catch (IOException failure) {
             socket.close();
             throw failure;
         }
+    }
+
+    /// TLS over a socket. [#close] closes the socket below, which never waits for the server.
+    private static Socket secure(Socket plain, InetSocketAddress server, SSLContext tls) throws IOException {
+        var secured =
+                (SSLSocket) tls.getSocketFactory().createSocket(plain, server.getHostString(), server.getPort(), true);
+        SSLParameters parameters = secured.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        secured.setSSLParameters(parameters);
+        secured.startHandshake();
+        return secured;
     }
 
     /// Sends a request and waits for its reply: a text, a number, a list, null, or [Refused].

@@ -78,8 +78,12 @@ public final class ClusterView {
         its.put("zone", member.description().zone());
         its.put("state", member.state().name().toLowerCase(Locale.ROOT));
         Addresses.of(member.description()).ifPresent(addresses -> {
-            its.put("plain", addresses.plain().toString());
-            its.put("direct", addresses.direct().toString());
+            its.put("plain", addresses.forClients(false).map(Object::toString).orElse(""));
+            its.put(
+                    "direct",
+                    addresses.forClusterClients(false).map(Object::toString).orElse(""));
+            addresses.tls().ifPresent(tls -> its.put("tls", tls.toString()));
+            addresses.tlsDirect().ifPresent(tls -> its.put("tls-direct", tls.toString()));
             its.put("peer", addresses.peer().toString());
         });
         if (member.id().equals(self)) its.put("sight", ITSELF);

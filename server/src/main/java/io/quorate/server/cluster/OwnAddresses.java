@@ -5,6 +5,7 @@ import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.Ports;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -18,41 +19,28 @@ import java.util.Optional;
 /// @param own addresses of this node's ports
 /// @param list peer addresses of the nodes that are to form the cluster; empty if not set
 public record OwnAddresses(Addresses own, List<Endpoint> list) {
-    private static final int PORT_MAX = 65_535;
-
     public OwnAddresses {
         list = List.copyOf(list);
     }
 
     /// Reads the addresses from the configuration. May block on name lookups.
     ///
-    /// @param port the port of plain clients
     /// @throws ConfigurationException if the settings contradict each other
-    public static OwnAddresses of(Configuration configuration, int port) {
-        int peerPort = portOf(
-                configuration,
-                Keys.PEER_PORT.name(),
-                configuration.get(Keys.PEER_PORT),
-                port + Configuration.PEER_PORT_DISTANCE);
-        int directPort = portOf(
-                configuration,
-                Keys.DIRECT_PORT.name(),
-                configuration.get(Keys.DIRECT_PORT),
-                port + Configuration.DIRECT_PORT_DISTANCE);
-        List<Endpoint> list = list(configuration.get(Keys.JOIN), peerPort);
-        String host = host(configuration, list, peerPort);
-        var own = new Addresses(new Endpoint(host, peerPort), new Endpoint(host, port), new Endpoint(host, directPort));
+    public static OwnAddresses of(Ports ports) {
+        int peerPort = ports.peer();
+        List<Endpoint> list = list(ports.configuration().get(Keys.JOIN), peerPort);
+        String host = host(ports.configuration(), list, peerPort);
+        Addresses own = Addresses.ofOpen(
+                new Endpoint(host, peerPort),
+                endpoint(host, ports.plain()),
+                endpoint(host, ports.direct()),
+                endpoint(host, ports.tls()),
+                endpoint(host, ports.tlsDirect()));
         return new OwnAddresses(own, list);
     }
 
-    private static int portOf(Configuration configuration, String key, long given, int byDefault) {
-        if (given > 0) return (int) given;
-        if (byDefault > PORT_MAX) {
-            throw new ConfigurationException(
-                    key + ": 0 (means " + byDefault + ", above the highest port, 65535, because port is "
-                            + configuration.get(Keys.PORT) + "; set a port)");
-        }
-        return byDefault;
+    private static Optional<Endpoint> endpoint(String host, int port) {
+        return port == Ports.NONE ? Optional.empty() : Optional.of(new Endpoint(host, port));
     }
 
     private static List<Endpoint> list(String join, int peerPort) {

@@ -11,6 +11,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyWalk;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.Connection;
@@ -22,13 +23,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// `CLUSTER`, from which cluster clients build their slot maps, and the related commands of a connection.
 ///
-/// Addresses are those of the direct ports. Each node leads some slots and has replicas of others, which the roles of
+/// Addresses are those of the direct ports, with TLS for a client that has come with TLS. A node without such a port is
+/// of no use to that client, and its slots are missing from the client's map.
+///
+/// Each node leads some slots and has replicas of others, which the roles of
 /// Redis Cluster cannot express. So every node is reported as a master and none as a replica, and no client mistakes
 /// a leader for a replica. After `READONLY` a client wants to read from replicas: `CLUSTER SLOTS`, in which a node
 /// may have both roles, then lists them.
@@ -201,14 +206,18 @@ final class ClusterCommands {
 
     private Reply slots(Topology topology, Execution execution) {
         boolean withCopies = ((Connection) execution.caller()).readsCopies();
+        boolean isTls = isTls(execution);
         List<Reply> all = new ArrayList<>();
         for (Run run : withCopies ? leadersFirst(topology.runsWithCopies()) : topology.runs()) {
-            if (topology.place(run.leader()).isEmpty()) continue;
+            Optional<Reply> leader = topology.place(run.leader()).flatMap(place -> node(place, isTls));
+            if (leader.isEmpty()) continue;
             List<Reply> entry = new ArrayList<>();
             entry.add(Reply.integer(run.first()));
             entry.add(Reply.integer(run.last()));
-            topology.place(run.leader()).ifPresent(place -> entry.add(node(place)));
-            for (NodeId copy : run.copies()) topology.place(copy).ifPresent(place -> entry.add(node(place)));
+            entry.add(leader.get());
+            for (NodeId copy : run.copies()) {
+                topology.place(copy).flatMap(place -> node(place, isTls)).ifPresent(entry::add);
+            }
             all.add(Reply.array(entry));
         }
         return Reply.array(all);
@@ -225,12 +234,18 @@ final class ClusterCommands {
         return ordered;
     }
 
-    private static Reply node(Place place) {
-        return Reply.array(List.of(
-                Reply.bulk(place.addresses().direct().host()),
-                Reply.integer(place.addresses().direct().port()),
-                Reply.bulk(place.id()),
-                Reply.EMPTY_ARRAY));
+    private static boolean isTls(Execution execution) {
+        return ((Connection) execution.caller()).client().isTls();
+    }
+
+    private static Optional<Reply> node(Place place, boolean isTls) {
+        return place.addresses()
+                .forClusterClients(isTls)
+                .map(direct -> Reply.array(List.of(
+                        Reply.bulk(direct.host()),
+                        Reply.integer(direct.port()),
+                        Reply.bulk(place.id()),
+                        Reply.EMPTY_ARRAY)));
     }
 
     private Reply shards(Topology topology, Execution execution) {
@@ -243,11 +258,14 @@ final class ClusterCommands {
                 slots.add(Reply.integer(run.last()));
             }
             String address = place.addresses().direct().host();
-            Reply node = new Reply.Pairs(List.of(
-                    Reply.bulk("id"),
-                    Reply.bulk(place.id()),
-                    Reply.bulk("port"),
-                    Reply.integer(place.addresses().direct().port()),
+            List<Reply> fields = new ArrayList<>(List.of(Reply.bulk("id"), Reply.bulk(place.id())));
+            for (boolean isTls : new boolean[] {false, true}) {
+                place.addresses()
+                        .forClusterClients(isTls)
+                        .ifPresent(direct -> fields.addAll(
+                                List.of(Reply.bulk(isTls ? "tls-port" : "port"), Reply.integer(direct.port()))));
+            }
+            fields.addAll(List.of(
                     Reply.bulk("ip"),
                     Reply.bulk(address),
                     Reply.bulk("endpoint"),
@@ -258,6 +276,7 @@ final class ClusterCommands {
                     Reply.ZERO,
                     Reply.bulk("health"),
                     Reply.bulk(topology.suspects(place) ? "fail" : "online")));
+            Reply node = new Reply.Pairs(fields);
             all.add(new Reply.Pairs(
                     List.of(Reply.bulk("slots"), Reply.array(slots), Reply.bulk("nodes"), Reply.array(List.of(node)))));
         }
@@ -267,17 +286,18 @@ final class ClusterCommands {
     private Reply nodes(Topology topology, Execution execution) {
         var lines = new StringBuilder();
         for (Place place : topology.places()) {
-            var direct = place.addresses().direct();
+            Optional<Endpoint> direct = place.addresses().forClusterClients(isTls(execution));
             boolean isSuspect = topology.suspects(place);
             lines.append(place.id())
                     .append(' ')
-                    .append(direct.host())
+                    .append(place.addresses().direct().host())
                     .append(':')
-                    .append(direct.port())
+                    .append(direct.map(Endpoint::port).orElse(0))
                     .append('@')
                     .append(place.addresses().peer().port())
                     .append(place.is(topology.self()) ? " myself,master" : " master")
                     .append(isSuspect ? ",fail?" : "")
+                    .append(direct.isEmpty() ? ",noaddr" : "")
                     .append(" - 0 0 ")
                     .append(topology.epoch())
                     .append(isSuspect ? " disconnected" : " connected");

@@ -129,7 +129,9 @@ final class ConfigCommands {
             }
         }
         Configuration result = changed;
+        Runnable useTls = readTls(result, values.keySet());
         execution.effect(() -> {
+            useTls.run();
             Configuration before = host.configuration();
             for (Key<?> key : Keys.all()) if (!before.get(key).equals(result.get(key))) changedKeys.add(key);
             host.configure(result);
@@ -142,6 +144,19 @@ final class ConfigCommands {
         });
         boolean setsEvents = values.containsKey(Keys.KEYSPACE_EVENTS.name());
         return setsEvents ? setEvents(execution, result.get(Keys.KEYSPACE_EVENTS)) : Reply.OK;
+    }
+
+    /// Reads the files of TLS once all values are known: a certificate and its key change together.
+    private Runnable readTls(Configuration changed, Set<String> names) {
+        try {
+            return host.facts().credentials().prepare(changed, names);
+        } catch (ConfigurationException wrong) {
+            String name = names.stream()
+                    .filter(each -> each.startsWith("tls-"))
+                    .findFirst()
+                    .orElseThrow();
+            throw failed(name, "Unable to update TLS configuration: " + wrong.getMessage());
+        }
     }
 
     /// In a cluster the reply waits for the other nodes, so that the value outlasts this node. `EXEC` cannot wait.

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.server.tls.Credentials;
 import java.util.List;
 
 /// Facts about a node's process, memory and disk.
@@ -13,7 +14,17 @@ public interface Facts {
     /// Mechanism that watches the sockets: `epoll` or `nio`.
     String transport();
 
+    /// The port for clients without TLS; 0 if there is none, as Redis reports it.
     int port();
+
+    /// The port for clients with TLS; 0 if there is none.
+    int tlsPort();
+
+    /// The node's key, certificates and authorities.
+    Credentials credentials();
+
+    /// Number of connections of clients that were refused because of TLS.
+    long failedHandshakeCount();
 
     long processId();
 

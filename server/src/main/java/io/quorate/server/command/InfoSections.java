@@ -86,6 +86,7 @@ final class InfoSections {
         lines.add("process_id", facts.processId());
         lines.add("run_id", facts.runId());
         lines.add("tcp_port", facts.port());
+        if (facts.tlsPort() > 0) lines.add("tls_port", facts.tlsPort());
         lines.add("server_time_usec", TimeUnit.MILLISECONDS.toMicros(now));
         lines.add("uptime_in_seconds", uptimeSeconds);
         lines.add("uptime_in_days", TimeUnit.SECONDS.toDays(uptimeSeconds));
@@ -275,6 +276,10 @@ final class InfoSections {
         lines.add("overlay_bytes", host.shard().rows().overlayBytes());
         lines.add("clients_awaiting_memory", host.clients().awaitingMemoryCount());
         lines.add("disk_free_bytes", host.facts().diskFreeBytes());
+        host.facts().credentials().expiry().ifPresent(expiry -> {
+            lines.add("tls_certificate_expiry_time", expiry.getEpochSecond());
+            lines.add("tls_failed_handshakes", host.facts().failedHandshakeCount());
+        });
         lines.add("alarms", alarms.size());
         for (int i = 0; i < alarms.size(); i++) lines.add("alarm" + i, alarms.get(i));
         lines.add(

@@ -164,11 +164,7 @@ public final class Configuration {
                     + " (must be loopback, such as 127.0.0.1, as long as no password is set; set requirepass, or start"
                     + " with --no-protected-mode to let everybody who reaches the port read and write)");
         }
-        if (get(Keys.ADMIN_PORT) == 0 && get(Keys.PORT) + ADMIN_PORT_DISTANCE > 65535) {
-            throw new ConfigurationException("admin-port: 0 (means port + " + ADMIN_PORT_DISTANCE + ", which is "
-                    + (get(Keys.PORT) + ADMIN_PORT_DISTANCE)
-                    + ", above the highest port, 65535; set a port, or -1 for no admin port)");
-        }
+        Ports.check(this);
         if (get(Keys.REQUEST_BYTES_MAX) < get(Keys.PROTO_MAX_BULK_LEN)) {
             throw new ConfigurationException("limits.request-bytes: " + get(Keys.REQUEST_BYTES_MAX)
                     + " (must be at least proto-max-bulk-len, " + get(Keys.PROTO_MAX_BULK_LEN) + ")");

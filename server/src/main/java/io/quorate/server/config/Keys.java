@@ -25,8 +25,10 @@ public final class Keys {
         Address on which clients are served. Any address but loopback needs `requirepass`, or \
         `protected-mode = no`.\
         """);
-    public static final Key<Long> PORT =
-            fixed("port", new Count(0, 65535), 6379L, "Port for clients. 0: any free port.");
+    public static final Key<Long> PORT = fixed("port", new Count(-1, 65535), 6379L, """
+        Port for clients. 0: any free port. -1: none; `tls-port` then takes its place for `admin-port` and \
+        `peer-port`.\
+        """);
     public static final Key<Long> ADMIN_PORT = fixed("admin-port", new Count(-1, 65535), 0L, """
         HTTP port for `/metrics`, `/healthz`, `/readyz` and `/cluster`, on the same host. 0: `port` + 2000. -1: \
         no admin port.\
@@ -66,8 +68,9 @@ public final class Keys {
     public static final Key<Long> PEER_PORT = fixed("peer-port", new Count(0, 65535), 0L, """
         Port for the other nodes of the cluster. 0: `port` + 10000.\
         """);
-    public static final Key<Long> DIRECT_PORT = fixed("direct-port", new Count(0, 65535), 0L, """
-        Port for cluster clients, which ask each node only for the partitions that it leads. 0: `port` + 1000.\
+    public static final Key<Long> DIRECT_PORT = fixed("direct-port", new Count(-1, 65535), 0L, """
+        Port for cluster clients, which ask each node only for the partitions that it leads. 0: `port` + 1000, or \
+        none without `port`. -1: none.\
         """);
     public static final Key<Duration> MAX_CLOCK_SKEW = fixed(
             "max-clock-skew",
@@ -310,6 +313,7 @@ public final class Keys {
     public static List<Key<?>> all() {
         var all = new ArrayList<>(ALL);
         // Encryption.
+        all.addAll(TlsKeys.all());
 
         // Other nodes.
 

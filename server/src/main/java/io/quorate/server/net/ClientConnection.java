@@ -94,6 +94,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
         state.connected(ctx.channel());
+        if (state.isTls()) outlet.writeThroughPipeline();
         clients.added(this);
     }
 
@@ -183,6 +184,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void asksFor(Command command) {
         state.lastCommand = command;
+    }
+
+    @Override
+    public boolean isTls() {
+        return state.isTls();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.server.net;
 
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import io.quorate.core.command.Command;
 import io.quorate.server.resp.ReplyEncoder;
 import java.net.InetSocketAddress;
@@ -28,6 +29,7 @@ public final class ClientState {
     private String libraryVersion = "";
     private boolean isKeptFromEviction;
     private boolean isNotTouching;
+    private boolean isTls;
 
     /// A client that connects now.
     ClientState(Clients clients) {
@@ -41,6 +43,12 @@ public final class ClientState {
     void connected(Channel socket) {
         address = print(socket.remoteAddress());
         localAddress = print(socket.localAddress());
+        isTls = socket.pipeline().get(SslHandler.class) != null;
+    }
+
+    /// True if the client has come with TLS.
+    public boolean isTls() {
+        return isTls;
     }
 
     public String address() {

@@ -11,7 +11,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
 /// Sends small replies straight to a socket, if Netty has nothing queued for it. That saves a buffer from the pool and
-/// an entry in the channel's queue for each write. Shared by the clients of a shard.
+/// an entry in the channel's queue for each write. Shared by the clients of a shard that have no TLS.
 final class DirectSend {
     /// Most bytes that are sent at once. For more, the copy would cost as much as is saved.
     static final int BYTES_MAX = 8 * 1024;

@@ -19,6 +19,7 @@ import io.quorate.core.shard.Shard;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.resp.Input;
+import io.quorate.server.tls.Handshakes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -37,17 +38,29 @@ public final class Listener {
 
     private static final byte[] TOO_MANY = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
 
+    /// What a port is for.
+    ///
+    /// @param key its configuration key, for the log
+    /// @param number 0 for any free port
+    /// @param kind how requests for partitions of other nodes are handled
+    public record Port(String key, int number, Connection.Kind kind, boolean isTls) {}
+
+    private final Port port;
+    private final Handshakes handshakes;
     private final Channel channel;
     private final Configuration configuration;
     private final ChannelGroup earlyClients;
     private long earlyCount;
+    /// True if the node stops. A handshake may end later than that.
+    private boolean isClosed;
     private EarlyClient.@Nullable Service early;
     private @Nullable Clients clients;
     private @Nullable Shard shard;
-    private Connection.Kind kind = Connection.Kind.PLAIN;
 
-    private Listener(EventLoop loop, Transport transport, Configuration configuration, InetSocketAddress address)
+    private Listener(EventLoop loop, Transport transport, Configuration configuration, Port port, Handshakes handshakes)
             throws IOException {
+        this.port = port;
+        this.handshakes = handshakes;
         this.configuration = configuration;
         earlyClients = new DefaultChannelGroup(loop);
         var bootstrap = new ServerBootstrap()
@@ -67,9 +80,10 @@ public final class Listener {
                     @Override
                     protected void initChannel(Channel child) {
                         keepAlive(child, transport.isEpoll());
-                        welcome(child);
+                        begin(child);
                     }
                 });
+        var address = new InetSocketAddress(configuration.get(Keys.HOST), port.number());
         ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
         channel = bound.channel();
@@ -77,12 +91,12 @@ public final class Listener {
 
     /// Opens the port and waits until it is open. Clients that connect wait until [#accept].
     ///
-    /// @param port 0 for any free port
+    /// @param handshakes shared by the ports of the event loop
     /// @throws IOException if the address cannot be opened
-    public static Listener open(EventLoop loop, Transport transport, Configuration configuration, int port)
+    public static Listener open(
+            EventLoop loop, Transport transport, Configuration configuration, Port port, Handshakes handshakes)
             throws IOException {
-        var address = new InetSocketAddress(configuration.get(Keys.HOST), port);
-        return new Listener(loop, transport, configuration, address);
+        return new Listener(loop, transport, configuration, port, handshakes);
     }
 
     /// Answers early clients, until [#accept]. On the shard's thread.
@@ -92,12 +106,9 @@ public final class Listener {
     }
 
     /// Begins to serve clients. On the shard's thread.
-    ///
-    /// @param kindOfClients how requests for partitions of other nodes are handled
-    public void accept(Clients newClients, Shard itsShard, Connection.Kind kindOfClients) {
+    public void accept(Clients newClients, Shard itsShard) {
         clients = newClients;
         shard = itsShard;
-        kind = kindOfClients;
         early = null;
         earlyClients.close();
         channel.config().setAutoRead(true);
@@ -114,7 +125,25 @@ public final class Listener {
         child.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
     }
 
+    /// A connection with TLS becomes a client only after its handshake.
+    private void begin(Channel child) {
+        if (port.isTls()) {
+            handshakes.begin(child, port.key(), () -> welcome(child));
+        } else {
+            handshakes.refuseTls(child, port.key());
+            welcome(child);
+        }
+        handshakes.limitTo(
+                clients == null
+                        ? configuration.get(Keys.MAXCLIENTS) - earlyClients.size()
+                        : clients.configuration().get(Keys.MAXCLIENTS) - clients.count());
+    }
+
     private void welcome(Channel child) {
+        if (isClosed) {
+            child.close();
+            return;
+        }
         EarlyClient.Service service = early;
         if (service != null) {
             if (earlyClients.size() < configuration.get(Keys.MAXCLIENTS)) {
@@ -130,7 +159,7 @@ public final class Listener {
         if (clients == null || shard == null)
             throw new IllegalStateException("a client connected before the node serves");
         if (clients.hasRoom()) {
-            child.pipeline().addLast(new ClientConnection(clients, shard, kind));
+            child.pipeline().addLast(new ClientConnection(clients, shard, port.kind()));
         } else {
             clients.traffic().rejected();
             refuse(child);
@@ -148,6 +177,7 @@ public final class Listener {
 
     /// Accepts no more connections.
     public void close() {
+        isClosed = true;
         earlyClients.close();
         channel.close();
     }

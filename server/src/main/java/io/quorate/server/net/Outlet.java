@@ -35,6 +35,9 @@ final class Outlet {
     /// True if a piece is queued for the file, or is being written to or read from it.
     private boolean isMoving;
 
+    /// False if a handler, such as that of TLS, must see all replies.
+    private boolean maySendDirectly = true;
+
     private boolean isStuck;
     /// True if a check of the client's reading is scheduled.
     private boolean isWatched;
@@ -121,6 +124,11 @@ final class Outlet {
 
     // ---- To the socket ----
 
+    /// Sends no reply around the channel's handlers.
+    void writeThroughPipeline() {
+        maySendDirectly = false;
+    }
+
     /// Writes the next piece, if the socket takes one.
     void writeOn(ChannelHandlerContext ctx) {
         if (!isIdle() && ctx.channel().isWritable()) {
@@ -140,7 +148,7 @@ final class Outlet {
         } else if (left != null) {
             leftOver = null;
             write(ctx, left);
-        } else if (encoder.unreadBytes() <= DirectSend.BYTES_MAX) {
+        } else if (maySendDirectly && encoder.unreadBytes() <= DirectSend.BYTES_MAX) {
             writeDirectly(ctx);
         } else {
             ByteBuf out = ctx.alloc().directBuffer((int) Math.min(encoder.unreadBytes(), WRITE_BYTES));

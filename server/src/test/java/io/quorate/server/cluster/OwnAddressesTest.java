@@ -7,6 +7,7 @@ import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.Ports;
 import io.quorate.server.config.Sources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class OwnAddressesTest {
     private static OwnAddresses of(String... assignments) {
         Configuration configuration = Configuration.defaults();
         for (String assignment : assignments) configuration = Sources.set(configuration, assignment);
-        return OwnAddresses.of(configuration, PORT);
+        return OwnAddresses.of(new Ports(configuration, PORT, Ports.NONE));
     }
 
     @Test
@@ -81,8 +82,8 @@ class OwnAddressesTest {
 
     @Test
     void aPortAboveAllPortsIsRefused() {
-        assertThatThrownBy(() -> OwnAddresses.of(Configuration.defaults(), 60_000))
+        assertThatThrownBy(() -> OwnAddresses.of(new Ports(Configuration.defaults(), 60_000, Ports.NONE)))
                 .hasMessage(
-                        "peer-port: 0 (means 70000, above the highest port, 65535, because port is 6379; set a port)");
+                        "peer-port: 0 (means port + 10000, which is 70000, above the highest port, 65535; set a port)");
     }
 }

@@ -40,8 +40,8 @@ class ConfigurationTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "port=70000 | port: 70000 (must be a number from 0 to 65535; 6379 by default)",
-                "port=x | port: x (must be a number from 0 to 65535; 6379 by default)",
+                "port=70000 | port: 70000 (must be a number from -1 to 65535; 6379 by default)",
+                "port=x | port: x (must be a number from -1 to 65535; 6379 by default)",
                 "durability=maybe | durability: maybe (must be fsync or buffered; fsync by default)",
                 "proto-max-bulk-len=1 | proto-max-bulk-len: 1 (must be bytes from 1 MiB to 512 MiB; 64 MiB by default)",
                 "timeout=5 weeks | timeout: 5 weeks (must be a time from 0 s to 31536000 s; 0 s by default)",

@@ -1,0 +1,225 @@
+package io.quorate.server.tls;
+
+import io.netty.handler.ssl.SslHandler;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.TlsKeys;
+import io.quorate.server.log.NodeLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+
+/// A node's current key, certificates and authorities. Any thread may call.
+///
+/// A connection keeps those with which it began. Engines and parameters exist only if [#isOn()].
+public final class Credentials {
+    /// Longest time for a handshake.
+    static final Duration HANDSHAKE_TIME_MAX = Duration.ofSeconds(10);
+
+    private static final long THREAD_IDLE_SECONDS = 10;
+    /// Read by the JDK at its first handshake. Without it a client of TLS 1.2 may ask for handshakes without end.
+    private static final String NO_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
+
+    private final AtomicReference<Optional<Material>> current;
+    /// Signs and checks signatures, which takes milliseconds, so that an event loop serves others meanwhile. A
+    /// connection has one task at a time in the queue.
+    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
+            1,
+            1,
+            THREAD_IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("tls-handshakes").daemon().factory());
+
+    /// The alarms that were logged last. Their texts change once a day.
+    private List<String> logged = List.of();
+
+    private Credentials(Optional<Material> first) {
+        current = new AtomicReference<>(first);
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    /// Reads the files that a configuration names, if it names any. A certificate that is out of date raises an alarm.
+    ///
+    /// @throws ConfigurationException if a file cannot be used, or one that is needed is not named
+    public static Credentials of(Configuration configuration) {
+        if (System.getProperty(NO_RENEGOTIATION) == null) System.setProperty(NO_RENEGOTIATION, "true");
+        return new Credentials(Material.read(configuration));
+    }
+
+    /// True if the node has a certificate.
+    public boolean isOn() {
+        return current.get().isPresent();
+    }
+
+    /// True if the node can check the certificates of others.
+    public boolean hasAuthorities() {
+        return isOn() && !material().authorities().isEmpty();
+    }
+
+    private Material material() {
+        return current.get().orElseThrow(() -> new IllegalStateException("the node has no certificate"));
+    }
+
+    // ---- Connections ----
+
+    /// An engine for a client's connection.
+    public SSLEngine serverEngine() {
+        Material material = material();
+        return server(material, forClients(material));
+    }
+
+    /// An engine for a connection from another node, which must show a certificate.
+    public SSLEngine peerServerEngine() {
+        Material material = material();
+        SSLParameters parameters = material.parameters();
+        parameters.setNeedClientAuth(true);
+        return server(material, parameters);
+    }
+
+    /// An engine for a connection to another node, whose certificate must name `host`.
+    public SSLEngine peerClientEngine(String host, int port) {
+        Material material = material();
+        SSLEngine engine = material.context().createSSLEngine(host, port);
+        engine.setUseClientMode(true);
+        SSLParameters parameters = material.parameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    private static SSLEngine server(Material material, SSLParameters parameters) {
+        SSLEngine engine = material.context().createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    private static SSLParameters forClients(Material material) {
+        SSLParameters parameters = material.parameters();
+        switch (material.settings().get(TlsKeys.AUTH_CLIENTS)) {
+            case YES -> parameters.setNeedClientAuth(true);
+            case OPTIONAL -> parameters.setWantClientAuth(true);
+            case NO -> {}
+        }
+        return parameters;
+    }
+
+    /// Netty's handler around an engine. The handshake has a time-out, and its long steps leave the event loop.
+    public SslHandler handler(SSLEngine engine) {
+        var handler = new SslHandler(engine, thread);
+        handler.setHandshakeTimeoutMillis(HANDSHAKE_TIME_MAX.toMillis());
+        return handler;
+    }
+
+    /// A context that makes each engine from the files that are then in force.
+    public SSLContext context() {
+        return new CurrentContext(() -> material().context());
+    }
+
+    /// The current versions and ciphers, and whether clients must show a certificate.
+    public SSLParameters serverParameters() {
+        return forClients(material());
+    }
+
+    /// The cause of a failed handshake in one line, with the fault of this node's certificate if it has one.
+    public String why(Throwable thrown) {
+        return withOwnFault(TlsFailure.of(thrown));
+    }
+
+    String withOwnFault(String why) {
+        return material().fault(Instant.now()).map(own -> why + "; " + own).orElse(why);
+    }
+
+    // ---- Reading again ----
+
+    /// Reads the files again. If one cannot be used, the former ones stay in force, and the log says why.
+    public void reload() {
+        Optional<Material> former = current.get();
+        if (former.isEmpty()) return;
+        try {
+            Optional<Material> next = readNext(former.get().settings());
+            // A `CONFIG SET` in between has read newer settings.
+            if (current.compareAndSet(former, next)) logReloaded();
+        } catch (ConfigurationException wrong) {
+            NodeLog.warn(
+                    "tls.reload-failed",
+                    "why",
+                    String.valueOf(wrong.getMessage()),
+                    "effect",
+                    "the former files stay in force");
+        }
+    }
+
+    /// Reads the files for a `CONFIG SET`, if it names a key of TLS; also with the value that the key has.
+    ///
+    /// @param names the keys that are set
+    /// @return puts the files in force
+    /// @throws ConfigurationException if a file cannot be used
+    public Runnable prepare(Configuration changed, Collection<String> names) {
+        if (TlsKeys.all().stream().noneMatch(key -> key.isLive() && names.contains(key.name()))) return () -> {};
+        Optional<Material> next = readNext(changed);
+        return () -> {
+            current.set(next);
+            if (next.isPresent()) logReloaded();
+        };
+    }
+
+    /// Refuses files with which connections that work now would fail.
+    private Optional<Material> readNext(Configuration settings) {
+        Optional<Material> next = Material.read(settings.withSecretsReread(List.of(TlsKeys.KEY_FILE_PASS_FILE)));
+        if (!isOn()) return next;
+        if (next.isEmpty() || hasAuthorities() && next.get().authorities().isEmpty()) {
+            throw new ConfigurationException((next.isEmpty() ? TlsKeys.CERT_FILE : TlsKeys.CA_CERT_FILE).name()
+                    + ": not set (cannot be removed while the node runs)");
+        }
+        Instant now = Instant.now();
+        Optional<String> fault =
+                Validity.fault("the certificate", next.get().chain().getFirst(), now);
+        if (fault.isPresent() && material().fault(now).isEmpty()) {
+            throw new ConfigurationException(
+                    "tls-cert-file: " + settings.get(TlsKeys.CERT_FILE) + " (" + fault.get() + ")");
+        }
+        return next;
+    }
+
+    private void logReloaded() {
+        Material material = material();
+        NodeLog.info(
+                "tls.reloaded",
+                "certificate",
+                Validity.name(material.chain().getFirst()),
+                "until",
+                Validity.end(material.chain().getFirst()),
+                "authorities",
+                material.authorities().size());
+    }
+
+    // ---- Expiry ----
+
+    /// When the first certificate expires that the node depends on; empty without a certificate.
+    public Optional<Instant> expiry() {
+        return current.get().map(Material::expiry);
+    }
+
+    /// A sentence for each certificate that is not valid, or expires within 30 days.
+    public List<String> alarms() {
+        return current.get().map(material -> material.alarms(Instant.now())).orElse(List.of());
+    }
+
+    /// Logs the alarms that are new since the last call.
+    public synchronized void logAlarms() {
+        List<String> alarms = alarms();
+        for (String alarm : alarms) if (!logged.contains(alarm)) NodeLog.warn("tls.expiring", "why", alarm);
+        logged = alarms;
+    }
+}

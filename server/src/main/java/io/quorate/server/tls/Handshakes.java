@@ -1,0 +1,84 @@
+package io.quorate.server.tls;
+
+import io.netty.channel.Channel;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+
+/// The connections of clients that have not finished their handshake, on all ports of one event loop.
+///
+/// Their number and their memory are bounded. At a bound the oldest connection is closed, because a real client needs
+/// only milliseconds.
+public final class Handshakes {
+    /// Handshakes that may run while the node has no room for a client: such a client is told so over TLS.
+    private static final int SPARE = 32;
+    /// Memory for first records that have arrived in part. A real hello has 2 KiB, and nearly always arrives whole.
+    static final long PARTS_BYTES_MAX = 2 << 20;
+
+    private final Credentials credentials;
+    private final HandshakeLog log = new HandshakeLog();
+    private final SequencedSet<Handshake> unfinished = new LinkedHashSet<>();
+    /// The handshakes that hold a part of their first record.
+    private final SequencedSet<Handshake> holding = new LinkedHashSet<>();
+
+    private long partsBytes;
+
+    public Handshakes(Credentials credentials) {
+        this.credentials = credentials;
+    }
+
+    /// Begins with a new connection to a TLS port.
+    ///
+    /// @param port the key of the port, for the log
+    /// @param then runs after the handshake, and adds the handlers that see the decrypted bytes
+    public void begin(Channel channel, String port, Runnable then) {
+        var handshake = new Handshake(this, channel, port, then);
+        unfinished.add(handshake);
+        channel.pipeline().addLast(handshake);
+    }
+
+    /// Begins with a new connection to a plain port, which is refused if it speaks TLS.
+    ///
+    /// @param port the key of the port, for the log
+    public void refuseTls(Channel channel, String port) {
+        channel.pipeline().addLast(new PlainOnly(log, port));
+    }
+
+    /// Closes the oldest connections, so that handshakes do not use up the files of the process.
+    ///
+    /// @param room number of clients that the node may still take
+    public void limitTo(long room) {
+        while (unfinished.size() > Math.max(room, 0) + SPARE) {
+            unfinished.removeFirst().abort("crowded: more unfinished handshakes than maxclients has room for");
+        }
+    }
+
+    /// Number of connections that were refused because of TLS. Any thread may call.
+    public long failedCount() {
+        return log.count();
+    }
+
+    Credentials credentials() {
+        return credentials;
+    }
+
+    HandshakeLog log() {
+        return log;
+    }
+
+    /// Notes that a handshake holds more of its first record, or nothing any more.
+    void holds(Handshake handshake, int changeBytes) {
+        partsBytes += changeBytes;
+        if (changeBytes < 0) {
+            holding.remove(handshake);
+            return;
+        }
+        holding.add(handshake);
+        while (partsBytes > PARTS_BYTES_MAX) {
+            holding.removeFirst().abort("crowded: too many connections have sent only a part of their hello");
+        }
+    }
+
+    void ended(Handshake handshake) {
+        unfinished.remove(handshake);
+    }
+}
