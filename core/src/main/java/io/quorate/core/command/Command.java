@@ -12,10 +12,12 @@ import java.util.function.Supplier;
 /// The single declaration of a command, read by parsing, routing, `COMMAND`, the manual and the tests.
 ///
 /// @param name lower case; `container|sub` for a subcommand
+/// @param number that of the name among [CommandNames]
 /// @param arity number of arguments, the name included; negative: at least that many
 /// @param flags properties of the command, such as whether it writes and where it may run
 /// @param keys positions of its keys among the arguments, and how it uses them
 /// @param channels positions of its shard channels: clients with a map of the slots route by them, this node does not
+/// @param reach finds the keys that a request is about without naming them; empty if rights on keys do not apply
 /// @param categories ACL categories that do not follow from the flags: see [#aclCategories()]
 /// @param tips hints for clients and proxies, as Redis names them
 /// @param docs documentation for users
@@ -25,10 +27,12 @@ import java.util.function.Supplier;
 /// @param body the implementation; that of a container replies when no subcommand matches
 public record Command(
         String name,
+        int number,
         int arity,
         Set<Flag> flags,
         List<KeyRange> keys,
         List<KeyRange> channels,
+        Optional<Reach.Finder> reach,
         Set<Category> categories,
         List<String> tips,
         CommandDocs docs,
@@ -238,6 +242,7 @@ public record Command(
         private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
         private final List<KeyRange> keys = new ArrayList<>();
         private final List<KeyRange> channels = new ArrayList<>();
+        private Optional<Reach.Finder> reach = Optional.empty();
         private final EnumSet<Category> categories = EnumSet.noneOf(Category.class);
         private final List<String> tips = new ArrayList<>();
         private String group = "generic";
@@ -273,6 +278,12 @@ public record Command(
         /// @param range positions of shard channels
         public Declaration channels(KeyRange range) {
             channels.add(range);
+            return this;
+        }
+
+        /// Holds the command to the rights on keys that it does not name.
+        public Declaration reach(Reach.Finder value) {
+            reach = Optional.of(value);
             return this;
         }
 
@@ -337,10 +348,12 @@ public record Command(
         public Command does(Body body) {
             return new Command(
                     name,
+                    CommandNames.numberOf(name),
                     arity,
                     Collections.unmodifiableSet(flags.clone()),
                     List.copyOf(keys),
                     List.copyOf(channels),
+                    reach,
                     Collections.unmodifiableSet(categories.clone()),
                     List.copyOf(tips),
                     new CommandDocs(group, since, complexity, summary, syntax, deprecation),

@@ -155,7 +155,8 @@ public final class Execution {
         return says(arguments[place], word);
     }
 
-    static boolean says(byte[] bytes, String word) {
+    /// As [#says(int, String)], for any bytes.
+    public static boolean says(byte[] bytes, String word) {
         if (bytes.length != word.length()) return false;
         for (int i = 0; i < bytes.length; i++) {
             int upper = bytes[i] >= 'a' && bytes[i] <= 'z' ? bytes[i] - 32 : bytes[i];

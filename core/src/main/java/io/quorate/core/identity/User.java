@@ -7,4 +7,7 @@ public record User(String name) {
 
     /// The user of clients that have yet to authenticate.
     public static final User ANONYMOUS = new User("");
+
+    /// The user of a command that another node has admitted already. No other name has a space.
+    public static final User NODE = new User("another node");
 }
