@@ -318,6 +318,7 @@ public final class Keys {
         // Other nodes.
 
         // Users.
+        all.addAll(AclKeys.all());
         all.addAll(UserKeys.all());
 
         // Abuse and audit.
