@@ -19,6 +19,7 @@ import io.quorate.core.script.Surroundings;
 import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.LongScript;
+import io.quorate.core.shard.Rights;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.store.OrderedStore;
@@ -26,6 +27,7 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.admin.Figures;
+import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.NodeCommands;
@@ -88,6 +90,7 @@ final class ShardHost implements Figures {
     private final CommandStats commandStats = new CommandStats();
     private final Encodings encodings = new Encodings();
     private final SlowLog slowLog = new SlowLog();
+    private final Denials denials = new Denials(this);
     private final LatencyMonitor latency = new LatencyMonitor();
     private final SlowTurns slowTurns;
     private final Rates rates = new Rates();
@@ -150,6 +153,7 @@ final class ShardHost implements Figures {
         cacheBlocks = new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration)::bytes);
         env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts, cacheBlocks);
         engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
+        shard().rights().listen(denials);
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
         shard().bulkPace().limitTo(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
         wholeCluster = engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
@@ -191,6 +195,11 @@ final class ShardHost implements Figures {
         @Override
         public CommandTable commands() {
             return shard().commands();
+        }
+
+        @Override
+        public Rights rights() {
+            return shard().rights();
         }
 
         @Override
@@ -413,6 +422,11 @@ final class ShardHost implements Figures {
     @Override
     public SlowLog slowLog() {
         return slowLog;
+    }
+
+    @Override
+    public Denials denials() {
+        return denials;
     }
 
     @Override

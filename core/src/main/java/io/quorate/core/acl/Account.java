@@ -70,7 +70,8 @@ public final class Account {
     ///
     /// @throws Refusal if the bytes are empty, too many, no UTF-8, or contain white space
     public static String nameOf(byte[] bytes) {
-        if (Words.hasSpaces(Words.text(bytes))) throw new Refusal("ERR Usernames can't contain spaces or null characters");
+        if (Words.hasSpaces(Words.text(bytes)))
+            throw new Refusal("ERR Usernames can't contain spaces or null characters");
         String name = new String(bytes, StandardCharsets.UTF_8);
         boolean isText = Arrays.equals(name.getBytes(StandardCharsets.UTF_8), bytes);
         if (isText && bytes.length > 0 && bytes.length <= NAME_BYTES_MAX) return name;
@@ -150,7 +151,7 @@ public final class Account {
     /// The reason why a request is not allowed; null if it is. A request with keys at fixed places that the first
     /// selector allows costs no object.
     ///
-    /// @param arguments the name first; as many as the command accepts, or of a prefix only its own
+    /// @param arguments the name first; of a prefix only its own, without the command behind it
     public @Nullable Denial denial(Command command, byte[][] arguments, NamedTables tables) {
         if (hasAllRights) return null;
         Denial reported = null;
@@ -176,7 +177,7 @@ public final class Account {
         if (place != KeyRights.NO_PLACE) return new Denial(name(), Denial.Reason.KEY, arguments[place], place);
         place = selector.channels().deniedPlace(command, arguments);
         if (place != KeyRights.NO_PLACE) return new Denial(name(), Denial.Reason.CHANNEL, arguments[place], place);
-        if (command.reach().isEmpty()) return null;
+        if (command.reach().isEmpty() || !command.accepts(arguments.length)) return null;
         Reach reach;
         try {
             reach = command.reach().get().of(arguments);
@@ -234,7 +235,9 @@ public final class Account {
     /// The reply of `ACL GETUSER`.
     public Reply details() {
         List<Reply> pairs = new ArrayList<>();
-        pairs.addAll(List.of(Reply.bulk("flags"), new Reply.Members(flags().stream().map(Reply::bulk).toList())));
+        pairs.addAll(List.of(
+                Reply.bulk("flags"),
+                new Reply.Members(flags().stream().map(Reply::bulk).toList())));
         pairs.addAll(List.of(Reply.bulk("passwords"), Reply.bulks(bytesOf(hashes))));
         pairs.addAll(details(selectors[0]));
         Stream<Reply> others = Stream.of(selectors).skip(1).map(each -> new Reply.Pairs(details(each)));
@@ -267,7 +270,9 @@ public final class Account {
         words.addAll(selectors[0].words(isExact));
         for (int i = 1; i < selectors.length; i++) {
             List<String> its = selectors[i].words(isExact);
-            words.add('(' + String.join(" ", isExact ? its.stream().map(Words::quoted).toList() : its) + ')');
+            words.add('('
+                    + String.join(" ", isExact ? its.stream().map(Words::quoted).toList() : its)
+                    + ')');
         }
         return words;
     }
@@ -279,7 +284,9 @@ public final class Account {
     @Override
     public boolean equals(@Nullable Object other) {
         return this == other
-                || other instanceof Account that && user.equals(that.user) && words(true).equals(that.words(true));
+                || other instanceof Account that
+                        && user.equals(that.user)
+                        && words(true).equals(that.words(true));
     }
 
     @Override

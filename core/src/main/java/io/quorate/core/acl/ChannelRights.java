@@ -28,7 +28,9 @@ final class ChannelRights {
 
     /// The rules, without `resetchannels`.
     List<String> words() {
-        return isAll ? List.of("&*") : patterns().stream().map(pattern -> '&' + pattern).toList();
+        return isAll
+                ? List.of("&*")
+                : patterns().stream().map(pattern -> '&' + pattern).toList();
     }
 
     /// @param isPattern whether the name is a pattern itself, which must then equal one of the rules
@@ -43,12 +45,11 @@ final class ChannelRights {
     /// The index of the first channel of a request that is not allowed; [KeyRights#NO_PLACE] if there is none.
     int deniedPlace(Command command, byte[][] arguments) {
         if (isAll || !command.is(Command.Flag.PUBSUB)) return KeyRights.NO_PLACE;
-        int count =
-                switch (command.name()) {
-                    case "publish", "spublish" -> 1;
-                    case "subscribe", "ssubscribe", "psubscribe" -> arguments.length - 1;
-                    default -> 0;
-                };
+        int count = switch (command.name()) {
+            case "publish", "spublish" -> Math.min(1, arguments.length - 1);
+            case "subscribe", "ssubscribe", "psubscribe" -> arguments.length - 1;
+            default -> 0;
+        };
         boolean isPattern = command.name().equals("psubscribe");
         for (int place = 1; place <= count; place++) if (!allow(arguments[place], isPattern)) return place;
         return KeyRights.NO_PLACE;

@@ -25,7 +25,8 @@ final class CommandRights {
     static final CommandRights NONE = new CommandRights(false, List.of());
 
     /// @param name lower case: `@category`, `command`, `container|sub` or `command|first-argument`
-    private record Rule(boolean allows, String name, @Nullable Category category) {
+    private record Rule(
+            boolean allows, String name, @Nullable Category category) {
         boolean covers(String command, Set<Category> categories) {
             return category != null ? categories.contains(category) : command.equals(name) || isBelow(command, name);
         }

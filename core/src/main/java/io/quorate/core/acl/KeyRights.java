@@ -36,7 +36,9 @@ final class KeyRights {
 
     /// The rules, as Redis prints them.
     List<String> words() {
-        return isAll ? List.of("~*") : Arrays.stream(patterns).map(KeyPattern::word).toList();
+        return isAll
+                ? List.of("~*")
+                : Arrays.stream(patterns).map(KeyPattern::word).toList();
     }
 
     /// As [#words], but the pattern `*` is told apart from `allkeys`, behind which no pattern may follow.
@@ -126,8 +128,7 @@ final class KeyRights {
         byte[] beginning = KeyPattern.beginningOf(reach.pattern());
         return Arrays.stream(patterns).anyMatch(each -> switch (reach.need()) {
             case SOME -> each.names(table) || each.mayMatchIn(start, tables);
-            case WRITE ->
-                each.gives(KeyPattern.WRITE) && (each.names(table) || each.matchesAllFrom(start, tables));
+            case WRITE -> each.gives(KeyPattern.WRITE) && (each.names(table) || each.matchesAllFrom(start, tables));
             case READ ->
                 each.gives(KeyPattern.READ)
                         && (exists && each.names(table)

@@ -1,5 +1,7 @@
 package io.quorate.core.bulk;
 
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Reach;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.wire.ByteSink;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +11,28 @@ import java.nio.charset.StandardCharsets;
 /// @param table empty for all tables
 public record Selection(String table, byte[] pattern) {
     static final byte[] ANY = {'*'};
+
+    /// The keys that `BULK PLAN` asks for, whether its table exists or not.
+    ///
+    /// @throws io.quorate.core.command.Refusal if an option has no value
+    public static Reach reachOfPlan(byte[][] arguments) {
+        String table = "";
+        byte[] pattern = ANY;
+        for (var words = new Words(arguments, 2); words.hasNext(); ) {
+            String option = words.option();
+            if (option.equals("TABLE")) table = Errors.quoted(words.next());
+            else if (option.equals("MATCH")) pattern = words.next();
+        }
+        return new Reach(Reach.Need.READ, table, pattern);
+    }
+
+    /// The keys that a request with a token can read. Anybody can make a token, so it proves no right.
+    ///
+    /// @throws io.quorate.core.command.Refusal if the token is malformed
+    public static Reach reachOfToken(byte[][] arguments) {
+        Selection selection = Token.decode(arguments[2]).selection();
+        return new Reach(Reach.Need.READ, selection.table(), selection.pattern());
+    }
 
     /// The bytes with which every matching key begins.
     byte[] prefix() {

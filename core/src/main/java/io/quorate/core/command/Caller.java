@@ -23,6 +23,13 @@ public interface Caller {
         return false;
     }
 
+    /// True if the sender may read any key within a request, also keys that the request does not name.
+    ///
+    /// @param arguments the request, the name first
+    default boolean readsAllKeys(byte[][] arguments) {
+        return true;
+    }
+
     /// The reason why only database 0 can be used now; empty if all can.
     default Optional<String> whyOneDatabase() {
         return Optional.empty();

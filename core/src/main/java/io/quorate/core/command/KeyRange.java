@@ -158,7 +158,7 @@ public record KeyRange(
 
     /// How a request uses the keys.
     public Set<Use> usesIn(byte[][] arguments) {
-        return usesOf.map(its -> its.apply(arguments)).orElse(uses);
+        return usesOf.isEmpty() ? uses : usesOf.get().apply(arguments);
     }
 
     /// Places of the keys in a request: see [#addPlaces].

@@ -43,6 +43,7 @@ public final class Lateness {
                         + " the day of the event, with a digest of each day. The event's time is in the field, or else"
                         + " in the id of a stream's entry.")
                 .syntax("table [field]")
+                .reach(Reach.tableAt(1, Reach.Need.READ))
                 .does(execution -> run(execution, limits));
     }
 

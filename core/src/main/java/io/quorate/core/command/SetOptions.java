@@ -7,6 +7,7 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.store.Head;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Invariant: at most one of `keepsDeadline`, `persists` and `form != null`; at most one of `ifAbsent`, `ifPresent` and
 /// `expected != null`.
 final class SetOptions {
+    private static final Set<KeyRange.Use> READING = Collections.unmodifiableSet(EnumSet.of(RW, ACCESS, UPDATE));
+    private static final Set<KeyRange.Use> OVERWRITING = Collections.unmodifiableSet(EnumSet.of(OW, UPDATE));
+
     private boolean ifAbsent;
     private boolean ifPresent;
     private boolean returnsFormer;
@@ -56,9 +60,10 @@ final class SetOptions {
     /// How a `SET` uses its key: with `GET` the command also reads the value.
     static Set<KeyRange.Use> usesOf(byte[][] arguments) {
         for (int place = 3; place < arguments.length; place++) {
-            if (Execution.says(arguments[place], "GET")) return EnumSet.of(RW, ACCESS, UPDATE);
+            // The reply to IFEQ tells whether a guess of the value is right.
+            if (Execution.says(arguments[place], "GET") || Execution.says(arguments[place], "IFEQ")) return READING;
         }
-        return EnumSet.of(OW, UPDATE);
+        return OVERWRITING;
     }
 
     /// Parses the options of `GETEX key ...`.

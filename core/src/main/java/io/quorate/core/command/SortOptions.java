@@ -51,13 +51,21 @@ record SortOptions(
             } else if (execution.says(place, "BY") && left >= 1) {
                 by = new KeyPattern(execution.argument(++place));
                 if (by.isConstant()) isSorted = false; // a later BY does not undo this, as in Redis
+                else requireAllKeys(execution, "BY");
             } else if (execution.says(place, "GET") && left >= 1) {
+                requireAllKeys(execution, "GET");
                 patterns.add(new KeyPattern(execution.argument(++place)));
             } else {
                 throw new Refusal(Errors.SYNTAX);
             }
         }
         return new SortOptions(by, isSorted, isDescending, isOfText, from, count, patterns, destinationPlace);
+    }
+
+    /// Keys that are formed from elements are not known before, so the user must be allowed to read all.
+    private static void requireAllKeys(Execution execution, String option) {
+        if (execution.caller().readsAllKeys(execution.arguments())) return;
+        throw new Refusal("ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
     }
 
     /// True if the command reads keys that are formed from elements.

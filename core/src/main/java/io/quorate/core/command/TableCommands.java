@@ -72,6 +72,7 @@ public final class TableCommands {
 
     private Command lostCommand() {
         return Command.named("lost")
+                .reach(Reach.tableAt(1, Reach.Need.READ))
                 .arity(2)
                 .flags(ADMIN, NO_MULTI)
                 .group("tables")
@@ -112,6 +113,7 @@ public final class TableCommands {
 
     private Command discardedCommand() {
         return Command.named("discarded")
+                .reach(Reach.tableAt(1, Reach.Need.READ))
                 .arity(2)
                 .flags(ADMIN, NO_MULTI)
                 .group("tables")
@@ -184,21 +186,27 @@ public final class TableCommands {
                         .flags(ADMIN, NO_MULTI)
                         .complexity("O(N) where N is the number of keys, in the background")
                         .syntax("name [AS preset] " + OPTIONS)
+                        .reach(Reach.tableAt(2, Reach.Need.WRITE))
                         .does(this::create))
                 .subcommand(named("alter", -4, "Changes options of a table, which keeps its keys.")
                         .flags(ADMIN, NO_MULTI)
                         .syntax("name option=value [option=value ...]")
+                        .reach(Reach.tableAt(2, Reach.Need.WRITE))
                         .does(this::alter))
                 .subcommand(named("drop", -3, "Drops a table; with FORCE even if it has keys, which are deleted.")
                         .flags(ADMIN, NO_MULTI)
                         .complexity("O(N) where N is the number of keys, in the background")
                         .syntax("name [FORCE]")
+                        .reach(Reach.tableAt(2, Reach.Need.WRITE))
                         .does(this::drop))
                 .subcommand(named("list", 2, "Returns all tables with their options.")
                         .complexity("O(N) where N is the number of tables")
+                        .categories(Command.Category.READ)
                         .does(this::list))
                 .subcommand(named("describe", 3, "Returns the options of a table.")
                         .syntax("name")
+                        .categories(Command.Category.READ)
+                        .reach(Reach.tableAt(2, Reach.Need.SOME))
                         .does(this::describe))
                 .subcommand(named(
                                 "explain",
@@ -207,6 +215,8 @@ public final class TableCommands {
                                         + " measured since they started.")
                         .flags(NO_MULTI)
                         .syntax("name")
+                        .categories(Command.Category.READ)
+                        .reach(Reach.tableAt(2, Reach.Need.SOME))
                         .does(this::explain))
                 .subcommand(named("help", 2, "Returns helpful text about the different subcommands.")
                         .does(_ -> Reply.bulks(HELP.lines()

@@ -10,6 +10,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
@@ -61,6 +62,7 @@ final class LockListing implements Continuation {
                 .summary("Returns the locks that are held, each with its name, its token, the rest of its lease and the"
                         + " number of clients that wait for it.")
                 .syntax("[pattern]")
+                .reach(arguments -> new Reach(Reach.Need.READ, "", patternOf(arguments)))
                 .does(execution -> new LockListing(env, leases, execution).run(execution));
     }
 

@@ -4,12 +4,14 @@ import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
 import static io.quorate.core.command.Command.Flag.PREFIX;
 
+import io.quorate.core.acl.Account;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
+import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.RowKey;
@@ -23,7 +25,7 @@ import java.util.Optional;
 
 /// A token of `ONCE` in the run of one request. Its row is one of the [KeptRows]:
 ///
-///     | until u64 | slot u16 | table sized | fingerprint u64 | reply |
+///     | until u64 | slot u16 | table sized | fingerprint u64 | reply | user sized, unless it is `default` |
 public final class OnceToken {
     /// The prefix, for the command table.
     public static final Command COMMAND = Command.named("once")
@@ -64,13 +66,16 @@ public final class OnceToken {
     private final byte[] token;
     private final RowKey row;
     private final long fingerprint;
+    private final Account sender;
 
     /// @param fingerprint that of the request: see [Fingerprint]
-    public OnceToken(Transaction transaction, byte[] token, long fingerprint) {
+    /// @param sender the account of the request's user
+    public OnceToken(Transaction transaction, byte[] token, long fingerprint, Account sender) {
         this.transaction = transaction;
         this.token = token;
         this.row = KeptRows.once(token);
         this.fingerprint = fingerprint;
+        this.sender = sender;
     }
 
     /// The refusal of a request that `ONCE` cannot cover. It may be sent without `ONCE`.
@@ -80,7 +85,7 @@ public final class OnceToken {
 
     /// The first reply; empty if the token is new, or its time is over.
     ///
-    /// @throws Refusal if the token has come with another request
+    /// @throws Refusal if the token has come with another request, or from another user
     public Optional<Reply> firstReply() {
         byte[] value = transaction.row(row).orElse(null);
         if (value == null || transaction.isPast(KeptRows.untilMillis(value))) return Optional.empty();
@@ -91,7 +96,12 @@ public final class OnceToken {
             throw new Refusal("ERR nothing was done: the token '" + Errors.quoted(token)
                     + "' of ONCE has come with another command before");
         }
-        return Optional.of(ReplyCodec.decode(source));
+        Reply reply = ReplyCodec.decode(source);
+        String owner = source.remaining() > 0 ? source.getText() : User.DEFAULT.name();
+        // The same words do not mean the same rights: a script reads keys that its request does not name.
+        if (owner.equals(sender.name()) || sender.hasAllRights()) return Optional.of(reply);
+        throw new Refusal("NOPERM nothing was done: the token '" + Errors.quoted(token)
+                + "' of ONCE has come from another user before");
     }
 
     /// A wait that also ends when another attempt with this token is carried out.
@@ -112,6 +122,7 @@ public final class OnceToken {
         sink.putText(home.table());
         sink.putLong(fingerprint);
         ReplyCodec.encode(reply, sink);
+        if (!sender.user().equals(User.DEFAULT)) sink.putText(sender.name());
         transaction.putRow(row, sink.toByteArray());
     }
 }

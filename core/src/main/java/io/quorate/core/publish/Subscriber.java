@@ -45,6 +45,11 @@ public final class Subscriber {
         return its == null ? List.of() : List.copyOf(its);
     }
 
+    /// The channels or patterns of its subscriptions of a kind; not to be changed.
+    public List<byte[]> names(Kind kind) {
+        return topics(kind).stream().map(Topic::bytes).toList();
+    }
+
     /// Number of subscriptions of a kind.
     public int count(Kind kind) {
         Set<Topic> its = topics.get(kind);

@@ -20,6 +20,11 @@ public interface Calls {
         public boolean knows(byte[][] arguments) {
             return false;
         }
+
+        @Override
+        public boolean mayCall(byte[][] arguments) {
+            return false;
+        }
     };
 
     /// Runs a command within the script's transaction.
@@ -36,4 +41,9 @@ public interface Calls {
     ///
     /// @param arguments the command's name first, at least that
     boolean knows(byte[][] arguments);
+
+    /// True if the script's user has the rights for a command.
+    ///
+    /// @param arguments the command's name first, at least that
+    boolean mayCall(byte[][] arguments);
 }

@@ -1,5 +1,7 @@
 package io.quorate.core.script;
 
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Denial;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Flag;
 import io.quorate.core.command.CommandTable;
@@ -27,6 +29,9 @@ final class ScriptCalls implements Calls {
     private final CommandTable commands;
     private final Execution outer;
     private final boolean isReadOnly;
+
+    /// The user's rights when the run began. A change does not cut a long script in two.
+    private final Account account;
     /// The database that the script has selected. The caller keeps its own.
     private int database;
 
@@ -38,6 +43,7 @@ final class ScriptCalls implements Calls {
         this.commands = node.commands();
         this.outer = outer;
         this.isReadOnly = isReadOnly;
+        this.account = node.rights().accountOf(outer.caller());
         this.database = outer.database();
         outer.effect(() -> {
             if (!hasRead) outer.caller().scriptHasNotRead();
@@ -52,6 +58,11 @@ final class ScriptCalls implements Calls {
         if (!command.accepts(arguments.length)) return WRONG_ARITY;
         if (!command.subcommands().isEmpty()) return UNKNOWN; // a known subcommand was resolved already
         if (command.is(Flag.NOSCRIPT) || command.is(Flag.NO_MULTI) || command.is(Flag.PREFIX)) return NOT_ALLOWED;
+        Denial denial = account.denial(command, arguments, node.rights().tables());
+        if (denial != null) {
+            node.rights().report(outer, denial, Denial.Context.LUA);
+            return Reply.error("ERR ACL failure in script: " + denial.brief());
+        }
         if (isReadOnly && (command.is(Flag.WRITE) || command.is(Flag.MAY_REPLICATE))) return READ_ONLY;
         Reply notHere = whyNotHere(command, arguments);
         if (notHere != null) return notHere;
@@ -88,6 +99,17 @@ final class ScriptCalls implements Calls {
     @Override
     public boolean knows(byte[][] arguments) {
         return commands.find(arguments[0]) != null;
+    }
+
+    @Override
+    public boolean mayCall(byte[][] arguments) {
+        Command named = commands.find(arguments[0]);
+        if (named == null) return false;
+        return account.denial(
+                        CommandTable.resolve(named, arguments),
+                        arguments,
+                        node.rights().tables())
+                == null;
     }
 
     /// Checks that the rows of several keys are in memory, so that those that are missing are fetched together.

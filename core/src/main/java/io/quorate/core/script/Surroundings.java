@@ -2,11 +2,15 @@ package io.quorate.core.script;
 
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.shard.LongScript;
+import io.quorate.core.shard.Rights;
 
 /// What scripts need from their node.
 public interface Surroundings {
     /// All commands.
     CommandTable commands();
+
+    /// The rights of users.
+    Rights rights();
 
     /// True if a script that runs in a partition may use a key.
     boolean isIn(int partition, byte[] key);

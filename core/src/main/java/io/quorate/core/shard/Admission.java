@@ -8,7 +8,6 @@ import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Terms;
-import io.quorate.core.identity.User;
 import io.quorate.core.once.OnceToken;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// user.
 ///
 /// A request that another node forwards is admitted here too, with the user whom that node names.
-public final class Admission {
-    private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
+final class Admission {
     private static final Reply NOT_IN_TRANSACTION = Reply.error("ERR Command not allowed inside a transaction");
 
     private static final List<String> SAME_ANYWHERE = List.of("echo", "ping", "time");
@@ -27,11 +25,13 @@ public final class Admission {
     private final Lifecycle lifecycle;
     private final CommandTable commands;
     private final TransactionCommands transactionCommands;
+    private final Rights rights;
 
-    Admission(Lifecycle lifecycle, CommandTable commands, TransactionCommands transactionCommands) {
+    Admission(Lifecycle lifecycle, CommandTable commands, TransactionCommands transactionCommands, Rights rights) {
         this.lifecycle = lifecycle;
         this.commands = commands;
         this.transactionCommands = transactionCommands;
+        this.rights = rights;
     }
 
     /// Takes the modifiers off a request.
@@ -76,7 +76,7 @@ public final class Admission {
 
     /// The refusal of a request before it runs; null if the request may run.
     @Nullable
-    Reply refusal(Connection connection, Command command, byte[][] arguments) {
+    Reply refusal(Connection connection, Command command, byte[][] arguments, Terms terms) {
         if (!command.accepts(arguments.length)) return wrongArity(command);
         boolean isContainer = !command.subcommands().isEmpty();
         if (isContainer && arguments.length > 1) { // a known subcommand was resolved already
@@ -96,7 +96,7 @@ public final class Admission {
                     + " keys that another node leads");
         }
         connection.client().asksFor(command);
-        Reply denial = denial(connection.client().user(), command, arguments);
+        Reply denial = rights.refusal(connection, command, arguments, terms, transactionCommands.isExec(command));
         return denial != null ? denial : connection.client().refusal(command);
     }
 
@@ -108,10 +108,5 @@ public final class Admission {
                 || command.is(Command.Flag.PUBSUB) && !command.is(Command.Flag.NOSCRIPT)
                 || Databases.isSelect(command)
                 || SAME_ANYWHERE.contains(command.name());
-    }
-
-    /// The refusal of a command that a user has no right to run with these arguments; null if the user may run it.
-    public static @Nullable Reply denial(User user, Command command, byte[][] arguments) {
-        return user.equals(User.ANONYMOUS) && !command.is(Command.Flag.NO_AUTH) ? NOAUTH : null;
     }
 }

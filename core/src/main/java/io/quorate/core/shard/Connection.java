@@ -90,6 +90,13 @@ public final class Connection implements Caller {
     @Nullable
     ClientSession session;
 
+    /// The checks of its user's rights; null for a connection that reads a copy for another one.
+    @Nullable
+    Rights rights;
+
+    /// The account of its user when it was last needed; null before. Set by [Rights] only.
+    Rights.@Nullable Grant grant;
+
     /// Its requests whose positions the session still lacks.
     final AwayCounts away = new AwayCounts();
 
@@ -178,6 +185,16 @@ public final class Connection implements Caller {
     @Override
     public Optional<String> whyNoArrivals(String table, int partition) {
         return partitions == null ? Optional.empty() : partitions.whyNoArrivals(table, partition);
+    }
+
+    @Override
+    public boolean readsAllKeys(byte[][] arguments) {
+        return rights != null && rights.allowReadingAll(this, arguments);
+    }
+
+    /// True if its user has logged in, and may send a command.
+    public boolean isAllowed(Command command, byte[][] arguments) {
+        return rights != null && rights.allow(this, command, arguments);
     }
 
     /// The database that `SELECT` has chosen.

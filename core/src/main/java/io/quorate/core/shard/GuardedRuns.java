@@ -28,13 +28,20 @@ final class GuardedRuns {
 
     private final Partitions partitions;
     private final TransactionCommands transactionCommands;
+    private final Rights rights;
     private final Runnable beforeRow;
     private final Rules rules;
 
     /// @param beforeRow prepares for the row of a token, or throws a [Refusal]
-    GuardedRuns(Partitions partitions, TransactionCommands transactionCommands, Runnable beforeRow, Rules rules) {
+    GuardedRuns(
+            Partitions partitions,
+            TransactionCommands transactionCommands,
+            Rights rights,
+            Runnable beforeRow,
+            Rules rules) {
         this.partitions = partitions;
         this.transactionCommands = transactionCommands;
+        this.rights = rights;
         this.beforeRow = beforeRow;
         this.rules = rules;
     }
@@ -54,10 +61,12 @@ final class GuardedRuns {
                 connection, request.command, request.arguments, isExec, request.terms.database());
         if (isExec) execution.effect(() -> transactionCommands.end(connection)); // also if it is refused here
         OnceToken token = guards.once()
-                .map(bytes -> new OnceToken(execution.transaction(), bytes, fingerprint(parts)))
+                .map(bytes ->
+                        new OnceToken(execution.transaction(), bytes, fingerprint(parts), rights.accountOf(connection)))
                 .orElse(null);
         Optional<Reply> first = token == null ? Optional.empty() : token.firstReply();
         if (first.isPresent()) {
+            if (isExec) requireRights(execution, parts);
             if (isExec && connection.queue != null) execution.select(connection.queue.database());
             // A reply waits for a majority to hold what it has read. A record of its own makes it wait for all.
             if (request.target.demand().ack() == Ack.ALL)
@@ -89,6 +98,14 @@ final class GuardedRuns {
             throw takenBack(connection, request, execution, "its reply is about the connection");
         }
         return reply;
+    }
+
+    /// The first reply to a transaction has the replies of all its commands, so it needs the rights for all.
+    private void requireRights(Execution execution, List<Queue.Entry> parts) {
+        for (Queue.Entry part : parts) {
+            String denied = rights.errorAtExec(execution, part);
+            if (denied != null) throw new Refusal(denied);
+        }
     }
 
     private Refusal takenBack(Connection connection, Request request, Execution execution, String why) {

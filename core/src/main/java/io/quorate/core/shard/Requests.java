@@ -162,7 +162,7 @@ final class Requests {
             endWait(connection, command, arguments, terms, partition, epoch);
             return;
         }
-        Reply refusal = admission.refusal(connection, command, arguments);
+        Reply refusal = admission.refusal(connection, command, arguments, terms);
         if (refusal != null) {
             refuse(connection, command, refusal);
             return;

@@ -42,6 +42,7 @@ final class Runs {
     private final KeyspaceCounts keyspaceCounts;
     private final Outcomes outcomes;
     private final GuardedRuns guarded;
+    private final Rights rights;
     private final Shard.Observer observer;
     /// True for the keys whose values are stamped with their arrival.
     private final Predicate<Key> stamped;
@@ -62,6 +63,7 @@ final class Runs {
             KeyspaceCounts keyspaceCounts,
             Outcomes outcomes,
             GuardedRuns guarded,
+            Rights rights,
             Partitions partitions,
             Shard.Observer observer) {
         this.env = env;
@@ -75,6 +77,7 @@ final class Runs {
         this.keyspaceCounts = keyspaceCounts;
         this.outcomes = outcomes;
         this.guarded = guarded;
+        this.rights = rights;
         this.observer = observer;
         this.stamped = key -> partitions.keepsArrivals(key.bytes()) && observer.allowsArrivals();
         this.partObserver = new Parts(longScript::begins);
@@ -182,6 +185,7 @@ final class Runs {
             Reply known = outcomes.find(execution.transaction(), ticket);
             if (known != null) return known;
         }
+        if (request.blocked != null || ticket != null) rights.checkWoken(connection, request, execution);
         Reply reply = guarded.concerns(connection, request)
                 ? guarded.run(connection, request, execution, () -> runCommand(connection, request, execution))
                 : runCommand(connection, request, execution);

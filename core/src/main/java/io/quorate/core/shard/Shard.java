@@ -87,6 +87,7 @@ public final class Shard {
     private final ShardEnv env;
     private final Lifecycle lifecycle = new Lifecycle();
     private final CommandTable commands;
+    private final Rights rights = new Rights(this::commands, () -> home().partitions());
     private final CommitLog log;
     private final ShardConfig config;
     private final Rules rules;
@@ -159,7 +160,7 @@ public final class Shard {
         var watches = new Watches();
         var keyWaits = new KeyWaits(elsewhere::epochOf);
         changes = new Changes();
-        transactionCommands = new TransactionCommands(watches, rules);
+        transactionCommands = new TransactionCommands(watches, rights, rules);
         var watermarks = new Watermarks(env, () -> home().partitions(), rules);
         Runnable beforeKeptRow = () -> {
             if (observer.allowsKeptRows()) return;
@@ -231,7 +232,8 @@ public final class Shard {
                 internalErrors,
                 keyspaceCounts,
                 new Outcomes(rules),
-                new GuardedRuns(home.partitions(), transactionCommands, beforeKeptRow, rules),
+                new GuardedRuns(home.partitions(), transactionCommands, rights, beforeKeptRow, rules),
+                rights,
                 home.partitions(),
                 observer);
         bulkPace = new Pace(env::monotonicNanos);
@@ -263,7 +265,7 @@ public final class Shard {
         requests = new Requests(
                 env,
                 this.commands,
-                new Admission(lifecycle, this.commands, transactionCommands),
+                new Admission(lifecycle, this.commands, transactionCommands, rights),
                 transactionCommands,
                 targets,
                 scatterGather,
@@ -309,6 +311,7 @@ public final class Shard {
     /// @param kind decides what happens to requests for keys that another node leads
     public Connection connect(Client client, Connection.Kind kind) {
         var connection = new Connection(home.connectionId(++connectionCount), kind, client, home.partitions());
+        connection.rights = rights;
         if (kind != Connection.Kind.REMOTE) connection.session = new ClientSession(home.partitions(), rules);
         return connection;
     }
@@ -353,6 +356,11 @@ public final class Shard {
     ///     or a failover has cut off a write
     public ReplicaWait awaitReplicas(Connection connection, long wanted, LongConsumer then) {
         return new ReplicaWait(env, replicaCounts, connection, wanted, then);
+    }
+
+    /// The users, and the checks of their rights.
+    public Rights rights() {
+        return rights;
     }
 
     /// Sets the receiver of all writes.

@@ -33,6 +33,7 @@ final class TransactionCommands {
     private static final String GROUP = "transactions";
 
     private final Watches watches;
+    private final Rights rights;
     private static final byte[][] UNWATCH = {ascii("UNWATCH")};
     private static final byte[][] MULTI = {ascii("MULTI")};
 
@@ -40,8 +41,9 @@ final class TransactionCommands {
     private final Command exec;
     private final Command watch;
 
-    TransactionCommands(Watches watches, Rules rules) {
+    TransactionCommands(Watches watches, Rights rights, Rules rules) {
         this.watches = watches;
+        this.rights = rights;
         this.rules = rules;
         exec = named("exec")
                 .arity(1)
@@ -166,7 +168,9 @@ final class TransactionCommands {
         return false;
     }
 
-    private static Reply run(Queue.Entry entry, Execution outer) {
+    private Reply run(Queue.Entry entry, Execution outer) {
+        String denied = rights.errorAtExec(outer, entry);
+        if (denied != null) return Reply.error(denied);
         Execution execution = outer.part(entry.arguments());
         execution.select(entry.database());
         Reply reply = outer.run(entry.command(), execution);

@@ -9,6 +9,7 @@ import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
@@ -72,6 +73,8 @@ final class Watermarks {
                                 + " appear later. If the time stands still, also the partitions and nodes that it waits"
                                 + " for.")
                         .syntax("table")
+                        .categories(Command.Category.READ)
+                        .reach(Reach.tableAt(1, Reach.Need.SOME))
                         .apart(this::gather)
                         .does(this::closeAlone),
                 Command.named(CLOSE)

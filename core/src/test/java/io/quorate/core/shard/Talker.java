@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 final class Talker implements Client {
     /// All replies in order, as text.
     final List<String> heard = new ArrayList<>();
+    /// The user of its next requests.
+    User user = User.DEFAULT;
+
     /// The reaction to a reply.
     private Consumer<String> onReply = _ -> {};
 
@@ -31,7 +34,7 @@ final class Talker implements Client {
 
     @Override
     public User user() {
-        return User.DEFAULT;
+        return user;
     }
 
     static byte[][] words(String line) {

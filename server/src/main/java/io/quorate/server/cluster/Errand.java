@@ -36,6 +36,6 @@ final class Errand implements Client {
 
     @Override
     public User user() {
-        return User.DEFAULT;
+        return User.NODE;
     }
 }

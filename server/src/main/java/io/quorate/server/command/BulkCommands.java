@@ -7,6 +7,7 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 import io.quorate.core.bulk.HeadPages;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.bulk.Planning;
+import io.quorate.core.bulk.Selection;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -54,6 +55,7 @@ final class BulkCommands {
                                 + " acknowledged before; with `EVENTUAL` any copy answers at once.")
                         .syntax("[TABLE name] [MATCH pattern] [EVENTUAL]")
                         .apart((arguments, _, _) -> planning(arguments))
+                        .reach(Selection::reachOfPlan)
                         .does(this::planAlone))
                 .subcommand(reading(PageRequest.COMMAND, -4)
                         .complexity("O(N) where N is the `COUNT`")
@@ -62,16 +64,19 @@ final class BulkCommands {
                         .syntax("token cursor [SLOTS first last] [MATCH pattern] [COUNT count]"
                                 + " [FIELDS numfields [field [field ...]]]"
                                 + " [WHERE field value [WHERE field value ...]] [NOVALUES]")
+                        .reach(Selection::reachOfToken)
                         .does(this::read))
                 .subcommand(named("bulk|pace", 3)
                         .summary("Counts rows that a bulk read has fetched by other commands, and returns the"
                                 + " microseconds to wait before it goes on.")
                         .syntax("rows")
+                        .categories(Command.Category.READ)
                         .does(this::pace))
                 .subcommand(reading(Planning.POSITION, 3)
                         .summary("Returns the newest offset of a token's partition at its leader, and its number of"
                                 + " keys.")
                         .syntax("token")
+                        .reach(Selection::reachOfToken)
                         .does(Planning::position))
                 .subcommand(HelpText.of("BULK", "tables", HELP, "0.1.0"))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("bulk", execution.argument(1))));

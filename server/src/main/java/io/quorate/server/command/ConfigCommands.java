@@ -199,6 +199,7 @@ final class ConfigCommands {
         execution.effect(() -> {
             host.commandStats().reset();
             host.clients().traffic().reset();
+            host.denials().log().resetCounts();
             host.shard().keyspaceCounts().reset();
         });
         return Reply.OK;

@@ -23,6 +23,9 @@ public interface Host {
 
     SlowLog slowLog();
 
+    /// Refused commands and logins, for `ACL LOG`.
+    Denials denials();
+
     /// Long events, for `LATENCY`.
     LatencyMonitor latency();
 

@@ -6,6 +6,7 @@ import io.quorate.core.shard.KeyspaceCounts;
 import io.quorate.core.store.RowKey;
 import io.quorate.server.config.Keys;
 import io.quorate.server.stats.CommandStats;
+import io.quorate.server.stats.DenialLog;
 import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.Traffic;
 import java.util.EnumSet;
@@ -188,6 +189,11 @@ final class InfoSections {
         lines.add("tracking_total_prefixes", host.clients().tracking().keys().prefixCount());
         lines.add("unexpected_error_replies", 0);
         lines.add("total_error_replies", traffic.errorReplies());
+        DenialLog denials = host.denials().log();
+        lines.add("acl_access_denied_auth", denials.count("auth"));
+        lines.add("acl_access_denied_cmd", denials.count("command"));
+        lines.add("acl_access_denied_key", denials.count("key"));
+        lines.add("acl_access_denied_channel", denials.count("channel"));
     }
 
     private void replication(Lines lines) {

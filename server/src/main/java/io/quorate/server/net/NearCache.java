@@ -1,7 +1,9 @@
 package io.quorate.server.net;
 
+import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.Rights;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.core.tracking.Tracking;
@@ -20,6 +22,9 @@ public final class NearCache implements Tracker.Inbox {
     private final ClientConnection client;
     private final Tracker tracker = new Tracker(this);
     private boolean isRedirectionBroken;
+
+    /// The rights with which the client has read its values; null before it tracks.
+    private @Nullable Account account;
     /// True once the client has sent `CLIENT TRACKING`, which may not have run yet.
     private boolean hasAsked;
 
@@ -42,7 +47,15 @@ public final class NearCache implements Tracker.Inbox {
     /// Begins to track, or changes how.
     public void begin(Tracker.Mode mode) {
         isRedirectionBroken = false;
+        account = shard.rights().accountOf(connection);
         tracking().begin(tracker, mode);
+    }
+
+    /// Has the client drop all values if its rights have changed: it may not be told of some keys any more.
+    void rightsAre(Account now) {
+        if (tracker.mode() == null || now.equals(account)) return;
+        account = now;
+        if (!now.hasAllRights()) dropAll();
     }
 
     /// Ends tracking.
@@ -80,9 +93,15 @@ public final class NearCache implements Tracker.Inbox {
 
     // ---- Messages ----
 
+    /// Names only keys to which the user has access: a prefix may cover others, and so may a refused read.
     @Override
     public void drop(List<byte[]> keys) {
-        send(Reply.bulks(keys));
+        Rights rights = shard.rights();
+        Account its = rights.accountOf(connection);
+        List<byte[]> known = its.hasAllRights()
+                ? keys
+                : keys.stream().filter(key -> its.mayKnow(key, rights.tables())).toList();
+        if (!known.isEmpty()) send(Reply.bulks(known));
     }
 
     @Override

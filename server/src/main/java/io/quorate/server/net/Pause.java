@@ -5,8 +5,6 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.shard.Admission;
-import io.quorate.core.shard.Client;
 import io.quorate.core.shard.Connection;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -79,9 +77,8 @@ public final class Pause {
         if (named == null) return false;
         Command command = CommandTable.resolve(named, arguments);
         if (!command.accepts(arguments.length)) return false;
-        Client client = connection.client();
-        client.asksFor(command);
-        return Admission.denial(client.user(), command, arguments) == null && holds(command, arguments, connection);
+        connection.client().asksFor(command);
+        return connection.isAllowed(command, arguments) && holds(command, arguments, connection);
     }
 
     private boolean holds(Command command, byte[][] arguments, Connection connection) {

@@ -250,6 +250,16 @@ public final class LongScripts implements Aside {
                 public boolean knows(byte[][] arguments) {
                     return calls.knows(arguments); // the commands never change
                 }
+
+                @Override
+                public boolean mayCall(byte[][] arguments) {
+                    take();
+                    try {
+                        return calls.mayCall(arguments);
+                    } finally {
+                        giveBack();
+                    }
+                }
             };
         }
     }

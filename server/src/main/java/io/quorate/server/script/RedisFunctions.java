@@ -131,7 +131,7 @@ final class RedisFunctions {
         if (arguments == null || !interpreter.run().calls.knows(arguments)) {
             throw error("Invalid command passed to redis.acl_check_cmd()");
         }
-        Lua.pushBoolean(thread, true); // whoever may run scripts may run every command
+        Lua.pushBoolean(thread, interpreter.run().calls.mayCall(arguments));
         return 1;
     }
 

@@ -1,0 +1,54 @@
+package io.quorate.server.command;
+
+import io.quorate.core.acl.Denial;
+import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.Rights;
+import io.quorate.server.config.AclKeys;
+import io.quorate.server.net.ClientConnection;
+import io.quorate.server.stats.DenialLog;
+import java.nio.charset.StandardCharsets;
+
+/// Records the commands and logins that this node refuses.
+public final class Denials implements Rights.Listener {
+    private final Host host;
+    private final DenialLog log = new DenialLog();
+
+    public Denials(Host host) {
+        this.host = host;
+    }
+
+    DenialLog log() {
+        return log;
+    }
+
+    @Override
+    public void denied(Connection connection, Denial denial, Denial.Context context) {
+        var event = new DenialLog.Event(denial.reason().printed(), context.printed(), denial.object(), denial.user());
+        add(event, describe(connection, denial.user()));
+    }
+
+    /// Records a wrong password.
+    ///
+    /// @param command the command that has sent it, `AUTH` or `HELLO`
+    void refusedLogin(ClientConnection client, String user, String command) {
+        Denial.Context context = client.connection().isInTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
+        byte[] object = command.getBytes(StandardCharsets.UTF_8);
+        add(new DenialLog.Event("auth", context.printed(), object, user), ClientLine.of(host, client));
+    }
+
+    private void add(DenialLog.Event event, String client) {
+        log.add(event, client, System.currentTimeMillis(), host.configuration().get(AclKeys.LOG_ENTRIES_MAX));
+    }
+
+    /// A client as in `CLIENT LIST`. Of another node's client only that node is known.
+    private String describe(Connection connection, String user) {
+        if (connection.client() instanceof ClientConnection client) return ClientLine.of(host, client);
+        String address = connection
+                .client()
+                .node()
+                .flatMap(node -> host.topology().flatMap(topology -> topology.place(node)))
+                .map(place -> place.addresses().plain().toString())
+                .orElse("");
+        return "id=" + connection.id() + " addr=" + address + " laddr= fd=-1 name=(forwarded) user=" + user;
+    }
+}
