@@ -72,7 +72,7 @@ public final class RespClient implements AutoCloseable {
         this.server = server.getHostString() + ":" + server.getPort();
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(answerMillis);
+            waitAtMost(answerMillis);
             socket.connect(server, answerMillis);
             Socket used = tls == null ? socket : secure(socket, server, tls);
             in = new BufferedInputStream(used.getInputStream());
@@ -92,6 +92,11 @@ public final class RespClient implements AutoCloseable {
         secured.setSSLParameters(parameters);
         secured.startHandshake();
         return secured;
+    }
+
+    /// Sets the longest wait for each further reply.
+    void waitAtMost(int millis) throws IOException {
+        socket.setSoTimeout(millis);
     }
 
     /// Sends a request and waits for its reply: a text, a number, a list, null, or [Refused].

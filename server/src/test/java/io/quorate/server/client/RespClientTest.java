@@ -104,9 +104,8 @@ class RespClientTest {
 
     @Test
     void aSilentServerIsGivenUp() throws IOException {
-        try (var hasty = new RespClient(listener.getLocalPort(), 1)) {
-            assertThatThrownBy(() -> hasty.ask("PING")).isInstanceOf(SocketTimeoutException.class);
-        }
+        client.waitAtMost(1);
+        assertThatThrownBy(() -> client.ask("PING")).isInstanceOf(SocketTimeoutException.class);
     }
 
     private String address() {
