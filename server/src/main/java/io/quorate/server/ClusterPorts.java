@@ -25,7 +25,6 @@ import io.quorate.server.net.Transport;
 import io.quorate.server.peer.PeerBridge;
 import io.quorate.server.peer.PeerConfig;
 import io.quorate.server.peer.PeerFaults;
-import io.quorate.server.peer.PeerLimits;
 import io.quorate.server.peer.PeerListener;
 import io.quorate.server.tls.Credentials;
 import io.quorate.storage.StandingFile;
@@ -105,12 +104,14 @@ final class ClusterPorts {
             }
             refuseDurability(configuration);
             OwnAddresses addresses = OwnAddresses.of(ports);
+            PeerConfig peers =
+                    PeerSettings.of(configuration, addresses.own().peer().port(), credentials);
             Standing standing = known.orElseGet(
                             () -> Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE))))
                     .startedAgain();
             var newcomer = new Newcomer(standing.process(), description(configuration, addresses));
             storage.standing().write(standing);
-            PeerBridge network = network(loop, transport, configuration, addresses, bugs);
+            PeerBridge network = network(loop, transport, peers, bugs);
             Optional<PeerFaults> faults =
                     configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
             return Optional.of(new ClusterPorts(
@@ -158,22 +159,14 @@ final class ClusterPorts {
                 "peer-faults: yes (must be no for a single node: it has no other nodes to be isolated from)");
     }
 
-    private static PeerBridge network(
-            EventLoop loop,
-            Transport transport,
-            Configuration configuration,
-            OwnAddresses addresses,
-            Consumer<Throwable> bugs)
+    private static PeerBridge network(EventLoop loop, Transport transport, PeerConfig config, Consumer<Throwable> bugs)
             throws StartException {
-        int port = addresses.own().peer().port();
-        var config = new PeerConfig(
-                configuration.get(Keys.HOST), port, configuration.get(Keys.REQUIREPASS), PeerLimits.DEFAULT);
         try {
             boolean isShared = Runtime.getRuntime().availableProcessors() <= SHARED_PROCESSORS_MAX;
             return PeerBridge.open(loop, transport, config, isShared, bugs);
         } catch (IOException failure) {
             throw new StartException(
-                    "peer-port: " + port + " cannot be opened: " + failure.getMessage()
+                    "peer-port: " + config.port() + " cannot be opened: " + failure.getMessage()
                             + " (set another with --peer-port)",
                     failure);
         }

@@ -316,6 +316,7 @@ public final class Keys {
         all.addAll(TlsKeys.all());
 
         // Other nodes.
+        all.addAll(PeerKeys.all());
 
         // Users.
         all.addAll(AclKeys.all());

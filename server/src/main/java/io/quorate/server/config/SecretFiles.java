@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Secrets that lie in files, so that neither a command line nor the settings file shows them.
-final class SecretFiles {
+public final class SecretFiles {
     /// A longer file was named by mistake. A client that has not logged in may send no longer password either.
     private static final int BYTES_MAX = 16 * 1024;
 
@@ -40,7 +40,7 @@ final class SecretFiles {
     ///
     /// @param key name of the key that names the file, for messages
     /// @throws ConfigurationException if the file cannot be read, or is not one line; the message has no part of it
-    static String read(String key, String file) {
+    public static String read(String key, String file) {
         byte[] bytes = bytes(key, file, BYTES_MAX);
         if (SettingsText.isGuessed(bytes)) throw wrong(key, file, "is not UTF-8 or UTF-16; must be a text file");
         String text = SettingsText.decoded(bytes);

@@ -1,7 +1,6 @@
 package io.quorate.server.peer;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Introduction;
 import io.quorate.core.identity.NodeId;
 import io.quorate.server.net.Transport;
@@ -25,8 +24,8 @@ final class BeatConnections implements PeerSender {
     /// The other nodes, as the thread of the other connections knows them.
     ///
     /// @param self the first message of this node on other connections
-    /// @param addresses the nodes that take such connections
-    record Routes(Hello self, Proof proof, PeerLimits limits, SortedMap<NodeId, Endpoint> addresses) {}
+    /// @param byNode the nodes that take such connections
+    record Routes(Hello self, PeerConfig config, SortedMap<NodeId, Route> byNode) {}
 
     private final EventLoop loop;
     private final PeerNetwork network;
@@ -50,11 +49,12 @@ final class BeatConnections implements PeerSender {
         if (routes == null || network.isCutTo(to)) return;
         Line line = lines.get(to);
         if (line == null) {
-            Endpoint address = routes.addresses().get(to);
-            if (address == null) return;
+            Route route = routes.byNode().get(to);
+            if (route == null) return;
             line = new Line(to, routes);
             lines.put(to, line);
-            dialler.dial(address, line.connection, _ -> lines.remove(to));
+            line.connection.aim(route.dialled(), route.isEncrypted());
+            dialler.dial(route.resolved(), line.connection, _ -> lines.remove(to));
         }
         line.send(frame);
     }
@@ -105,17 +105,13 @@ final class BeatConnections implements PeerSender {
             var nonce = new byte[Hello.NONCE_BYTES];
             random.nextBytes(nonce);
             Hello self = routes.self();
-            return new Hello(self.instance(), nonce, self.hasPassword(), self.introduction(), Hello.Use.BEATS);
+            return new Hello(
+                    self.instance(), nonce, self.hasPassword(), self.introduction(), Hello.Use.BEATS, self.secrets());
         }
 
         @Override
-        public Proof proof() {
-            return routes.proof();
-        }
-
-        @Override
-        public PeerLimits limits() {
-            return routes.limits();
+        public PeerConfig config() {
+            return routes.config();
         }
 
         @Override

@@ -15,6 +15,7 @@ final class DialTarget {
     private int failures;
     private boolean isUnderWay;
     private boolean isSelf;
+    private boolean hasTlsFailed;
     private @Nullable NodeId found;
     /// The scheduled next attempt, if there is one.
     private @Nullable Future<?> waiting;
@@ -77,6 +78,19 @@ final class DialTarget {
     /// The address for this attempt. With several addresses, each attempt uses the next one.
     Endpoint takeAddress() {
         return addresses.get(next++ % addresses.size());
+    }
+
+    /// Makes the next attempt use the same address in plain text.
+    void tlsFailed() {
+        hasTlsFailed = true;
+        if (next > 0) next--;
+    }
+
+    /// True once after [#tlsFailed]: later attempts begin with TLS again, because the node may have changed.
+    boolean takeTlsFailure() {
+        boolean had = hasTlsFailed;
+        hasTlsFailed = false;
+        return had;
     }
 
     // ---- How it stands ----

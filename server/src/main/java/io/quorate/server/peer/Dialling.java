@@ -51,6 +51,7 @@ final class Dialling {
 
     private final EventLoop loop;
     private final Dialler dialler;
+    private final PeerTls tls;
     private final PeerLog log;
     private final RandomGenerator random;
     private final Owner owner;
@@ -59,9 +60,10 @@ final class Dialling {
     private final Map<PeerConnection, DialTarget> underWay = new HashMap<>();
     private boolean isClosed;
 
-    Dialling(EventLoop loop, Dialler dialler, PeerLog log, RandomGenerator random, Owner owner) {
+    Dialling(EventLoop loop, Dialler dialler, PeerTls tls, PeerLog log, RandomGenerator random, Owner owner) {
         this.loop = loop;
         this.dialler = dialler;
+        this.tls = tls;
         this.log = log;
         this.random = random;
         this.owner = owner;
@@ -118,6 +120,7 @@ final class Dialling {
         target.begin();
         Endpoint address = target.takeAddress();
         PeerConnection connection = owner.open();
+        connection.aim(address, tls.allowsTls() && !target.takeTlsFailure());
         underWay.put(connection, target);
         dialler.dial(
                 address,
@@ -173,7 +176,12 @@ final class Dialling {
         if (ending.is(PeerRefusal.Reason.SELF) && target.expected() == null) target.foundSelf();
         target.failed(ending.why());
         boolean isRefused = ending.refusal().isPresent() && !ending.isQuiet();
-        dialLater(target, isRefused ? REFUSED_BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MAX);
+        if (ending.is(PeerRefusal.Reason.TLS) && connection.isEncrypted() && tls.allowsPlainText()) {
+            target.tlsFailed();
+            dialLater(target, BACKOFF_MILLIS_MIN);
+        } else {
+            dialLater(target, isRefused ? REFUSED_BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MAX);
+        }
         NodeId node = target.node();
         for (DialTarget other : List.copyOf(targets)) {
             if (other != target && node != null && node.equals(other.node())) dialLater(other, BACKOFF_MILLIS_MAX);

@@ -13,14 +13,23 @@ import java.util.Optional;
 /// The first message of each end.
 ///
 /// ```
-/// | instance u64 | nonce u8 * 32 | has password u8 | introduction | use u8 | fields of newer versions |
+/// | instance u64 | nonce u8 * 32 | has password u8 | introduction | use u8 | has secret u8 | newer fields |
 /// ```
 ///
 /// @param instance random number of the process: distinguishes two processes that run from copies of one folder
 /// @param nonce random bytes for this connection
-/// @param hasPassword whether this end has a password, and so requires a proof of the same one
+/// @param hasPassword whether this end requires the proof of a secret
 /// @param use what this end opens the connection for
-record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction introduction, Use use) {
+/// @param secrets whether this end can prove a secret, which it need not require of others
+record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction introduction, Use use, Secrets secrets) {
+    /// The secrets of an end.
+    enum Secrets {
+        /// A program that does not say this. It has a secret if it requires one, and reads one proof only.
+        UNKNOWN,
+        NONE,
+        SOME
+    }
+
     /// The purpose of a connection.
     enum Use {
         /// All frames, to a program that does not say this. It cannot tell a connection for heartbeats from others.
@@ -45,6 +54,11 @@ record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction intr
     static final int NONCE_BYTES = 32;
 
     private static final int BYTES = 256;
+
+    /// True if this end can prove a secret.
+    boolean hasSecret() {
+        return hasPassword || secrets == Secrets.SOME;
+    }
 
     NodeId node() {
         return process().node();
@@ -82,6 +96,7 @@ record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction intr
         sink.putByte(hasPassword ? 1 : 0);
         introduction.encode(sink);
         sink.putByte(use.code);
+        if (secrets != Secrets.UNKNOWN) sink.putByte(secrets == Secrets.SOME ? 1 : 0);
         return sink.toByteArray();
     }
 
@@ -93,6 +108,8 @@ record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction intr
         boolean hasPassword = source.getByte() != 0;
         var introduction = Introduction.decode(source);
         Use use = source.remaining() == 0 ? Use.UNKNOWN : Use.of(source.getByte());
-        return new Hello(instance, nonce, hasPassword, introduction, use);
+        Secrets secrets = Secrets.UNKNOWN;
+        if (source.remaining() > 0) secrets = source.getByte() == 0 ? Secrets.NONE : Secrets.SOME;
+        return new Hello(instance, nonce, hasPassword, introduction, use, secrets);
     }
 }

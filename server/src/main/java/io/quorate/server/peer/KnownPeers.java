@@ -82,17 +82,17 @@ final class KnownPeers {
         }
     }
 
-    /// The addresses of the connected nodes that take heartbeats on a connection of their own.
-    SortedMap<NodeId, Endpoint> takingBeats() {
-        SortedMap<NodeId, Endpoint> addresses = new TreeMap<>();
+    /// The ways to the connected nodes that take heartbeats on a connection of their own.
+    SortedMap<NodeId, Route> takingBeats() {
+        SortedMap<NodeId, Route> routes = new TreeMap<>();
         for (KnownPeer peer : byNode.values()) {
             PeerConnection dialled = peer.dialled();
             if (dialled == null || !dialled.isUp()) continue;
             Hello its = dialled.other();
             if (its == null || its.use() != Hello.Use.ALL) continue;
-            Endpoint.parse(dialled.address()).ifPresent(address -> addresses.put(peer.node(), address));
+            dialled.route().ifPresent(route -> routes.put(peer.node(), route));
         }
-        return addresses;
+        return routes;
     }
 
     // ---- Who may connect ----
@@ -174,7 +174,7 @@ final class KnownPeers {
             return;
         }
         if (other.use() == Hello.Use.BEATS) return;
-        log.connected(other, connection.role());
+        log.connected(other, connection);
         if (connection.role() == PeerConnection.Role.DIALLER) {
             dialling.reached(connection);
         } else {

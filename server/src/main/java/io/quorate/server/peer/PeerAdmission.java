@@ -13,13 +13,14 @@ final class PeerAdmission {
         if (other.instance() == self.instance()) {
             return refuse(PeerRefusal.Reason.SELF, other.name() + " connected to itself");
         }
-        if (other.hasPassword() != self.hasPassword()) {
+        if (self.hasPassword() && !other.hasSecret() || other.hasPassword() && !self.hasSecret()) {
             Hello with = self.hasPassword() ? self : other;
             Hello without = self.hasPassword() ? other : self;
             return refuse(
                     PeerRefusal.Reason.PASSWORD,
                     with.name() + " has a password and " + without.name()
-                            + " has none: all nodes of a cluster need the same password");
+                            + " has none: all nodes of a cluster need the same password"
+                            + " (cluster-secret, or else requirepass)");
         }
         Optional<Long> ours = clusterId(self.introduction());
         Optional<Long> theirs = clusterId(other.introduction());

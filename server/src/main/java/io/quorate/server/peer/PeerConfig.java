@@ -4,11 +4,15 @@ package io.quorate.server.peer;
 ///
 /// @param host address to listen on
 /// @param port port to listen on; 0 for any free port
-/// @param password password shared by all nodes of the cluster; empty if none is needed
 /// @param limits limits of the connections
-public record PeerConfig(String host, int port, String password, PeerLimits limits) {
+public record PeerConfig(String host, int port, PeerSecrets secrets, PeerTls tls, PeerLimits limits) {
+    /// True if anybody who reaches the port may connect as a node.
+    public boolean isOpen() {
+        return !secrets.isRequired() && tls.allowsPlainText();
+    }
+
     @Override
     public String toString() {
-        return host + ":" + port; // without the password
+        return host + ":" + port;
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.net.Transport;
+import io.quorate.server.tls.TlsFailure;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A connection with another node: a handshake, then frames.
+/// A connection with another node: a handshake, then frames. Both may run inside TLS ([Encryption]).
 ///
 /// | from | to | when |
 /// | --- | --- | --- |
@@ -48,9 +49,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         /// The first message of this end, with a new nonce.
         Hello hello();
 
-        Proof proof();
-
-        PeerLimits limits();
+        PeerConfig config();
 
         /// Checks the other end before it has proven that it knows the password.
         ///
@@ -109,6 +108,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     private PeerCounters counters = new PeerCounters();
 
     private @Nullable ChannelHandlerContext context;
+    /// The address that this end dials, as it was given; null at the accepting end.
+    private @Nullable Endpoint aim;
+
+    private boolean dialsWithTls;
+    /// Null in plain text.
+    private @Nullable Encryption encryption;
+
     private Phase phase = Phase.GREETING;
     /// The first message of each end, as sent.
     private byte[] ownHello = NOTHING;
@@ -127,6 +133,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     private int unspokenTicks;
     private int lingerTicks;
     private boolean hasBegun;
+    private boolean hasInput;
     private boolean hasRead;
     private boolean isFlushing;
     private boolean isListedForFlush;
@@ -139,6 +146,23 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
 
     Role role() {
         return role;
+    }
+
+    /// Sets what this end is about to dial.
+    void aim(Endpoint dialled, boolean withTls) {
+        aim = dialled;
+        dialsWithTls = withTls;
+    }
+
+    boolean isEncrypted() {
+        return encryption != null;
+    }
+
+    /// The way that this end has dialled; empty at the accepting end, and before the socket is open.
+    Optional<Route> route() {
+        Endpoint dialled = aim;
+        if (dialled == null) return Optional.empty();
+        return Endpoint.parse(address).map(resolved -> new Route(dialled, resolved, isEncrypted()));
     }
 
     boolean isUp() {
@@ -192,6 +216,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
         address = print(ctx.channel().remoteAddress());
+        if (aim != null && dialsWithTls)
+            encryption = Encryption.dial(ctx, owner.config().tls().credentials(), aim);
         if (role == Role.DIALLER) greet(ctx);
     }
 
@@ -249,7 +275,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         otherHello = body;
         Hello hello = Hello.decode(body);
         other = hello;
-        Optional<PeerRefusal> objection = owner.judge(this, own(), hello);
+        Optional<PeerRefusal> objection = objectionOfTls(hello).or(() -> owner.judge(this, own(), hello));
         if (objection.isPresent()) {
             refuse(objection.get());
             return;
@@ -259,13 +285,22 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         else put(FrameKind.PROOF, proof(role));
     }
 
+    private Optional<PeerRefusal> objectionOfTls(Hello hello) {
+        if (encryption != null) return encryption.objection(hello);
+        if (owner.config().tls().allowsPlainText()) return Optional.empty();
+        return Optional.of(PeerRefusal.ofTls("plain text: " + hello.name() + " connects without TLS to a node with"
+                + " tls-peers=require (it needs tls-peers=accept or require, and a valid certificate)"));
+    }
+
     private void onProof(byte[] proof) throws PeerRefusedException {
         Hello hello = known();
-        boolean isRight = owner.proof().isRight(proof, role.other(), hello(Role.DIALLER), hello(Role.ACCEPTOR));
+        boolean isRight =
+                owner.config().secrets().accepts(proof, role.other(), hello(Role.DIALLER), hello(Role.ACCEPTOR));
         if (!isRight) {
             throw new PeerRefusedException(
                     PeerRefusal.Reason.PASSWORD,
-                    hello.name() + " has a different password: all nodes of a cluster need the same one");
+                    hello.name() + " has a different password: all nodes of a cluster need the same one"
+                            + " (cluster-secret, or else requirepass)");
         }
         Optional<PeerRefusal> objection = owner.admit(this, hello);
         if (objection.isPresent()) {
@@ -276,13 +311,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         phase = Phase.UP;
         upSince = Instant.now();
         upNanos = System.nanoTime();
-        reader.allow(owner.limits().frameBytesMax());
+        reader.allow(owner.config().limits().frameBytesMax());
         owner.up(this, hello);
         introduce(owner.introduction());
     }
 
     private byte[] proof(Role prover) {
-        return owner.proof().make(prover, hello(Role.DIALLER), hello(Role.ACCEPTOR));
+        return owner.config().secrets().prove(known(), prover, hello(Role.DIALLER), hello(Role.ACCEPTOR));
     }
 
     private byte[] hello(Role whose) {
@@ -295,6 +330,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
+            boolean isFirst = !hasInput;
+            hasInput = true;
+            if (isFirst && role == Role.ACCEPTOR && TlsFailure.beginsHandshake(bytes) && takesTls(ctx, bytes)) return;
             silentTicks = 0;
             hasRead = true;
             counters.bytesReceived += bytes.readableBytes();
@@ -308,6 +346,24 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         } finally {
             bytes.release();
         }
+    }
+
+    /// One port serves plain text and TLS, whose first bytes differ.
+    ///
+    /// @return whether TLS has taken the bytes
+    private boolean takesTls(ChannelHandlerContext ctx, ByteBuf bytes) throws PeerRefusedException {
+        PeerTls tls = owner.config().tls();
+        if (tls.allowsTls()) {
+            encryption = Encryption.accept(ctx, tls.credentials());
+            ctx.pipeline().fireChannelRead(bytes.retain());
+            return true;
+        }
+        if (bytes.readableBytes() < Preamble.BYTES) return false; // no node sends so little
+        // The preamble of the reply tells the other end that this one speaks plain text.
+        throw new PeerRefusedException(
+                PeerRefusal.Reason.TLS,
+                "not plain text: the peer speaks TLS, and this node has"
+                        + " tls-peers=off (a node with tls-peers=accept goes on in plain text)");
     }
 
     private void onFrame(Hello from, int kind, byte[] body) {
@@ -336,7 +392,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     ///     frame
     void send(byte[] frame, boolean isUrgent) {
         boolean overtakes = isUrgent && frame.length <= Frames.PART_BYTES_MAX;
-        boolean hasRoom = overtakes || queue.bytes() < owner.limits().outboundBytesMax();
+        boolean hasRoom = overtakes || queue.bytes() < owner.config().limits().outboundBytesMax();
         if (phase != Phase.UP || !hasRoom) {
             counters.framesDropped++;
             return;
@@ -403,7 +459,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
                 else beat();
             }
             case OVER -> {
-                if (++lingerTicks > LINGER_TICKS_MAX && context != null) context.close();
+                if (++lingerTicks > LINGER_TICKS_MAX) closeSocket();
             }
         }
     }
@@ -446,7 +502,12 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
 
     private void end(Ending ending) {
         if (phase != Phase.OVER) over(ending);
-        if (context != null) context.close();
+        closeSocket();
+    }
+
+    private void closeSocket() {
+        if (encryption != null) encryption.closeSocket();
+        else if (context != null) context.close();
     }
 
     private void over(Ending ending) {
@@ -455,7 +516,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     }
 
     /// Closes only the sending direction: closing a socket with unread input would discard the last message.
-    private static void closeOutput(ChannelHandlerContext ctx) {
+    static void closeOutput(ChannelHandlerContext ctx) {
         if (ctx.channel() instanceof DuplexChannel channel && !channel.isOutputShutdown()) {
             ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> channel.shutdownOutput());
         }
@@ -463,7 +524,18 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof ChannelInputShutdownEvent) ctx.close();
+        if (event instanceof ChannelInputShutdownEvent) closeSocket();
+        else Encryption.onFailure(event, this::endsByTls);
+    }
+
+    /// Ends the connection if TLS has caused an exception. The socket stays open for the alert.
+    private boolean endsByTls(Throwable cause) {
+        if (encryption == null) return false;
+        Optional<Ending> ending = encryption.fail(cause);
+        if (ending.isEmpty()) return false;
+        if (phase != Phase.OVER) over(ending.get());
+        queue.dropUnbegun();
+        return true;
     }
 
     @Override
@@ -474,6 +546,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (endsByTls(cause)) return;
         if (Transport.isLost(cause)) end(Ending.lost(String.valueOf(cause.getMessage())));
         else owner.bug(cause);
     }

@@ -24,7 +24,7 @@ final class PeerLog {
         }
     };
 
-    void connected(Hello other, PeerConnection.Role role) {
+    void connected(Hello other, PeerConnection connection) {
         NodeLog.info(
                 "peer.connected",
                 "node",
@@ -34,7 +34,9 @@ final class PeerLog {
                 "address",
                 other.endpoint().map(Endpoint::toString).orElse("unknown"),
                 "way",
-                way(role));
+                way(connection.role()),
+                "tls",
+                connection.isEncrypted() ? "yes" : "no");
     }
 
     /// Logs the end of a connection.
@@ -64,7 +66,9 @@ final class PeerLog {
         boolean isDialled = connection.role() == PeerConnection.Role.DIALLER;
         // A dialling node uses another port each time.
         String host = isDialled ? address : address.substring(0, Math.max(0, address.lastIndexOf(':')));
-        if (!isNews(event + ' ' + host + ' ' + refusal.reason())) return;
+        // A stranger can send any text, and so gets one line for each reason.
+        boolean isOwnText = ending.isOurs() || connection.isEncrypted();
+        if (!isNews(event + ' ' + host + ' ' + (isOwnText ? refusal.kind() : refusal.reason()))) return;
         NodeLog.warn(event, "address", address, "reason", refusal.reason().print(), "why", refusal.text());
     }
 

@@ -43,7 +43,6 @@ public final class PeerNetwork implements PeerSender {
     private final PeerConfig config;
     private final Acceptor acceptor;
     private final Consumer<Throwable> bugs;
-    private final Proof proof;
     private final SecureRandom random = new SecureRandom();
     /// Distinguishes two processes that run from copies of one folder.
     private final long instance = random.nextLong();
@@ -92,7 +91,6 @@ public final class PeerNetwork implements PeerSender {
         this.config = config;
         this.acceptor = acceptor;
         this.bugs = bugs;
-        proof = new Proof(config.password());
     }
 
     /// Opens the port and waits until it is open. Nodes that connect wait until [#start].
@@ -116,7 +114,7 @@ public final class PeerNetwork implements PeerSender {
     ///
     /// @param self this node's introduction, until [#introduce]; others dial back at the address in it
     public void start(Introduction self, PeerListener listener) {
-        var dialling = new Dialling(loop, new Dialler(loop, transport), log, random, owner);
+        var dialling = new Dialling(loop, new Dialler(loop, transport), config.tls(), log, random, owner);
         PeerListener told = faults == null ? listener : faults.over(listener);
         running = new Running(
                 self,
@@ -277,7 +275,7 @@ public final class PeerNetwork implements PeerSender {
 
     private void noteRoutes() {
         routes = new BeatConnections.Routes(
-                owner.hello(), proof, config.limits(), running().peers.takingBeats());
+                owner.hello(), config, running().peers.takingBeats());
     }
 
     /// The ways to the other nodes, for heartbeats alone; null before there are any. Any thread may call.
@@ -318,17 +316,13 @@ public final class PeerNetwork implements PeerSender {
         public Hello hello() {
             var nonce = new byte[Hello.NONCE_BYTES];
             random.nextBytes(nonce);
-            return new Hello(instance, nonce, proof.isWanted(), running().self, Hello.Use.ALL);
+            PeerSecrets secrets = config.secrets();
+            return new Hello(instance, nonce, secrets.isRequired(), running().self, Hello.Use.ALL, secrets.stated());
         }
 
         @Override
-        public Proof proof() {
-            return proof;
-        }
-
-        @Override
-        public PeerLimits limits() {
-            return config.limits();
+        public PeerConfig config() {
+            return config;
         }
 
         @Override

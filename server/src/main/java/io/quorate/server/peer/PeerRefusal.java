@@ -18,6 +18,8 @@ record PeerRefusal(Reason reason, String text) {
         MALFORMED,
         /// The proof of the password is missing or wrong.
         PASSWORD,
+        /// TLS is missing, not wanted, or has failed.
+        TLS,
         /// The node belongs to another cluster.
         OTHER_CLUSTER,
         /// Another node has the same name.
@@ -51,6 +53,7 @@ record PeerRefusal(Reason reason, String text) {
                         VERSION,
                         MALFORMED,
                         PASSWORD,
+                        TLS,
                         OTHER_CLUSTER,
                         SAME_NAME,
                         SAME_IDENTITY,
@@ -81,6 +84,18 @@ record PeerRefusal(Reason reason, String text) {
         return new PeerRefusal(Reason.MALFORMED, "invalid message: " + why);
     }
 
+    /// A refusal because of TLS.
+    ///
+    /// @param why begins with the kind of failure and a colon; may quote a certificate
+    static PeerRefusal ofTls(String why) {
+        return new PeerRefusal(Reason.TLS, printable(why));
+    }
+
+    /// The reason, and for TLS also the kind of failure: refusals that differ in this are logged separately.
+    String kind() {
+        return reason == Reason.TLS ? text.split("[:(']", 2)[0] : reason.print();
+    }
+
     byte[] encode() {
         var sink = new ByteSink(Byte.MAX_VALUE);
         sink.putText(reason.name());
@@ -91,8 +106,10 @@ record PeerRefusal(Reason reason, String text) {
     static PeerRefusal decode(byte[] body) {
         var source = new ByteSource(body);
         Reason reason = Reason.of(source.getText());
-        String text = source.getText();
-        String bounded = text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
-        return new PeerRefusal(reason, bounded.replaceAll("\\p{Cntrl}", " "));
+        return new PeerRefusal(reason, printable(source.getText()));
+    }
+
+    private static String printable(String text) {
+        return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX)).replaceAll("\\p{Cntrl}", " ");
     }
 }

@@ -16,25 +16,21 @@ import javax.crypto.spec.SecretKeySpec;
 ///
 /// @see <a href="https://www.rfc-editor.org/rfc/rfc2104">RFC 2104</a>
 final class Proof {
+    static final int BYTES = 32;
+
     private static final String ALGORITHM = "HmacSHA256";
-    private static final byte[] NONE = {};
 
     private final byte[] password;
 
-    /// @param password empty if no proof is required
+    /// @param password not empty
     Proof(String password) {
         this.password = password.getBytes(StandardCharsets.UTF_8);
-    }
-
-    boolean isWanted() {
-        return password.length > 0;
     }
 
     /// @param prover role of the end that proves
     /// @param dialler first message of the end that opened the connection, as sent
     /// @param acceptor first message of the other end, as sent
     byte[] make(PeerConnection.Role prover, byte[] dialler, byte[] acceptor) {
-        if (!isWanted()) return NONE;
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(password, ALGORITHM));
@@ -46,12 +42,6 @@ final class Proof {
         } catch (NoSuchAlgorithmException | InvalidKeyException impossible) {
             throw new AssertionError("every JDK has " + ALGORITHM, impossible);
         }
-    }
-
-    /// True if a proof is right. The comparison takes constant time, so its duration reveals nothing about the right
-    /// proof.
-    boolean isRight(byte[] proof, PeerConnection.Role prover, byte[] dialler, byte[] acceptor) {
-        return MessageDigest.isEqual(make(prover, dialler, acceptor), proof);
     }
 
     private static byte[] digest(byte[] bytes) throws NoSuchAlgorithmException {

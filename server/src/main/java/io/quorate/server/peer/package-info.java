@@ -16,8 +16,8 @@
 /// frame:          | crc32c u32 | length u32 | kind u8 | body |      the checksum covers all that follows it
 ///
 /// kind            | body
-/// 1 hello         | instance u64 | nonce u8 * 32 | has password u8 | introduction | use u8 |
-/// 2 proof         | HMAC-SHA256(password, prover u8, sha256(dialler's hello), sha256(acceptor's hello)) |, or nothing
+/// 1 hello         | instance u64 | nonce u8 * 32 | has password u8 | introduction | use u8 | has secret u8 |
+/// 2 proof         | HMAC-SHA256(secret, prover u8, sha256(dialler's hello), sha256(acceptor's hello)) * 0 to 2 |
 /// 3 refused       | reason text | text |                            the last frame of its end
 /// 4 beat          | nothing
 /// 5 introduction  | introduction |                                  because it has changed
@@ -25,7 +25,7 @@
 /// ```
 ///
 ///     dialler                                acceptor
-///        | preamble, hello ------------------>  |  refuses by version, password, cluster, name, identity
+///        | preamble, hello ------------------>  |  refuses by version, TLS, password, cluster, name, identity
 ///        |  <------------------ preamble, hello |
 ///        | proof ---------------------------->  |  refuses by password, name, identity
 ///        |  <---------------------------- proof |
@@ -36,12 +36,16 @@
 /// what is wrong. On a connection that is up, unknown kinds are skipped, and so are unknown fields at the end of a
 /// message.
 ///
-/// May use `core`, `log` and `net`. Used by the node. Holds: everything behind the bridge runs on the event loop of
+/// All these bytes may run inside mutual TLS: [PeerTls] says when, [Encryption] how, and [NodeCertificate] tells a
+/// node's certificate from a client's. [PeerSecrets] has the secrets behind the proofs.
+///
+/// May use `config`, `core`, `log`, `net` and `tls`. Used by the node.
+///
+/// Holds: everything behind the bridge runs on the event loop of
 /// the connections, and nothing blocks; the frames of one process arrive in order, but for heartbeats, and none
 /// twice; only the newest process of a node counts; the frames that wait for a peer, the number of strangers, and
 /// every length are bounded; the password never leaves the process, and without the right one only a handshake is
-/// read. The connection is neither encrypted nor protected against changes on the way: untrusted networks need a
-/// tunnel.
+/// read. Only `tls-peers=require` protects against those who read or change bytes on the way.
 @NullMarked
 package io.quorate.server.peer;
 

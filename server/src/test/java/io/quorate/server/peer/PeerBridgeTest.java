@@ -45,7 +45,7 @@ class PeerBridgeTest {
             group = transport.newGroup("shard" + number);
             shard = group.next();
             id = new NodeId(number);
-            var config = new PeerConfig("127.0.0.1", 0, "", PeerLimits.DEFAULT);
+            var config = new PeerConfig("127.0.0.1", 0, PeerSecrets.of(""), PeerTls.off(), PeerLimits.DEFAULT);
             bridge = PeerBridge.open(shard, transport, config, isShared, thrown -> {
                 throw new AssertionError(thrown);
             });

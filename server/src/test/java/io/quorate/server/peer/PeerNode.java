@@ -54,7 +54,8 @@ final class PeerNode implements AutoCloseable, PeerListener {
         private long start = 1;
         private String name = "";
         private Introduction.State state = new Introduction.State.Settled(CLUSTER);
-        private String password = "";
+        private PeerSecrets secrets = PeerSecrets.of("");
+        private PeerTls tls = PeerTls.off();
         private int port;
         private boolean isFaulty;
         private PeerLimits limits = PeerLimits.DEFAULT;
@@ -85,7 +86,16 @@ final class PeerNode implements AutoCloseable, PeerListener {
         }
 
         Setup password(String wanted) {
-            password = wanted;
+            return secrets(PeerSecrets.of(wanted));
+        }
+
+        Setup secrets(PeerSecrets wanted) {
+            secrets = wanted;
+            return this;
+        }
+
+        Setup tls(PeerTls wanted) {
+            tls = wanted;
             return this;
         }
 
@@ -124,7 +134,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
         Transport transport = Transport.best();
         group = transport.newGroup("n" + setup.node);
         loop = group.next();
-        var config = new PeerConfig("127.0.0.1", setup.port, setup.password, setup.limits);
+        var config = new PeerConfig("127.0.0.1", setup.port, setup.secrets, setup.tls, setup.limits);
         network = PeerNetwork.open(loop, transport, config, thrown -> bug = thrown);
         faults = setup.isFaulty ? network.allowFaults() : null;
         id = new NodeId(setup.node);

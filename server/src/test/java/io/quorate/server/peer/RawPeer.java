@@ -78,7 +78,8 @@ final class RawPeer implements AutoCloseable {
         var description = new Description("n" + node, new Addresses(endpoint, endpoint, endpoint).entries(), "", 1);
         var newcomer = new Newcomer(new ProcessId(new NodeId(node), 1), description);
         var introduction = new Introduction(newcomer, List.of(), new Introduction.State.Settled(PeerNode.CLUSTER));
-        return new Hello(node * 31, new byte[Hello.NONCE_BYTES], hasPassword, introduction, use).encode();
+        return new Hello(node * 31, new byte[Hello.NONCE_BYTES], hasPassword, introduction, use, Hello.Secrets.UNKNOWN)
+                .encode();
     }
 
     /// Introduces itself as the dialling end without a password, until the connection is up.

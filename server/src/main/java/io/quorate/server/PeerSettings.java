@@ -1,0 +1,71 @@
+package io.quorate.server;
+
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.Key;
+import io.quorate.server.config.Keys;
+import io.quorate.server.config.PeerKeys;
+import io.quorate.server.config.PeerKeys.TlsPeers;
+import io.quorate.server.peer.PeerConfig;
+import io.quorate.server.peer.PeerLimits;
+import io.quorate.server.peer.PeerSecrets;
+import io.quorate.server.peer.PeerTls;
+import io.quorate.server.tls.Credentials;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/// Reads the settings of the peer port, and refuses those that leave it open to strangers.
+final class PeerSettings {
+    private PeerSettings() {}
+
+    /// @param configuration that of the node's start: a password that is changed later is not the nodes' secret
+    /// @throws ConfigurationException if the settings contradict each other, or protected mode forbids them
+    static PeerConfig of(Configuration configuration, int port, Credentials credentials) {
+        var config = new PeerConfig(
+                configuration.get(Keys.HOST),
+                port,
+                secrets(configuration),
+                tls(configuration, credentials),
+                PeerLimits.DEFAULT);
+        if (config.isOpen() && configuration.get(Keys.PROTECTED_MODE) && !isLoopback(config.host())) {
+            throw new ConfigurationException("host: " + config.host()
+                    + " (must be loopback as long as anybody may connect as a node, and so read and write without a"
+                    + " user; set cluster-secret-file or tls-peers=require, or start with --no-protected-mode)");
+        }
+        return config;
+    }
+
+    private static PeerSecrets secrets(Configuration configuration) {
+        String current = configuration.get(PeerKeys.SECRET);
+        String former = configuration.get(PeerKeys.FORMER_SECRET);
+        boolean isOptional = configuration.get(PeerKeys.SECRET_OPTIONAL);
+        if (isOptional && !former.isEmpty()) {
+            throw new ConfigurationException("cluster-secret-optional: yes (cluster-secret-former is set, too; the"
+                    + " other nodes have either a former secret or none)");
+        }
+        if (!current.isEmpty()) return new PeerSecrets(current, former, isOptional);
+        if (isOptional) throw needsSecret(PeerKeys.SECRET_OPTIONAL);
+        if (!former.isEmpty()) throw needsSecret(PeerKeys.FORMER_SECRET);
+        return PeerSecrets.of(configuration.get(Keys.REQUIREPASS));
+    }
+
+    private static ConfigurationException needsSecret(Key<?> key) {
+        return new ConfigurationException("cluster-secret: not set (" + key.name() + " has no use without it)");
+    }
+
+    private static PeerTls tls(Configuration configuration, Credentials credentials) {
+        TlsPeers mode = configuration.get(PeerKeys.TLS);
+        if (mode == TlsPeers.OFF || credentials.hasAuthorities()) return new PeerTls(mode, credentials);
+        throw new ConfigurationException((credentials.isOn() ? "tls-ca-cert-file" : "tls-cert-file")
+                + ": not set (tls-peers is " + configuration.print(PeerKeys.TLS)
+                + ", which needs the node's certificate and the authority of the others; quorate certs makes both)");
+    }
+
+    private static boolean isLoopback(String host) {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.quorate.server.config;
+
+import io.quorate.server.config.Kind.Choice;
+import io.quorate.server.config.Kind.Flag;
+import io.quorate.server.config.Kind.Text;
+import java.util.List;
+
+/// The keys that protect the connections between nodes.
+public final class PeerKeys {
+    /// The use of TLS between nodes.
+    public enum TlsPeers {
+        /// Plain text only.
+        OFF,
+        /// TLS where it works, else plain text.
+        ACCEPT,
+        /// TLS only.
+        REQUIRE
+    }
+
+    public static final Key<TlsPeers> TLS =
+            new Key<>("tls-peers", new Choice<>(TlsPeers.class), TlsPeers.OFF, false, false, """
+                Mutual TLS [between nodes](secure-cluster.md). `accept`: TLS where it works, else plain text; it \
+                protects nothing, and is the step from `off` to `require` in a running cluster.\
+                """);
+    public static final Key<String> SECRET = new Key<>("cluster-secret", new Text("a secret"), "", false, true, """
+        Secret that the nodes of a cluster prove to each other. Empty: the `requirepass` with which the node starts.\
+        """);
+    public static final Key<String> SECRET_FILE = SecretFiles.keyOf(SECRET);
+    public static final Key<String> FORMER_SECRET =
+            new Key<>("cluster-secret-former", new Text("a secret"), "", false, true, """
+                The secret or `requirepass` that other nodes still use, while a running cluster changes to a new \
+                `cluster-secret`.\
+                """);
+    public static final Key<String> FORMER_SECRET_FILE = SecretFiles.keyOf(FORMER_SECRET);
+    public static final Key<Boolean> SECRET_OPTIONAL =
+            new Key<>("cluster-secret-optional", new Flag(), false, false, false, """
+                Also accept nodes without any secret, while a running cluster gets its first `cluster-secret`.\
+                """);
+
+    private PeerKeys() {}
+
+    static List<Key<?>> all() {
+        return List.of(TLS, SECRET, SECRET_FILE, FORMER_SECRET, FORMER_SECRET_FILE, SECRET_OPTIONAL);
+    }
+}
