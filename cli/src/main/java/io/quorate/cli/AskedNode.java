@@ -1,16 +1,16 @@
 package io.quorate.cli;
 
+import io.quorate.cli.status.Access;
 import io.quorate.cli.status.ClientPort;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/// The options of commands that ask a running node: its address and its password.
+/// The options of commands that ask a running node: its address, the login, and TLS.
 ///
 /// The `order` of each option is below the default of -1. It puts them first in the help, with room for
-/// `--admin-port` before the password.
+/// `--admin-port` before the login.
 final class AskedNode {
     static final int ADMIN_PORT_ORDER = -3;
 
@@ -20,16 +20,14 @@ final class AskedNode {
     @Option(names = "--port", order = -4, paramLabel = "P", description = "Its port for clients (default: 6379).")
     private int port = 6379;
 
-    @Option(
-            names = "--password",
-            order = -2,
-            paramLabel = "PW",
-            defaultValue = "${env:REDISCLI_AUTH}",
-            description = "Its password, if it has one (default: that in REDISCLI_AUTH).")
-    private @Nullable String password;
+    @CommandLine.Mixin
+    private LoginOptions login;
+
+    @CommandLine.Mixin
+    private TlsOptions tls;
 
     ClientPort port() {
-        return new ClientPort(host, port, Objects.requireNonNullElse(password, ""));
+        return new ClientPort(host, port, new Access(login.user(), login.password(), tls.context()));
     }
 
     /// The failure to report when no node listens.

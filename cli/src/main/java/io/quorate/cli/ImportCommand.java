@@ -4,6 +4,8 @@ import io.quorate.cli.migration.Databases;
 import io.quorate.cli.migration.Migration;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
+import io.quorate.server.config.SecretFiles;
+import io.quorate.server.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -20,6 +22,8 @@ import picocli.CommandLine.Option;
             "Copies all keys of a running Redis, with their times to live, into a running node or cluster; then checks"
                     + " that every key exists, and compares samples. Existing keys of the same names are overwritten,"
                     + " others stay. Libraries of functions are copied in the same way.",
+            "--user, the password and --tls are for --to. --cacert, --cert and --key are for each server with TLS,"
+                    + " unless --from has files of its own.",
             "To continue after an interruption, run the same command again. Status 1 if not everything could be copied."
         },
         mixinStandardHelpOptions = true,
@@ -31,9 +35,10 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "redis://[:PW@]H:P[/DB]",
+            paramLabel = "URL",
             converter = ServerConverter.class,
-            description = "The Redis or Valkey to copy from.")
+            description =
+                    "The Redis or Valkey to copy from: redis://[[USER]:PW@]HOST:PORT[/DB], or rediss://... with TLS.")
     private @Nullable Server from;
 
     @Option(
@@ -45,7 +50,7 @@ final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--to",
-            paramLabel = "redis://[:PW@]H:P[/DB]",
+            paramLabel = "URL",
             converter = ServerConverter.class,
             description = "Any node, at its port for clients (default: redis://127.0.0.1:6379). A database named here"
                     + " takes the keys of the one that is copied.")
@@ -57,6 +62,27 @@ final class ImportCommand implements Callable<Integer> {
             description =
                     "File that records the progress, until all is copied (default: a file in ~/.local/state/quorate).")
     private @Nullable Path state;
+
+    @CommandLine.Mixin
+    private LoginOptions login;
+
+    @CommandLine.Mixin
+    private TlsOptions tls;
+
+    @Option(names = "--from-user", paramLabel = "NAME", description = "As --user, for --from.")
+    private String fromUser = "";
+
+    @Option(names = "--from-password-file", paramLabel = "FILE", description = "As --password-file, for --from.")
+    private @Nullable String fromPasswordFile;
+
+    @Option(names = "--from-cacert", paramLabel = "FILE", description = "As --cacert, for --from.")
+    private @Nullable Path fromAuthorities;
+
+    @Option(names = "--from-cert", paramLabel = "FILE", description = "As --cert, for --from.")
+    private @Nullable Path fromCertificate;
+
+    @Option(names = "--from-key", paramLabel = "FILE", description = "As --key, for --from.")
+    private @Nullable Path fromKey;
 
     private static final class ServerConverter implements CommandLine.ITypeConverter<Server> {
         @Override
@@ -83,24 +109,48 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var out = spec.commandLine().getOut();
-        Server source = Objects.requireNonNull(from); // required
+        Server source = source();
+        Server target = target();
+        boolean areFilesUsed = target.tls().isPresent() || source.tls().isPresent() && !hasFilesOfSource();
+        if (tls.hasFiles() && !areFilesUsed) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--cacert, --cert and --key need --tls, or an address with rediss://");
+        }
         Databases.Choice choice = database == null ? new Databases.Choice(source.database()) : database;
         if (source.database().isPresent() && !choice.number().equals(source.database())) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(),
                     "--from names database " + source.database().getAsInt() + ", but --db names another");
         }
-        Path file = state == null ? usualState(source) : state;
-        boolean isDone = new Migration(source, to, choice, file, Progress.isTerminal(), out).run();
+        Path file = state == null ? usualState(source, target) : state;
+        boolean isDone = new Migration(source, target, choice, file, Progress.isTerminal(), out).run();
         out.flush();
         return isDone ? 0 : 1;
     }
 
+    private Server source() {
+        String password = fromPasswordFile == null ? "" : SecretFiles.read("--from-password-file", fromPasswordFile);
+        Server source = Objects.requireNonNull(from).withLogin(fromUser, password); // required
+        if (hasFilesOfSource()) return source.with(ClientTls.context(fromAuthorities, fromCertificate, fromKey, ""));
+        return source.tls().isPresent() ? source.with(tls.read()) : source;
+    }
+
+    private boolean hasFilesOfSource() {
+        return fromAuthorities != null || fromCertificate != null || fromKey != null;
+    }
+
+    private Server target() {
+        // REDISCLI_AUTH alone may be meant for the source, and a node without a password would refuse it.
+        boolean isNamed = !to.user().isEmpty() && to.password().isEmpty();
+        Server target = login.isGiven() || isNamed ? to.withLogin(login.user(), login.password()) : to;
+        return tls.isOn() || to.tls().isPresent() ? target.with(tls.read()) : target;
+    }
+
     /// A file for each source and target, so that several imports may run at a time.
-    private Path usualState(Server source) {
+    private Path usualState(Server source, Server target) {
         String folder = Objects.requireNonNullElse(
                 System.getenv("XDG_STATE_HOME"), System.getProperty("user.home") + "/.local/state");
-        String way = (source + "-" + to).replaceAll("redis://", "").replaceAll("[^A-Za-z0-9.-]", "_");
+        String way = (source + "-" + target).replaceAll("rediss?://", "").replaceAll("[^A-Za-z0-9.-]", "_");
         return Path.of(folder, "quorate", "import-" + way);
     }
 }

@@ -32,8 +32,8 @@ final class StatusCommand implements Callable<Integer> {
             names = "--admin-port",
             order = AskedNode.ADMIN_PORT_ORDER,
             paramLabel = "P",
-            description = "Its port for operators (default: the port + 2000). If nothing listens there, the port for"
-                    + " clients is used.")
+            description = "Its port for operators (default: the port + 2000; with TLS, none). If that port is closed"
+                    + " or refuses the login, the port for clients is used.")
     private @Nullable Integer adminPort;
 
     @Option(names = "--partitions", description = "Also show each partition.")
@@ -48,19 +48,32 @@ final class StatusCommand implements Callable<Integer> {
         return 0;
     }
 
-    /// Asks at the port for operators, or at the port for clients if the first one is closed.
+    /// Asks at the port for operators, or at the port for clients if the first one is closed or refuses the login.
     private ClusterReport ask() throws IOException {
         ClientPort clients = node.port();
-        var operators =
-                new AdminPort(clients.host(), adminPort == null ? clients.port() + ADMIN_PORT_DISTANCE : adminPort);
+        // The usual port for operators speaks plain text, also on a node whose clients use TLS.
+        if (adminPort == null && clients.access().tls().isPresent()) return ask(clients, clients.toString());
+        var operators = new AdminPort(
+                clients.host(), adminPort == null ? clients.port() + ADMIN_PORT_DISTANCE : adminPort, clients.access());
         try {
             return ClusterReport.ask(operators);
         } catch (ConnectException closed) {
+            return ask(clients, operators + " and " + clients);
+        } catch (AdminPort.ForbiddenException forbidden) {
             try {
                 return ClusterReport.ask(clients);
-            } catch (ConnectException nobody) {
-                throw AskedNode.unreachable(operators + " and " + clients, nobody);
+            } catch (ConnectException _) {
+                throw forbidden;
             }
+        }
+    }
+
+    /// @param asked all addresses that were tried
+    private static ClusterReport ask(ClientPort clients, String asked) throws IOException {
+        try {
+            return ClusterReport.ask(clients);
+        } catch (ConnectException nobody) {
+            throw AskedNode.unreachable(asked, nobody);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.certs.CertsCommand;
 import io.quorate.cli.dev.DevCommand;
 import java.util.Arrays;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import picocli.CommandLine;
 enum Subcommand {
     DEV,
     START,
+    CERTS,
     STATUS,
     TABLES,
     CLOCKS,
@@ -40,6 +42,7 @@ enum Subcommand {
         return switch (this) {
             case DEV -> new DevCommand();
             case START -> new StartCommand();
+            case CERTS -> new CertsCommand();
             case STATUS -> new StatusCommand();
             case TABLES -> new TablesCommand();
             case CLOCKS -> new ClocksCommand();

@@ -1,6 +1,6 @@
 /// The `quorate` command.
 ///
-/// Begin at [Main]. A [Subcommand] each, one class per command; `seeds` runs the simulator. May use `bench`,
+/// Begin at [Main]. A [Subcommand] each, one class per command; `seeds` runs the simulator. May use `bench`, `certs`,
 /// `chaos`, `core`, `dev`, `doctor`, `explore`, `migration`, `progress`, `seeds`, `server`, `status`, `storage` and
 /// `terminal`. Used by nobody.
 @NullMarked

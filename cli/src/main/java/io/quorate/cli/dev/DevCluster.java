@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private static final long STOP_MILLIS_MAX = 15_000;
 
     private final Plan plan;
+    private final Optional<DevTls> tls;
     private final PrintWriter out;
     private final Map<String, Place> places = new LinkedHashMap<>();
     private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
@@ -41,8 +43,9 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private boolean isClosed;
 
     /// @param mayHaveFaults whether faults between the nodes are allowed
-    DevCluster(Plan plan, boolean mayHaveFaults, PrintWriter out) {
+    DevCluster(Plan plan, Optional<DevTls> tls, boolean mayHaveFaults, PrintWriter out) {
         this.plan = plan;
+        this.tls = tls;
         this.out = out;
         for (Place place : plan.places()) places.put(place.name(), place);
         faults = mayHaveFaults ? new LinkFaults(places.keySet()) : null;
@@ -66,6 +69,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         if (isClosed) throw new DevException("dev is stopping");
         List<String> options = place.options(plan.places(), plan.folder());
         options.add("--partition=" + TableOptions.word(plan.division()));
+        tls.ifPresent(its -> options.addAll(its.options(place)));
         if (faults != null) options.add("--set=peer-faults=yes");
         processes.put(
                 place.name(),
@@ -175,6 +179,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             case "folder" -> plan.folder().toString();
             case "status" -> table();
             case "ports" -> ports();
+            case "certs" -> tls.map(its -> its.folder().path().toString()).orElse(DevTls.NONE);
             case "where" -> where(rest.getFirst());
             case "kill" -> each(rest, this::kill);
             case "pause" -> each(rest, this::pause);
@@ -309,7 +314,8 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     /// The nodes, one in each line.
     String table() {
-        var table = new TextTable("node", "plain", "direct", "admin", "zone", "process", "leads", "log");
+        var table = new TextTable(
+                "node", tls.isPresent() ? "tls" : "plain", "direct", "admin", "zone", "process", "leads", "log");
         for (Place place : places.values()) {
             table.add(
                     place.name(),

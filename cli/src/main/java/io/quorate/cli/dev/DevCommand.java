@@ -52,6 +52,12 @@ public final class DevCommand implements Callable<Integer> {
     private boolean mayHaveFaults;
 
     @Option(
+            names = "--tls",
+            description =
+                    "Use TLS for clients and between the nodes, with certificates that are made for this cluster.")
+    private boolean isTls;
+
+    @Option(
             names = "--port",
             paramLabel = "BASE",
             description = "Port of the first node; each further node uses the next port (default: the first free"
@@ -79,11 +85,16 @@ public final class DevCommand implements Callable<Integer> {
         try {
             refuseRunning(run);
             Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division());
-            var cluster = new DevCluster(plan, mayHaveFaults, out);
+            Optional<DevTls> tls = isTls ? Optional.of(DevTls.prepare(plan)) : Optional.empty();
+            var cluster = new DevCluster(plan, tls, mayHaveFaults, out);
             ending.cluster = cluster;
             ending.control = Control.open(run.control(), cluster);
             cluster.start();
-            greet(out, plan, cluster, mayHaveFaults);
+            greet(
+                    out,
+                    plan,
+                    cluster,
+                    tls.map(its -> " " + its.folder().clientOptions()).orElse(""));
         } catch (IOException failure) {
             ending.now();
             throw failure;
@@ -135,14 +146,15 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private static void greet(PrintWriter out, Plan plan, DevCluster cluster, boolean mayHaveFaults) {
+    /// @param tls the options of a client, each behind a space
+    private void greet(PrintWriter out, Plan plan, DevCluster cluster, String tls) {
         Place first = plan.places().getFirst();
         Place last = plan.places().getLast();
         out.println(cluster.table());
         out.println();
         out.println("Every node answers for every key. Try:");
-        out.println("  redis-cli -p " + first.port() + " set greeting hello");
-        out.println("  redis-cli -p " + last.port() + " get greeting");
+        out.println("  redis-cli -p " + first.port() + tls + " set greeting hello");
+        out.println("  redis-cli -p " + last.port() + tls + " get greeting");
         out.println("and in a second terminal, while this one watches:");
         String quorate = CommandName.typed();
         out.println("  " + quorate + " dev kill " + first.name() + "       kill -9; restart " + first.name()

@@ -44,7 +44,10 @@ final class RollingRestart {
         }
         awaitWhole(targets);
         say(CLIENTS + " clients write and read while each node is restarted");
-        var clients = SteadyClients.start(targets.stream().map(Target::port).toList(), CLIENTS);
+        var clients = SteadyClients.start(
+                targets.stream().map(Target::port).toList(),
+                CLIENTS,
+                DevTls.context(Control.ask(control, List.of("certs"))));
         try (clients) {
             TimeUnit.NANOSECONDS.sleep(STEADY.toNanos());
             for (Target target : targets) {

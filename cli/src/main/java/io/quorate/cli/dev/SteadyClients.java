@@ -3,11 +3,15 @@ package io.quorate.cli.dev;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.client.RespClient.Refused;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// Clients like those of an application: each writes its own keys and reads them back. If a node closes the
@@ -21,6 +25,7 @@ final class SteadyClients implements AutoCloseable {
     private static final long AGAIN_MILLIS = 5;
 
     private final List<Integer> ports;
+    private final Optional<SSLContext> tls;
     private final List<Thread> threads = new ArrayList<>();
     /// Keys of this run only, so that values of an earlier run are never read.
     private final String prefix = "roll:" + ProcessHandle.current().pid() + ":";
@@ -31,13 +36,14 @@ final class SteadyClients implements AutoCloseable {
     private final List<String> failures = new ArrayList<>();
     private volatile boolean isStopping;
 
-    private SteadyClients(List<Integer> ports) {
+    private SteadyClients(List<Integer> ports, Optional<SSLContext> tls) {
+        this.tls = tls;
         this.ports = ports;
     }
 
     /// @param ports of the nodes, on loopback
-    static SteadyClients start(List<Integer> ports, int count) {
-        var clients = new SteadyClients(ports);
+    static SteadyClients start(List<Integer> ports, int count, Optional<SSLContext> tls) {
+        var clients = new SteadyClients(ports, tls);
         for (int client = 0; client < count; client++) {
             int number = client;
             clients.threads.add(Thread.ofPlatform().name("client").start(() -> clients.run(number)));
@@ -117,7 +123,10 @@ final class SteadyClients implements AutoCloseable {
                 attempts++;
                 try {
                     RespClient its = connection;
-                    if (its == null) its = new RespClient(ports.get(node), ANSWER_MILLIS);
+                    if (its == null) {
+                        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(node));
+                        its = new RespClient(address, ANSWER_MILLIS, tls.orElse(null));
+                    }
                     connection = its;
                     return Objects.requireNonNullElse(its.ask(request), "nothing");
                 } catch (IOException closed) {

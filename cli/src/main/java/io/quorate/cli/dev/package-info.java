@@ -1,8 +1,9 @@
 /// A test cluster of real processes on this machine, and the process that starts, watches and stops them.
 ///
 /// Begin at [DevCommand]. The running [DevCluster] has a [Place] and a `NodeProcess` for each node, and receives
-/// commands from other terminals through [Control]; they find it by its [RunFolder]. May use `cluster`, `core`,
-/// `progress`, `server.client`, `status` and `terminal`. Used by the command line.
+/// commands from other terminals through [Control]; they find it by its [RunFolder]. May use `certs`, `cluster`,
+/// `core`, `progress`, `server.authority`, `server.client`, `server.tls`, `status` and `terminal`.
+/// Used by the command line.
 @NullMarked
 package io.quorate.cli.dev;
 

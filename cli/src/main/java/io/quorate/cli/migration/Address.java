@@ -1,11 +1,14 @@
 package io.quorate.cli.migration;
 
+import io.quorate.server.tls.ClientTls;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /// Parses the address of a server, `redis://[[user]:password@]host[:port][/database]`, or a part of that.
+/// With `rediss://` the server speaks TLS, and the public authorities are trusted.
 ///
 /// [java.net.URI] is not used, because it rejects host names with an underscore, which Docker Compose creates.
 final class Address {
@@ -21,10 +24,8 @@ final class Address {
         int schemeEnd = address.indexOf(SCHEME_END);
         String scheme =
                 schemeEnd < 0 ? "redis" : address.substring(0, schemeEnd).toLowerCase(Locale.ROOT);
-        if (scheme.equals("rediss") || scheme.equals("valkeys")) {
-            throw new IllegalArgumentException("TLS is not built yet: use a tunnel such as stunnel");
-        }
-        if (!scheme.equals("redis") && !scheme.equals("valkey")) {
+        boolean isTls = scheme.equals("rediss") || scheme.equals("valkeys");
+        if (!isTls && !scheme.equals("redis") && !scheme.equals("valkey")) {
             throw new IllegalArgumentException("must be " + FORM + ", not " + scheme + SCHEME_END + "...");
         }
         String rest = schemeEnd < 0 ? address : address.substring(schemeEnd + SCHEME_END.length());
@@ -48,7 +49,8 @@ final class Address {
                 port(port),
                 database(hostEnd < 0 ? "" : place.substring(hostEnd + 1)),
                 decoded(login[0]),
-                hasPassword ? decoded(login[1]) : "");
+                hasPassword ? decoded(login[1]) : "",
+                isTls ? Optional.of(ClientTls.context(null, null, null, "")) : Optional.empty());
     }
 
     /// The host with its brackets, if it has any.

@@ -1,9 +1,14 @@
 package io.quorate.cli.migration;
 
 import io.quorate.server.client.RespClient;
+import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.OptionalInt;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// A server that speaks the Redis protocol, from an address `redis://[[user]:password@]host[:port][/database]`.
@@ -11,13 +16,36 @@ import org.jspecify.annotations.Nullable;
 /// @param database empty if the address has none, which means 0
 /// @param user empty for the default user
 /// @param password empty if the server has none
-public record Server(String host, int port, OptionalInt database, String user, String password) {
+/// @param tls empty for plain text
+public record Server(
+        String host, int port, OptionalInt database, String user, String password, Optional<SSLContext> tls) {
     /// Reading a large value takes some time.
     private static final int ANSWER_MILLIS_MAX = 60_000;
 
     /// @throws IllegalArgumentException with the reason, if the address is invalid
     public static Server of(String address) {
         return Address.parse(address);
+    }
+
+    /// The same server, reached with TLS.
+    public Server with(SSLContext context) {
+        return new Server(host, port, database, user, password, Optional.of(context));
+    }
+
+    /// The same server with another login. An empty part stays as the address has it.
+    public Server withLogin(String otherUser, String otherPassword) {
+        return new Server(
+                host,
+                port,
+                database,
+                otherUser.isEmpty() ? user : bytes(otherUser),
+                otherPassword.isEmpty() ? password : bytes(otherPassword),
+                tls);
+    }
+
+    /// The form in which a [RespClient] sends a text.
+    private static String bytes(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /// Connects and authenticates.
@@ -33,12 +61,14 @@ public record Server(String host, int port, OptionalInt database, String user, S
         var address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) throw new MigrationException("unknown host '" + host + "'");
         try {
-            client = new RespClient(address, ANSWER_MILLIS_MAX);
+            client = new RespClient(address, ANSWER_MILLIS_MAX, tls.orElse(null));
+        } catch (SSLException failure) {
+            throw new MigrationException(this + ": " + TlsFailure.of(failure), failure);
         } catch (IOException nobody) {
             throw new MigrationException("no server answers at " + this + ": " + nobody.getMessage(), nobody);
         }
         try {
-            if (!password.isEmpty()) {
+            if (!password.isEmpty() || !user.isEmpty()) {
                 require(user.isEmpty() ? client.ask("AUTH", password) : client.ask("AUTH", user, password));
             }
             require(client.ask("PING"));
@@ -46,7 +76,8 @@ public record Server(String host, int port, OptionalInt database, String user, S
             return client;
         } catch (IOException failure) {
             client.close();
-            throw failure;
+            if (!TlsFailure.isTls(failure)) throw failure;
+            throw new MigrationException(this + ": " + TlsFailure.of(failure), failure);
         }
     }
 
@@ -56,7 +87,8 @@ public record Server(String host, int port, OptionalInt database, String user, S
 
     /// The server's address without database and password.
     String withoutDatabase() {
-        return "redis://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+        return (tls.isPresent() ? "rediss://" : "redis://") + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":"
+                + port;
     }
 
     /// The server's address without the password.

@@ -1,17 +1,35 @@
 package io.quorate.cli.status;
 
+import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
 
-/// The port for operators of a node, used over HTTP.
+/// The port for operators of a node, used over HTTP or HTTPS.
 ///
 /// @param host a name or an address, with IPv6 addresses in brackets
-public record AdminPort(String host, int port) implements ClusterReport.Source {
+public record AdminPort(String host, int port, Access access) implements ClusterReport.Source {
     /// A paused node does not answer; other nodes must still be asked in time.
     private static final int ANSWER_MILLIS_MAX = 5_000;
+
+    /// The port wants a login, or does not accept the one that it got.
+    public static final class ForbiddenException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ForbiddenException(String message) {
+            super(message);
+        }
+    }
+
+    /// A port in plain text that wants no login.
+    public AdminPort(String host, int port) {
+        this(host, port, Access.OPEN);
+    }
 
     /// An HTTP response.
     public record Answer(int status, String body) {
@@ -24,14 +42,21 @@ public record AdminPort(String host, int port) implements ClusterReport.Source {
 
     /// @throws IOException if the node does not answer
     public Answer get(String path) throws IOException {
-        return answer(open(path));
+        try {
+            return answer(open(path));
+        } catch (SSLException failure) {
+            throw new IOException(this + ": " + TlsFailure.of(failure), failure);
+        }
     }
 
     @Override
     public String report() throws IOException {
         Answer answer = get("/cluster");
-        if (!answer.isOk()) throw new IOException(this + ": " + answer.body().strip());
-        return answer.body();
+        if (answer.isOk()) return answer.body();
+        String why = this + ": " + answer.body().strip();
+        boolean isForbidden = answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                || answer.status() == HttpURLConnection.HTTP_FORBIDDEN;
+        throw isForbidden ? new ForbiddenException(why) : new IOException(why);
     }
 
     /// @throws IOException if the node does not answer
@@ -46,8 +71,18 @@ public record AdminPort(String host, int port) implements ClusterReport.Source {
     }
 
     private HttpURLConnection open(String path) throws IOException {
+        String scheme = access.tls().isPresent() ? "https://" : "http://";
         var connection = (HttpURLConnection)
-                URI.create("http://" + host + ":" + port + path).toURL().openConnection();
+                URI.create(scheme + host + ":" + port + path).toURL().openConnection();
+        if (connection instanceof HttpsURLConnection secured) {
+            secured.setSSLSocketFactory(access.tls().orElseThrow().getSocketFactory());
+        }
+        if (access.hasLogin()) {
+            String login = (access.user().isEmpty() ? "default" : access.user()) + ":" + access.password();
+            String encoded = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+            connection.setRequestProperty("Authorization", "Basic " + encoded);
+        }
+        connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(ANSWER_MILLIS_MAX);
         connection.setReadTimeout(ANSWER_MILLIS_MAX);
         return connection;

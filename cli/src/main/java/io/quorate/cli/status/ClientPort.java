@@ -1,16 +1,16 @@
 package io.quorate.cli.status;
 
 import io.quorate.server.client.RespClient;
+import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// The port for clients of a node, used for one request at a time.
-///
-/// @param password empty if the node has none
-public record ClientPort(String host, int port, String password) implements ClusterReport.Source {
+public record ClientPort(String host, int port, Access access) implements ClusterReport.Source {
     /// Longer than the cluster takes to report that it has no majority.
     private static final int ANSWER_MILLIS_MAX = 20_000;
 
@@ -34,13 +34,20 @@ public record ClientPort(String host, int port, String password) implements Clus
     /// Sends a request whose reply has any form.
     @Nullable
     Object reply(String... request) throws IOException {
-        try (var client = new RespClient(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX)) {
-            if (!password.isEmpty()) client.call("AUTH", bytes(password));
+        var address = new InetSocketAddress(host, port);
+        try (var client =
+                new RespClient(address, ANSWER_MILLIS_MAX, access.tls().orElse(null))) {
+            if (!access.user().isEmpty()) client.call("AUTH", bytes(access.user()), bytes(access.password()));
+            else if (access.hasLogin()) client.call("AUTH", bytes(access.password()));
             String[] words = new String[request.length];
             for (int i = 0; i < words.length; i++) words[i] = bytes(request[i]);
             return client.call(words);
         } catch (RespClient.RefusedException refused) {
-            throw new IOException(words(text(refused.getMessage())), refused);
+            String error = text(refused.getMessage());
+            String hint = error.startsWith("NOAUTH") ? " (log in with --user and --password-file)" : "";
+            throw new IOException(words(error) + hint, refused);
+        } catch (SSLException failure) {
+            throw new IOException(this + ": " + TlsFailure.of(failure), failure);
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.cli.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,8 @@ class ServerTest {
         "redis://:p%C3%A4ss@old, old, 6379, '', pÃ¤ss" // bytes of UTF-8, as sent
     })
     void anAddressNamesAServer(String address, String host, int port, String user, String password) {
-        assertThat(Server.of(address)).isEqualTo(new Server(host, port, OptionalInt.empty(), user, password));
+        assertThat(Server.of(address))
+                .isEqualTo(new Server(host, port, OptionalInt.empty(), user, password, Optional.empty()));
     }
 
     @Test
@@ -41,7 +43,6 @@ class ServerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "rediss://old:6379 | TLS is not built yet",
                 "http://old:6379 | must be redis://",
                 "unix:///run/redis.sock | must be redis://",
                 "redis:// | has no host",
@@ -62,6 +63,12 @@ class ServerTest {
         assertThatThrownBy(() -> Server.of(address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @Test
+    void anAddressMayAskForTls() {
+        assertThat(Server.of("rediss://ann:secret@old").tls()).isPresent();
+        assertThat(Server.of("valkeys://old")).hasToString("rediss://old:6379");
     }
 
     @Test

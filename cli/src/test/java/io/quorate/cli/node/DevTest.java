@@ -79,6 +79,20 @@ class DevTest {
     }
 
     @Test
+    void thePrintedLineOfRedisCliWorksWithTls() throws Exception {
+        try (var dev = dev("--nodes", "1", "--tls")) {
+            String line = dev.awaitLine(each -> each.contains("redis-cli") && each.contains(" set "));
+            assertThat(line).contains(" --tls ");
+            Process client = new ProcessBuilder("sh", "-c", line)
+                    .redirectErrorStream(true)
+                    .start();
+            assertThat(client.getInputStream()).hasContent("OK\n");
+            dev.terminate();
+            assertThat(dev.awaitEnd()).as(dev::output).isZero();
+        }
+    }
+
+    @Test
     void aTakenPortIsOneLine() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var dev = NodeProcess.run(

@@ -1,0 +1,46 @@
+package io.quorate.cli;
+
+import io.quorate.server.tls.ClientTls;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of a connection with TLS, with the names that redis-cli gives them.
+final class TlsOptions {
+    @Option(names = "--tls", description = "Connect with TLS.")
+    private boolean isOn;
+
+    @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "Authority of the node's certificate (default: the public authorities).")
+    private @Nullable Path authorities;
+
+    @Option(names = "--cert", paramLabel = "FILE", description = "Certificate to show to the node.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--key", paramLabel = "FILE", description = "Its private key.")
+    private @Nullable Path key;
+
+    /// True if `--tls` itself is given.
+    boolean isOn() {
+        return isOn;
+    }
+
+    /// True if a file is named.
+    boolean hasFiles() {
+        return authorities != null || certificate != null || key != null;
+    }
+
+    /// A context from the files, whether or not `--tls` is given.
+    SSLContext read() {
+        return ClientTls.context(authorities, certificate, key, "");
+    }
+
+    /// The context; empty for plain text. A file is enough, so that a forgotten `--tls` sends no password in clear.
+    Optional<SSLContext> context() {
+        return isOn || hasFiles() ? Optional.of(read()) : Optional.empty();
+    }
+}
