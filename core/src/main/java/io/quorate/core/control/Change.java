@@ -7,6 +7,7 @@ import io.quorate.core.identity.Versioned;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import java.util.List;
+import java.util.SortedMap;
 
 /// A change to the cluster's metadata: an entry in the log of `system`.
 ///
@@ -37,6 +38,11 @@ public sealed interface Change extends Versioned {
             founders = List.copyOf(founders);
             others = List.copyOf(others);
             replicas = List.copyOf(replicas);
+        }
+
+        /// True if a founder has users for the cluster, which then serves no client before it has some.
+        public boolean bringsUsers() {
+            return founders.stream().anyMatch(founder -> founder.description().bringsUsers());
         }
     }
 
@@ -175,6 +181,31 @@ public sealed interface Change extends Versioned {
         @Override
         public int levelNeeded() {
             return FeatureLevel.LEADERLESS;
+        }
+    }
+
+    /// Creates, changes and removes users, all at once.
+    ///
+    /// @param version version of the users that the change was computed from
+    /// @param written the new rules, by the user's name
+    /// @param areAllInReach whether the requesting node heard all members
+    /// @param wish see [TableCreated]
+    record UsersChanged(
+            long version, SortedMap<String, String> written, List<String> removed, boolean areAllInReach, long wish)
+            implements Change {
+        public UsersChanged {
+            written = Sorted.copyOf(written);
+            removed = List.copyOf(removed);
+        }
+
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.USERS;
+        }
+
+        @Override
+        public String toString() {
+            return "UsersChanged[" + version + ", " + written.keySet() + ", " + removed + "]"; // without the hashes
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.core.control;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.table.Table;
@@ -33,6 +35,7 @@ public final class ChangeCodec {
     private static final int SEATS_CHANGED = 22;
     private static final int SEAT_FILLED = 23;
     private static final int TABLE_LEFT = 24;
+    private static final int USERS_CHANGED = 25;
 
     private ChangeCodec() {}
 
@@ -140,6 +143,17 @@ public final class ChangeCodec {
                 sink.putVarint(filled.version());
                 filled.node().encode(sink);
             }
+            case Change.UsersChanged changed -> {
+                sink.putByte(USERS_CHANGED);
+                sink.putVarint(changed.version());
+                Fields.put(sink, changed.written().entrySet(), (user, to) -> {
+                    to.putText(user.getKey());
+                    to.putText(user.getValue());
+                });
+                Fields.put(sink, changed.removed(), (name, to) -> to.putText(name));
+                sink.putByte(changed.areAllInReach() ? 1 : 0);
+                sink.putLong(changed.wish());
+            }
             case Change.Raised raised -> {
                 sink.putByte(RAISED);
                 sink.putVarint(raised.level());
@@ -205,9 +219,22 @@ public final class ChangeCodec {
                 new Change.SeatsChanged(PartitionId.decode(source), source.getVarint(), ReplicaSet.decode(source));
             case SEAT_FILLED ->
                 new Change.SeatFilled(PartitionId.decode(source), source.getVarint(), NodeId.decode(source));
+            case USERS_CHANGED ->
+                new Change.UsersChanged(
+                        source.getVarint(),
+                        rulesByName(source),
+                        Fields.list(source, 1, ByteSource::getText),
+                        Fields.flag(source),
+                        source.getLong());
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);
         };
+    }
+
+    private static SortedMap<String, String> rulesByName(ByteSource source) {
+        SortedMap<String, String> rules = new TreeMap<>();
+        for (int left = source.getCount(2); left > 0; left--) rules.put(source.getText(), source.getText());
+        return rules;
     }
 
     private static void node(int kind, NodeId node, ByteSink sink) {

@@ -19,6 +19,9 @@ public record Description(String name, List<String> addresses, String zone, int 
     /// Prefix of the level's entry among the addresses, where programs without levels ignore it.
     private static final String LEVEL = "level=";
 
+    /// Entry among the addresses of a node that has users for the cluster that it may found.
+    private static final String BRINGS_USERS = "users=1";
+
     private static final int NAME_CHARS_MAX = 64;
     private static final int ADDRESSES_MAX = 8;
     private static final int ADDRESS_CHARS_MAX = 255;
@@ -73,6 +76,17 @@ public record Description(String name, List<String> addresses, String zone, int 
             }
         }
         return FeatureLevel.FIRST;
+    }
+
+    /// The same description, of a node that has users for the cluster that it may found.
+    public Description bringingUsers() {
+        List<String> entries = new ArrayList<>(addresses);
+        entries.add(BRINGS_USERS);
+        return new Description(name, entries, zone, weight);
+    }
+
+    boolean bringsUsers() {
+        return addresses.contains(BRINGS_USERS);
     }
 
     void encode(ByteSink sink) {

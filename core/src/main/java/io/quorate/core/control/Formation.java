@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -146,6 +147,12 @@ public final class Formation {
             }
             // A node in a cluster no longer uses its list.
             boolean isSettled = other.state() instanceof Introduction.State.Settled;
+            if (!isSettled
+                    && self.newcomer().description().bringsUsers()
+                    && other.newcomer().description().level() < FeatureLevel.USERS) {
+                return Optional.of(self.name() + " has users, which the version of " + other.name()
+                        + " does not know: upgrade " + other.name() + " first");
+            }
             SortedSet<String> otherList = new TreeSet<>(other.list());
             if (!isSettled && !list.equals(otherList)) {
                 return Optional.of("node " + self.name() + " lists " + list + " and node " + other.name() + " lists "

@@ -16,8 +16,8 @@ import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
 
-/// Everything that a cluster has decided about itself: its members, its tables, and the replicas and leader of each
-/// partition.
+/// Everything that a cluster has decided about itself: its members, its tables, its users, and the replicas and leader of
+/// each partition.
 ///
 /// The metadata changes only by [#apply], a pure function of the metadata and the change, so all nodes that have
 /// applied the same log of `system` hold the same metadata. The replica set of `system` itself is not included: it is
@@ -37,7 +37,8 @@ public record Metadata(
         Tables tables,
         Placements placements,
         LeaderlessPlacements leaderless,
-        int level) {
+        int level,
+        UserList users) {
 
     /// The metadata before the cluster is formed, which is the only change that it allows.
     public static final Metadata EMPTY = new Metadata(
@@ -48,7 +49,8 @@ public record Metadata(
             Tables.NONE,
             Placements.NONE,
             LeaderlessPlacements.NONE,
-            FeatureLevel.FIRST);
+            FeatureLevel.FIRST,
+            UserList.NONE);
 
     /// First byte of the encoding: its version.
     private static final int VERSION = 1;
@@ -113,6 +115,7 @@ public record Metadata(
             case Change.SeatFilled filled ->
                 with(leaderless.changed(
                         filled.partition(), seating -> seating.filled(filled.version(), filled.node())));
+            case Change.UsersChanged changed -> with(users.changed(changed));
             case Change.Raised raised -> raised(raised.level());
         };
     }
@@ -129,7 +132,7 @@ public record Metadata(
     private Metadata raised(int to) {
         unless(to > level, "the cluster is at level " + level + " already");
         unless(to <= members.level(), "a node knows only level " + members.level() + ": upgrade it first");
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, leaderless, to);
+        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, leaderless, to, users);
     }
 
     /// True if a process may lead a partition in an epoch: the epoch must be the newest, and have been given to
@@ -174,13 +177,15 @@ public record Metadata(
             if (other.quorum().isEmpty()) continue;
             seated = seated.added(other.name(), formed.replicas(), dealt, founders);
         }
+        UserList awaited = formed.bringsUsers() ? UserList.AWAITED : UserList.NONE;
+        if (awaited.isUsed()) needed = Math.max(needed, FeatureLevel.USERS);
         unless(
                 needed <= founders.level(),
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
         int known = Math.min(founders.level(), FeatureLevel.KEPT_ROWS);
         return new Metadata(
-                index + 1, formed.clusterId(), dealt, founders, first, placed, seated, Math.max(needed, known));
+                index + 1, formed.clusterId(), dealt, founders, first, placed, seated, Math.max(needed, known), awaited);
     }
 
     /// The first replica sets of a placement.
@@ -238,7 +243,8 @@ public record Metadata(
                 changed,
                 placements.reclassified(left.get(), table.placement()),
                 leaderless,
-                level);
+                level,
+                users);
     }
 
     /// Refuses to open a table before its partitions have leaders.
@@ -273,20 +279,24 @@ public record Metadata(
     }
 
     private Metadata with(Members changed) {
-        return new Metadata(index + 1, clusterId, partitioning, changed, tables, placements, leaderless, level);
+        return new Metadata(index + 1, clusterId, partitioning, changed, tables, placements, leaderless, level, users);
     }
 
     private Metadata with(Tables changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, changed, placements, leaderless.retained(changed), level);
+                index + 1, clusterId, partitioning, members, changed, placements, leaderless.retained(changed), level, users);
     }
 
     private Metadata with(Placements changed) {
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, changed, leaderless, level);
+        return new Metadata(index + 1, clusterId, partitioning, members, tables, changed, leaderless, level, users);
     }
 
     private Metadata with(LeaderlessPlacements changed) {
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, changed, level);
+        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, changed, level, users);
+    }
+
+    private Metadata with(UserList changed) {
+        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, changed);
     }
 
     /// Appends the encoded metadata to a sink.
@@ -301,9 +311,10 @@ public record Metadata(
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
-        boolean hasTimes = !tables.times().equals(TableTimes.NONE);
+        boolean hasTimes = users.isUsed() || !tables.times().equals(TableTimes.NONE);
         if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink);
         if (hasTimes) tables.times().encode(sink);
+        if (users.isUsed()) users.encode(sink);
     }
 
     /// Reads what [#encode(ByteSink)] wrote.
@@ -323,7 +334,8 @@ public record Metadata(
             LeaderlessPlacements leaderless =
                     source.remaining() > 0 ? LeaderlessPlacements.decode(source) : LeaderlessPlacements.NONE;
             if (source.remaining() > 0) tables = tables.with(TableTimes.decode(source));
-            return new Metadata(index, clusterId, partitioning, members, tables, placements, leaderless, level);
+            UserList users = source.remaining() > 0 ? UserList.decode(source) : UserList.NONE;
+            return new Metadata(index, clusterId, partitioning, members, tables, placements, leaderless, level, users);
         } catch (IllegalArgumentException impossible) {
             // Well-formed numbers may be out of a record's range, such as the size of an empty replica set.
             throw new MalformedException(String.valueOf(impossible.getMessage()));

@@ -11,7 +11,7 @@ package io.quorate.core.identity;
 /// | 0 | the first release, which publishes none | |
 /// | 1 | the second | the level itself, and changes that need one |
 /// | 2 | the second, with batch work | watermarks, rows with the time of their arrival, bulk reads |
-/// | 3 | the second, with locks | locks, `ONCE` and its option, sessions, measured clocks |
+/// | 3 | the second, with locks | locks, `ONCE` and its option, sessions, measured clocks, users |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -57,6 +57,10 @@ public final class FeatureLevel {
     /// The level that a cluster needs for causal requests: an older leader could not check their sessions. As with
     /// databases, the first use raises a cluster.
     public static final int SESSIONS = 3;
+
+    /// The level that a cluster needs for users: an older node would let everybody do everything. A cluster that is
+    /// founded with users has it; the first change of users raises others.
+    public static final int USERS = 3;
 
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.

@@ -1,5 +1,6 @@
 package io.quorate.core.node;
 
+import io.quorate.core.control.UserList;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.LeaderlessPlacements;
 import io.quorate.core.control.Member;
@@ -46,6 +47,7 @@ final class ControlPlane {
     private final Reporter reporter;
     private final TableRequests tables;
     private final MemberRequests members;
+    private final UserRequests users;
     private final MetadataReach reach;
     private final Marks marks;
     private final LossSurvey losses;
@@ -96,6 +98,7 @@ final class ControlPlane {
         reach = new MetadataReach(system::metadata, this::isHeard, messenger::send);
         tables = new TableRequests(system::metadata, reach, this::propose, losses, discards, figures, random, env);
         members = new MemberRequests(system::metadata, this::isAlive, this::propose, env);
+        users = new UserRequests(self.node(), system::metadata, reach, this::isHeard, this::propose, random, env);
         marks = new Marks(self, env, replicas, messenger::send);
         retirees = new Retirees(env, replicas, system::hasAllUntil);
         replicas.reachedIf(this::isAlive);
@@ -121,6 +124,20 @@ final class ControlPlane {
     /// Requests of clients about the cluster's members.
     MemberRequests members() {
         return members;
+    }
+
+    UserRequests users() {
+        return users;
+    }
+
+    /// See [Node#knowsUsers].
+    boolean knowsUsers(boolean hadUsers) {
+        UserList known = system.metadata().users();
+        // A new node reads the log from its start, and has seen all earlier users when it finds its own arrival.
+        if (!hadUsers && !known.isUsed()) return system.metadata().members().find(self.node()).isPresent();
+        if (known.version() > 0 && system.hasAllUntil(beganNanos)) return true;
+        marks.hurry();
+        return false;
     }
 
     Membership membership() {
@@ -168,6 +185,7 @@ final class ControlPlane {
         tellDone();
         tables.tick();
         members.tick();
+        users.advance();
         marks.tick();
         losses.tick();
         discards.tick();
@@ -292,6 +310,7 @@ final class ControlPlane {
             case ControlMessage.MetadataKnown told -> {
                 reach.told(from, told);
                 tables.changed();
+                users.confirmed();
             }
             case ControlMessage.HandOver(PartitionId partition, long epoch, NodeId successor) -> {
                 HostedReplica hosted = replicas.replica(partition.code());
@@ -332,6 +351,7 @@ final class ControlPlane {
         reach.changed();
         tables.changed();
         members.changed();
+        users.advance();
         if (!before.members().equals(after.members())) {
             SortedSet<NodeId> members = present(after);
             meet(members);

@@ -76,6 +76,13 @@ final class Marks {
         });
     }
 
+    /// Asks at the next tick, even if it is not time yet. A question that may still be answered is not repeated.
+    void hurry() {
+        long now = env.monotonicNanos();
+        askedNanos = now - INTERVAL_NANOS;
+        asked.values().removeIf(question -> now - question.nanos() > 2 * INTERVAL_NANOS);
+    }
+
     void told(NodeId leader, ControlMessage.MarksTold told) {
         Asked question = asked.get(leader);
         if (question == null || told.start() != self.start() || told.number() != question.number()) return;

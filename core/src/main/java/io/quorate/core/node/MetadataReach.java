@@ -41,6 +41,11 @@ final class MetadataReach {
                 .toList();
     }
 
+    /// True if another node is known to have reached an index.
+    boolean hasReached(NodeId node, long index) {
+        return known.getOrDefault(node, 0L) >= index;
+    }
+
     /// Asks the nodes that are missing.
     void ask(long index) {
         for (NodeId node : missing(index)) messenger.accept(node, new ControlMessage.MetadataAwaited(index));

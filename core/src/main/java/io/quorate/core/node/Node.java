@@ -151,6 +151,11 @@ public final class Node {
         return control.members();
     }
 
+    /// Requests to change the cluster's users.
+    public UserRequests users() {
+        return control.users();
+    }
+
     public Replicas replicas() {
         return replicas;
     }
@@ -163,6 +168,14 @@ public final class Node {
     /// True if this node's metadata contains every decision made before a moment of its monotonic clock.
     public boolean hasMetadataUntil(long nanos) {
         return system.hasAllUntil(nanos);
+    }
+
+    /// True if this process knows enough to let clients in: the users as they were when it began or later, or that the
+    /// cluster has none. To be asked a few times a second until it holds.
+    ///
+    /// @param hadUsers whether an earlier process of this node has seen users: the metadata on disk may be older
+    public boolean knowsUsers(boolean hadUsers) {
+        return control.knowsUsers(hadUsers);
     }
 
     /// The leader of `system`, as far as this node knows.

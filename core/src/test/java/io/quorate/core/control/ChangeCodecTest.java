@@ -1,5 +1,7 @@
 package io.quorate.core.control;
 
+import java.util.Map;
+import java.util.TreeMap;
 import static io.quorate.core.control.Samples.newcomer;
 import static io.quorate.core.control.Samples.node;
 import static io.quorate.core.control.Samples.process;
@@ -59,6 +61,8 @@ class ChangeCodecTest {
                 new Change.SeatsChanged(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, replicas(2, 3)),
                 new Change.SeatFilled(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, node(3)),
                 new Change.TableCreated(Preset.AVAILABLE.table("carts"), 98, -7),
+                new Change.UsersChanged(
+                        4, new TreeMap<>(Map.of("anna", "on ~k\u00e4* +get", "bo", "off")), List.of("old"), true, -9),
                 new Change.Raised(3));
     }
 

@@ -88,6 +88,7 @@ final class MetadataJudge {
                     Change.Leaving _,
                     Change.LearnerAdded _,
                     Change.LearnerDropped _,
+                    Change.UsersChanged _,
                     Change.Raised _ -> {}
         }
         epochs.forEach((partition, given) -> {

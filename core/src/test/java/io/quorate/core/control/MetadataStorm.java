@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rules;
@@ -55,7 +56,21 @@ final class MetadataStorm {
         apply(formed());
         if (random.nextBoolean()) apply(new Change.Raised(1));
         for (int step = 0; step < STEPS && judge.verdict().isEmpty(); step++) apply(change());
+        changeUsers();
         return judge.verdict();
+    }
+
+    /// Upgrades all nodes, and changes users in whatever metadata the storm has left.
+    private void changeUsers() {
+        for (NodeId node : metadata.members().byId().keySet()) {
+            apply(new Change.Started(newcomer(new ProcessId(node, 9))));
+        }
+        apply(new Change.Raised(FeatureLevel.USERS));
+        for (int step = 0; step < 6; step++) {
+            var written = new TreeMap<>(Map.of("u" + random.nextInt(3), "on ~" + step));
+            List<String> removed = List.of("u" + random.nextInt(3));
+            apply(new Change.UsersChanged(random.nextInt(3), written, removed, random.nextBoolean(), step));
+        }
     }
 
     private void apply(Change change) {

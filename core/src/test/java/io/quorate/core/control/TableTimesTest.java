@@ -43,7 +43,8 @@ class TableTimesTest {
                 plain.tables().with(left(TableTimes.NONE, 7, 900, true)),
                 plain.placements(),
                 plain.leaderless(),
-                FeatureLevel.WATERMARKS);
+                FeatureLevel.WATERMARKS,
+                plain.users());
         var sink = new ByteSink(256);
         timed.encode(sink);
         assertThat(Metadata.decode(new ByteSource(sink.toByteArray()))).isEqualTo(timed);
