@@ -125,9 +125,16 @@ public final class QuorateCluster implements AutoCloseable {
     ///
     /// @throws StartException if it cannot
     public void start(int node) throws StartException {
+        begin(node);
+        awaitReady(node);
+    }
+
+    /// Starts a node that was stopped, without waiting until it serves: it may need other nodes for that.
+    ///
+    /// @throws StartException if it cannot
+    public void begin(int node) throws StartException {
         if (nodes.get(node) != null) throw new IllegalStateException("node " + node + " is running");
         open(node);
-        awaitReady(node);
     }
 
     /// Stops a node as SIGTERM does, and waits until it has ended.

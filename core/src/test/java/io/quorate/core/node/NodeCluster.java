@@ -1,5 +1,7 @@
 package io.quorate.core.node;
 
+import java.util.function.IntFunction;
+import io.quorate.core.control.Description;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
@@ -59,6 +61,7 @@ final class NodeCluster {
     private final SortedMap<Long, Machine> machines = new TreeMap<>();
     private final List<Link> cut = new ArrayList<>();
     private final Change.Formed formed;
+    private final IntFunction<Newcomer> introductions;
     private long nowNanos = Duration.ofDays(1).toNanos();
     private long taskCount;
 
@@ -67,8 +70,14 @@ final class NodeCluster {
 
     /// Starts nodes 1 to `founders`, which form a cluster.
     NodeCluster(int founders, int partitions) {
+        this(founders, partitions, HandNode::newcomer);
+    }
+
+    /// @param introductions how the node with a number introduces itself
+    NodeCluster(int founders, int partitions, IntFunction<Newcomer> introductions) {
+        this.introductions = introductions;
         List<Newcomer> newcomers =
-                IntStream.rangeClosed(1, founders).mapToObj(HandNode::newcomer).toList();
+                IntStream.rangeClosed(1, founders).mapToObj(introductions).toList();
         formed = Founding.formed(77, new Partitioning(partitions), newcomers, Preset.STRONG.table("default"));
         for (Newcomer founder : newcomers) start(founder, new HandDisk(), new HandStore(), true);
     }
@@ -84,7 +93,7 @@ final class NodeCluster {
 
     /// Starts a node that asks nodes 1 and 2 to be let in.
     void join(int number) {
-        start(HandNode.newcomer(number), new HandDisk(), new HandStore(), false);
+        start(introductions.apply(number), new HandDisk(), new HandStore(), false);
     }
 
     /// Ends a process; its disk remains.
@@ -101,12 +110,17 @@ final class NodeCluster {
 
     /// Starts the next process of a node, after a power failure.
     void restart(int number) {
+        restart(number, machine(number).setup.newcomer().description());
+    }
+
+    /// As [#restart(int)], with another description.
+    void restart(int number, Description description) {
         Machine former = machine(number);
         former.isUp = false;
         Newcomer before = former.setup.newcomer();
         var process = new ProcessId(before.process().node(), before.process().start() + 1);
         start(
-                new Newcomer(process, before.description()),
+                new Newcomer(process, description),
                 former.disk.afterPowerCut(),
                 former.store.afterCrash(),
                 former.setup.founding().isPresent());

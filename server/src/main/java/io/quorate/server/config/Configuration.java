@@ -1,5 +1,7 @@
 package io.quorate.server.config;
 
+import java.util.ArrayList;
+import java.util.Optional;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -23,19 +25,21 @@ public final class Configuration {
     public static final int PEER_PORT_DISTANCE = 10_000;
 
     private static final Configuration DEFAULTS =
-            new Configuration(new IdentityHashMap<>(), new IdentityHashMap<>(), null);
+            new Configuration(new IdentityHashMap<>(), new IdentityHashMap<>(), List.of(), null);
 
     /// Keys that were set. By identity: a key is its one declaration.
     private final IdentityHashMap<Key<?>, Object> changed;
     /// Values of secret keys that were read from files. They are never written.
     private final IdentityHashMap<Key<?>, Object> fromFiles;
+    private final List<UserLine> userLines;
     /// The settings file; null if there is none.
     private final @Nullable Path file;
 
     private Configuration(
-            IdentityHashMap<Key<?>, Object> changed, IdentityHashMap<Key<?>, Object> fromFiles, @Nullable Path file) {
+            IdentityHashMap<Key<?>, Object> changed, IdentityHashMap<Key<?>, Object> fromFiles, List<UserLine> userLines, @Nullable Path file) {
         this.changed = changed;
         this.fromFiles = fromFiles;
+        this.userLines = List.copyOf(userLines);
         this.file = file;
     }
 
@@ -77,12 +81,12 @@ public final class Configuration {
     public <T> Configuration with(Key<T> key, T value) {
         var values = new IdentityHashMap<>(changed);
         values.put(key, value);
-        if (!(key.kind() instanceof Kind.SecretFile form)) return new Configuration(values, fromFiles, file);
+        if (!(key.kind() instanceof Kind.SecretFile form)) return new Configuration(values, fromFiles, userLines, file);
         var secrets = new IdentityHashMap<>(fromFiles);
         String path = key.kind().print(value);
         if (path.isEmpty()) secrets.remove(form.secret());
         else secrets.put(form.secret(), SecretFiles.read(key.name(), path));
-        return new Configuration(values, secrets, file);
+        return new Configuration(values, secrets, userLines, file);
     }
 
     /// As [#with(Key, String)], for `CONFIG SET`: a secret replaces its file, and a file its secret.
@@ -104,7 +108,29 @@ public final class Configuration {
 
     /// A copy that names the file from which settings were read.
     Configuration readFrom(Path settings) {
-        return new Configuration(changed, fromFiles, settings);
+        return new Configuration(changed, fromFiles, userLines, settings);
+    }
+
+    /// A copy with further lines that declare users.
+    Configuration withUsers(List<UserLine> more) {
+        var lines = new ArrayList<>(userLines);
+        lines.addAll(more);
+        return new Configuration(changed, fromFiles, lines, file);
+    }
+
+    /// The lines among the settings that declare users.
+    public List<UserLine> userLines() {
+        return userLines;
+    }
+
+    /// True if there is an `aclfile`, or a line that declares a user.
+    public boolean declaresUsers() {
+        return !userLines.isEmpty() || !get(UserKeys.ACLFILE).isEmpty();
+    }
+
+    /// True if other machines can reach the node, and must not be served without a password.
+    public boolean isProtected() {
+        return get(Keys.PROTECTED_MODE) && !isLoopback(get(Keys.HOST));
     }
 
     /// True if settings were read from a file.
@@ -119,6 +145,13 @@ public final class Configuration {
     /// @throws ConfigurationException if the file has a form in which they cannot be written
     /// @throws IOException if the file cannot be written
     public boolean rewrite(Collection<Key<?>> keys) throws IOException {
+        return rewrite(keys, Optional.empty());
+    }
+
+    /// As [#rewrite(Collection)], and replaces the lines that declare users.
+    ///
+    /// @param users empty to leave those lines as they are
+    public boolean rewrite(Collection<Key<?>> keys, Optional<List<UserLine>> users) throws IOException {
         if (file == null) return false;
         Map<String, String> before = SettingsFile.read(file);
         var settings = new HashMap<String, String>();
@@ -131,7 +164,7 @@ public final class Configuration {
                 if (!isUnusedForm) settings.put(each.name(), value);
             }
         }
-        SettingsRewrite.write(file, settings);
+        SettingsRewrite.write(file, settings, users);
         return true;
     }
 
@@ -158,8 +191,11 @@ public final class Configuration {
                         + form.secret().name() + " is set, too; must be only one of the two)");
             }
         }
-        boolean isOpen = get(Keys.REQUIREPASS).isEmpty() && get(Keys.PROTECTED_MODE);
-        if (isOpen && !isLoopback(get(Keys.HOST))) {
+        if (!userLines.isEmpty() && !get(UserKeys.ACLFILE).isEmpty()) {
+            throw new ConfigurationException(
+                    userLines.getFirst() + " (declares a user, but aclfile is set: move the line into that file)");
+        }
+        if (get(Keys.REQUIREPASS).isEmpty() && !declaresUsers() && isProtected()) {
             throw new ConfigurationException("host: " + get(Keys.HOST)
                     + " (must be loopback, such as 127.0.0.1, as long as no password is set; set requirepass, or start"
                     + " with --no-protected-mode to let everybody who reaches the port read and write)");

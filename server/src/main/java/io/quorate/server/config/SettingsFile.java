@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import java.util.function.Consumer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -33,15 +34,24 @@ final class SettingsFile {
     /// Files that are being read, the innermost last. A file must not include itself.
     private final Deque<Path> reading = new ArrayDeque<>();
 
-    private SettingsFile() {}
+    private final Consumer<UserLine> users;
+
+    private SettingsFile(Consumer<UserLine> users) {
+        this.users = users;
+    }
 
     /// The values of a file by key, each as written in the file.
     ///
     /// @throws ConfigurationException if a file cannot be read, or a value would be read differently than it is
     ///     written
     static Map<String, String> read(Path file) {
+        return read(file, _ -> {});
+    }
+
+    /// As [#read(Path)], and passes on the lines that declare users.
+    static Map<String, String> read(Path file, Consumer<UserLine> users) {
         try {
-            Config settings = new SettingsFile().parse(file).toConfig().resolve();
+            Config settings = new SettingsFile(users).parse(file).toConfig().resolve();
             var values = new LinkedHashMap<String, String>();
             gather("", settings.root(), values);
             return values;
@@ -58,7 +68,7 @@ final class SettingsFile {
                 .setSyntax(ConfigSyntax.CONF)
                 .setOriginDescription(file.toString())
                 .setIncluder(new Including(whole));
-        ConfigObject parsed = ConfigFactory.parseString(SettingsText.read(file.toString(), bytes(file)), options)
+        ConfigObject parsed = ConfigFactory.parseString(SettingsText.read(file.toString(), bytes(file), users), options)
                 .root();
         reading.removeLast();
         return parsed;

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -29,35 +30,54 @@ final class SettingsRewrite {
     private final Path file;
     private final Map<String, String> settings;
 
-    private SettingsRewrite(Path file, Map<String, String> settings) {
+    /// The lines that the file is to have for users.
+    private final List<String> users;
+
+    private SettingsRewrite(Path file, Map<String, String> settings, List<String> users) {
         this.file = file;
+        this.users = users;
         this.settings = settings;
     }
 
     /// Writes settings into a file. They survive a loss of power when this returns.
     ///
     /// @param settings the values to write, by key
+    /// @param users the users to write; empty to leave those of the file
     /// @throws ConfigurationException if the file cannot be read, or has a form in which the settings cannot
     ///     be written
     /// @throws IOException if it cannot be written; it is then unchanged
-    static void write(Path file, Map<String, String> settings) throws IOException {
-        // A link stays a link.
-        new SettingsRewrite(file.toRealPath(), settings).write();
+    static void write(Path file, Map<String, String> settings, Optional<List<UserLine>> users) throws IOException {
+        Path real = file.toRealPath(); // a link stays a link
+        List<String> lines = users.map(SettingsRewrite::lines).orElseGet(() -> usersIn(real));
+        new SettingsRewrite(real, settings, lines).write();
+    }
+
+    private static List<String> lines(List<UserLine> users) {
+        return users.stream().map(UserLine::asSetting).sorted().toList();
+    }
+
+    private static List<String> usersIn(Path file) {
+        List<UserLine> users = new ArrayList<>();
+        SettingsFile.read(file, users::add);
+        return lines(users);
     }
 
     private void write() throws IOException {
         Map<String, String> before = SettingsFile.read(file);
         Map<String, String> after = new HashMap<>(before);
         after.putAll(settings);
-        if (after.equals(before)) return;
-        String text = text();
+        boolean hasOtherUsers = !usersIn(file).equals(users);
+        if (after.equals(before) && !hasOtherUsers) return;
+        String text = hasOtherUsers ? withUsers(text()) : text();
         Path next = file.resolveSibling(file.getFileName() + ".rewrite");
         try {
             Files.deleteIfExists(next);
             // First in place; at the end if a later line, an object or an included file overrides that.
             if (!says(next, inPlace(text), after) && !says(next, atEnd(text, settings), after)) {
+                List<String> names = new ArrayList<>(settings.keySet());
+                if (hasOtherUsers) names.add("the users");
                 throw new ConfigurationException("the settings cannot be added to " + file + ": set "
-                        + String.join(", ", settings.keySet()) + " there by hand");
+                        + String.join(", ", names) + " there by hand");
             }
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
@@ -80,6 +100,25 @@ final class SettingsRewrite {
     }
 
     // ---- The new text ----
+
+    /// The text with the users in place of its first user, or else at its end.
+    private String withUsers(String text) {
+        String end = text.contains("\r\n") ? "\r\n" : "\n";
+        String mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
+        var changed = new StringBuilder(mark);
+        int at = -1;
+        for (String line : text.substring(mark.length()).split("(?<=\n)", -1)) {
+            if (!UserLine.isOne(line)) changed.append(line);
+            else if (at < 0) at = changed.length();
+        }
+        if (at < 0) {
+            if (!text.isEmpty() && !text.endsWith("\n")) changed.append(end);
+            if (!text.contains(HEADING)) changed.append(end).append(HEADING).append(end);
+            at = changed.length();
+        }
+        return changed.insert(at, users.stream().map(line -> line + end).collect(Collectors.joining()))
+                .toString();
+    }
 
     private String inPlace(String text) {
         List<String> lines = new ArrayList<>(Arrays.asList(text.split("(?<=\n)", -1)));
@@ -140,7 +179,7 @@ final class SettingsRewrite {
             channel.force(true);
         }
         try {
-            return SettingsFile.read(next).equals(wanted);
+            return SettingsFile.read(next).equals(wanted) && usersIn(next).equals(users);
         } catch (ConfigurationException _) {
             return false;
         }

@@ -1,5 +1,7 @@
 package io.quorate.server.config;
 
+import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -40,15 +42,15 @@ final class SettingsText {
     /// accepted in comments only.
     ///
     /// @param source the file's name, for messages
-    /// @return the text, with `\n` at the end of each line
+    /// @param users receives the lines that declare users, which are no HOCON
+    /// @return the text, with `\n` at the end of each line, and empty lines in place of the users
     /// @throws ConfigurationException if a line would be read differently than it is written
-    static String read(String source, byte[] bytes) {
+    static String read(String source, byte[] bytes, Consumer<UserLine> users) {
         String text = decoded(bytes);
         if (text.indexOf('\0') >= 0) {
             throw new ConfigurationException("config: " + source + " (contains zero bytes; must be a text file)");
         }
-        new SettingsText(source, isGuessed(bytes)).check(text);
-        return text;
+        return new SettingsText(source, isGuessed(bytes)).checked(text, users);
     }
 
     /// The text of a file without a byte order mark, with `\n` at the end of each line.
@@ -81,16 +83,31 @@ final class SettingsText {
         return bytes.length >= 2 && (bytes[0] & 0xFF) == first && (bytes[1] & 0xFF) == second;
     }
 
-    private void check(String text) {
+    private String checked(String text, Consumer<UserLine> users) {
+        var settings = new StringJoiner("\n");
         boolean isInLongString = false;
         int number = 0;
         for (String line : text.split("\n", -1)) {
             number++;
+            if (!isInLongString && UserLine.isOne(line)) {
+                refuseGuess(number, line);
+                users.accept(UserLine.ofSettings("config: " + source + ", line " + number, line));
+                settings.add("");
+                continue;
+            }
+            settings.add(line);
             boolean wasInLongString = isInLongString;
             for (int at = line.indexOf("\"\"\""); at >= 0; at = line.indexOf("\"\"\"", at + 3)) {
                 isInLongString = !isInLongString;
             }
             if (!wasInLongString && !isInLongString) check(number, line);
+        }
+        return settings.toString();
+    }
+
+    private void refuseGuess(int number, String content) {
+        if (isGuessed && !content.chars().allMatch(letter -> letter < 128)) {
+            throw wrong(number, "is not UTF-8 (perhaps Windows-1252): save the file as UTF-8");
         }
     }
 
@@ -98,13 +115,12 @@ final class SettingsText {
         int comment = comment(line);
         String content = comment < 0 ? line : line.substring(0, comment);
         if (content.isBlank()) return;
-        if (isGuessed && !content.chars().allMatch(letter -> letter < 128)) {
-            throw wrong(number, "is not UTF-8 (perhaps Windows-1252): save the file as UTF-8");
-        }
+        refuseGuess(number, content);
         Matcher setting = SETTING.matcher(content);
         refuseHiddenSecret(number, content, setting);
         if (setting.matches()) {
             String name = setting.group(1);
+            if (name.equals("user")) throw wrong(number, "sets no key: write user NAME RULE..., as in redis.conf");
             checkQuotes(number, name, setting.group(2));
             if (comment > 0 && isTakenForComment(line, comment, isSecret(name))) {
                 throw wrong(number, "has '" + line.charAt(comment) + "', which starts a comment: " + quoted(name));

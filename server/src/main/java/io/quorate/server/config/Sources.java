@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import java.util.ArrayList;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -17,10 +18,11 @@ public final class Sources {
     /// @throws ConfigurationException if the file cannot be read, a key is unknown, or a value is invalid
     public static Configuration file(Configuration base, Path file) {
         Configuration result = base;
-        for (Map.Entry<String, String> entry : SettingsFile.read(file).entrySet()) {
+        List<UserLine> users = new ArrayList<>();
+        for (Map.Entry<String, String> entry : SettingsFile.read(file, users::add).entrySet()) {
             result = set(result, entry.getKey(), entry.getValue());
         }
-        return result.readFrom(file);
+        return result.withUsers(users).readFrom(file);
     }
 
     /// Adds one `key=value`.
@@ -36,6 +38,9 @@ public final class Sources {
         if (name.equals(MAXMEMORY)) {
             refuseMaxmemory(value);
             return base;
+        }
+        if (name.equals("user")) {
+            return base.withUsers(List.of(UserLine.ofSettings(UserLine.COMMAND_LINE, "user " + value)));
         }
         return base.with(find(name), value);
     }

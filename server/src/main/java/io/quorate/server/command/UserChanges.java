@@ -1,0 +1,135 @@
+package io.quorate.server.command;
+
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.UserKeys;
+import io.quorate.server.log.NodeLog;
+import io.quorate.server.net.ClientConnection;
+import io.quorate.server.users.UserFile;
+import io.quorate.server.users.Users;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// Carries out the commands that change users or write them to a file.
+final class UserChanges {
+    private static final String NO_FILE = "ERR This Redis instance is not configured to use an ACL file. You may want"
+            + " to specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis"
+            + " configuration file set) in order to store users in the Redis configuration.";
+
+    private final Host host;
+
+    UserChanges(Host host) {
+        this.host = host;
+    }
+
+    /// Changes the users. A client that removes its own user gets the reply before its connection ends.
+    ///
+    /// @param edit a pure function, which may throw [Refusal]; in a cluster it runs again if another change was faster
+    /// @param reply makes the reply from the users to which the edit was applied
+    Reply change(Execution execution, UnaryOperator<Accounts> edit, Function<Accounts, Reply> reply) {
+        ClientConnection client = ClientConnection.of(execution.caller());
+        Users users = host.users();
+        if (users.areInCluster()) {
+            refuseInTransaction(execution, "a change of users waits for the other nodes");
+            var later = new Reply.Later();
+            execution.effect(() -> make(client, edit, reply, answer -> later.complete(answer)));
+            return later;
+        }
+        boolean removesSelf = users.tried(edit).find(client.user().name()).isEmpty();
+        execution.effect(() -> make(client, edit, _ -> Reply.OK, answer -> {
+            // Only an earlier command of the same transaction can make the edit fail now.
+            if (answer instanceof Reply.Error error) NodeLog.warn("users.unchanged", "why", error.text());
+        }));
+        Reply made = reply.apply(users.accounts());
+        return removesSelf ? new Reply.Closing(made) : made;
+    }
+
+    private void make(
+            ClientConnection client, UnaryOperator<Accounts> edit, Function<Accounts, Reply> reply, Consumer<Reply> then) {
+        client.state().changesUsers(true);
+        host.users().change(edit, outcome -> {
+            client.state().changesUsers(false);
+            Reply answer =
+                    switch (outcome) {
+                        case Users.Outcome.Done(Accounts before) -> reply.apply(before);
+                        case Users.Outcome.Failed(Reply error) -> error;
+                    };
+            then.accept(client.isAuthenticated() ? answer : new Reply.Closing(answer));
+        });
+    }
+
+    /// `ACL SAVE`.
+    Reply save(Execution execution) {
+        String file = file(execution, "ACL SAVE");
+        var later = new Reply.Later();
+        execution.effect(() -> {
+            Accounts accounts = host.users().accounts();
+            host.aside(() -> saved(file, accounts), answer -> later.complete(answer));
+        });
+        return later;
+    }
+
+    /// Not on the shard's thread.
+    private static Reply saved(String file, Accounts accounts) {
+        try {
+            UserFile.write(Path.of(file), accounts);
+        } catch (IOException | InvalidPathException failure) {
+            NodeLog.warn("users.unsaved", "file", file, "why", failure);
+            return Reply.error(
+                    "ERR There was an error trying to save the ACLs. Please check the server logs for more information");
+        }
+        NodeLog.info("users.saved", "file", file, "count", accounts.all().size());
+        return Reply.OK;
+    }
+
+    /// `ACL LOAD`. A file without `default` leaves that user as it is: Redis would take its password away.
+    Reply load(Execution execution) {
+        file(execution, "ACL LOAD");
+        ClientConnection client = ClientConnection.of(execution.caller());
+        Configuration configuration = host.configuration();
+        var later = new Reply.Later();
+        execution.effect(() -> host.aside(
+                () -> loading(configuration),
+                edit -> make(client, edit, _ -> Reply.OK, answer -> later.complete(answer))));
+        return later;
+    }
+
+    /// Reads the file; not on the shard's thread.
+    private static UnaryOperator<Accounts> loading(Configuration configuration) {
+        try {
+            List<Account> read = UserFile.read(configuration);
+            return present -> {
+                List<Account> all = new ArrayList<>(List.of(present.defaultAccount()));
+                all.addAll(read);
+                return Accounts.of(all);
+            };
+        } catch (ConfigurationException wrong) {
+            return _ -> {
+                throw new Refusal("ERR " + String.valueOf(wrong.getMessage()).replaceAll("\\s", " ")
+                        + ". WARNING: ACL errors detected, no change to the previously active ACL rules was performed");
+            };
+        }
+    }
+
+    private String file(Execution execution, String command) {
+        String file = host.configuration().get(UserKeys.ACLFILE);
+        if (file.isEmpty()) throw new Refusal(NO_FILE);
+        refuseInTransaction(execution, command + " waits for the disk");
+        return file;
+    }
+
+    private static void refuseInTransaction(Execution execution, String why) {
+        if (!execution.isAlone()) throw new Refusal("ERR " + why + ", and so is not allowed inside a transaction");
+    }
+}

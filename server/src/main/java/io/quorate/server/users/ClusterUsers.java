@@ -1,0 +1,173 @@
+package io.quorate.server.users;
+
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.UserList;
+import io.quorate.core.node.Node;
+import io.quorate.core.node.UserRequests;
+import io.quorate.core.shard.ShardEnv;
+import io.quorate.server.log.NodeLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Follows the users in a cluster's metadata, and has the control plane change them. On the shard's thread.
+final class ClusterUsers {
+    /// Interval at which a starting node looks whether it knows the users.
+    private static final long LOOK_NANOS = 20_000_000;
+
+    /// Pause after a failed attempt of a starting node to change the users.
+    private static final long RETRY_NANOS = 1_000_000_000;
+
+    private final Node node;
+    private final ShardEnv env;
+    private final UsersMark mark;
+    private final boolean hadUsers;
+    private final Supplier<StoredUsers> present;
+    private final BiConsumer<StoredUsers, Set<String>> become;
+    private UserList followed = UserList.NONE;
+    private boolean isReady;
+
+    /// @param become receives the new users, and the names of the removed ones
+    ClusterUsers(
+            Node node,
+            ShardEnv env,
+            UsersMark mark,
+            Supplier<StoredUsers> present,
+            BiConsumer<StoredUsers, Set<String>> become) {
+        this.node = node;
+        this.env = env;
+        this.mark = mark;
+        this.present = present;
+        this.become = become;
+        hadUsers = mark.isSet();
+    }
+
+    /// True if an earlier process of this node has seen users.
+    boolean hadUsers() {
+        return hadUsers;
+    }
+
+    boolean hasUsers() {
+        return followed.isUsed();
+    }
+
+    boolean isReady() {
+        return isReady;
+    }
+
+    /// Takes the users of the newest metadata.
+    void follow(UserList users) {
+        if (!users.isUsed()) return;
+        mark.set();
+        UserList before = followed;
+        followed = users;
+        if (users.version() == before.version()) return;
+        Set<String> removed = new TreeSet<>();
+        before.byName().forEach((name, former) -> {
+            UserList.Entry now = users.byName().get(name);
+            if (now == null || now.since() != former.since()) removed.add(name);
+        });
+        become.accept(present.get().changedTo(users.rules()), removed);
+    }
+
+    // ---- The start ----
+
+    /// Runs a task once the node knows its cluster's users.
+    ///
+    /// @param declared the node's own users, for a new cluster that waits for some
+    /// @param recovered a user to set in the cluster first
+    void whenReady(Optional<Accounts> declared, Optional<Account> recovered, Runnable then) {
+        Runnable again = () -> whenReady(declared, recovered, then);
+        if (followed.isUsed() && followed.version() == 0 && declared.isPresent()) {
+            found(declared.get(), again);
+        } else if (!node.knowsUsers(hadUsers)) {
+            env.schedule(LOOK_NANOS, again);
+        } else if (recovered.isPresent()) {
+            recover(recovered.get(), () -> whenReady(declared, Optional.empty(), then), again);
+        } else {
+            isReady = true;
+            then.run();
+        }
+    }
+
+    /// Gives a new cluster its first users, unless another founder is faster.
+    private void found(Accounts declared, Runnable then) {
+        UserRequests.Edit first = users -> users.version() == 0
+                ? new UserRequests.Plan.Make(StoredUsers.of(declared).rulesByName(), true)
+                : new UserRequests.Plan.Refuse("the cluster has users");
+        node.users().ask(first, outcome -> {
+            if (outcome instanceof UserRequests.Outcome.Made) {
+                NodeLog.info("users.founded", "count", declared.all().size());
+            }
+            env.schedule(LOOK_NANOS, then);
+        });
+    }
+
+    private void recover(Account user, Runnable done, Runnable again) {
+        change(accounts -> accounts.with(user), outcome -> {
+            if (outcome instanceof Users.Outcome.Failed(Reply error)) {
+                NodeLog.warn("users.not-recovered", "user", user.name(), "why", error, "effect", "the node tries again");
+                env.schedule(RETRY_NANOS, again);
+            } else {
+                NodeLog.warn("users.recovered", "user", user.name(), "advice", "remove recover-user from the settings");
+                done.run();
+            }
+        });
+    }
+
+    // ---- Changes ----
+
+    /// @param then receives the outcome later, never from inside the call
+    void change(UnaryOperator<Accounts> edit, Consumer<Users.Outcome> then) {
+        var attempts = new Attempts(edit);
+        node.users().ask(attempts, outcome -> then.accept(attempts.outcome(outcome)));
+    }
+
+    /// The plans for one edit, of which the last one counts.
+    private final class Attempts implements UserRequests.Edit {
+        private final UnaryOperator<Accounts> edit;
+        private Accounts before = Accounts.OPEN;
+        private @Nullable Reply refusal;
+
+        Attempts(UnaryOperator<Accounts> edit) {
+            this.edit = edit;
+        }
+
+        @Override
+        public UserRequests.Plan plan(UserList users) {
+            // The metadata may be newer than what was followed. Without users, this node's `default` is the first.
+            StoredUsers base = users.version() == 0 ? present.get() : present.get().changedTo(users.rules());
+            before = base.accounts();
+            try {
+                StoredUsers next = base.changedTo(edit.apply(before));
+                boolean changesDefault = !next.accounts().defaultAccount().equals(before.defaultAccount());
+                return new UserRequests.Plan.Make(next.rulesByName(), changesDefault);
+            } catch (Refusal refused) {
+                refusal = refused.reply();
+                return new UserRequests.Plan.Refuse("the edit is refused");
+            }
+        }
+
+        Users.Outcome outcome(UserRequests.Outcome outcome) {
+            return switch (outcome) {
+                case UserRequests.Outcome.Made(List<String> unaware) -> {
+                    if (!unaware.isEmpty()) NodeLog.warn("users.changed", "not-yet-at", unaware);
+                    yield new Users.Outcome.Done(before);
+                }
+                case UserRequests.Outcome.Refused(String reason) ->
+                    new Users.Outcome.Failed(refusal == null ? Reply.error("ERR " + reason) : refusal);
+                case UserRequests.Outcome.Uncertain(String reason) ->
+                    new Users.Outcome.Failed(Reply.error("UNCERTAIN " + reason));
+            };
+        }
+    }
+}

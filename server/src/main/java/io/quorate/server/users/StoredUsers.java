@@ -1,0 +1,74 @@
+package io.quorate.server.users;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.acl.RuleException;
+import io.quorate.server.log.NodeLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Users in both forms: as accounts, and as the text that a cluster stores. A change converts only the users that
+/// differ.
+///
+/// @param rulesByName each character of the rules is one byte
+record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
+    static StoredUsers of(Accounts accounts) {
+        return new StoredUsers(Accounts.OPEN, new TreeMap<>()).changedTo(accounts);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an account that has not changed is the same object
+    StoredUsers changedTo(Accounts next) {
+        SortedMap<String, String> rules = new TreeMap<>();
+        for (Account account : next.all()) {
+            boolean isSame = accounts.find(account.name()).orElse(null) == account;
+            String text = isSame ? rulesByName.get(account.name()) : null;
+            rules.put(account.name(), text == null ? textOf(account) : text);
+        }
+        return new StoredUsers(next, rules);
+    }
+
+    StoredUsers changedTo(SortedMap<String, String> next) {
+        List<Account> all = new ArrayList<>();
+        next.forEach((name, rules) -> all.add(accounts.find(name)
+                .filter(_ -> rules.equals(rulesByName.get(name)))
+                .orElseGet(() -> restored(name, rules))));
+        return new StoredUsers(Accounts.of(all), next);
+    }
+
+    static String textOf(Account account) {
+        return account.rules().stream()
+                .map(rule -> new String(rule, ISO_8859_1))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Account restored(String name, String rules) {
+        try {
+            return Account.restore(
+                    name,
+                    Stream.of(rules.split(" ", -1))
+                            .map(rule -> rule.getBytes(ISO_8859_1))
+                            .toList());
+        } catch (RuleException newer) {
+            NodeLog.error(
+                    "users.unreadable",
+                    "user",
+                    name,
+                    "why",
+                    newer.reason(),
+                    "effect",
+                    "the user may do nothing at this node: upgrade the node");
+            return Account.named(name, false);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return accounts.toString(); // without the hashes
+    }
+}

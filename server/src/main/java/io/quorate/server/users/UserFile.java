@@ -1,0 +1,154 @@
+package io.quorate.server.users;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.acl.RuleException;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.control.UserList;
+import io.quorate.core.identity.User;
+import io.quorate.server.config.AclKeys;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.Keys;
+import io.quorate.server.config.UserKeys;
+import io.quorate.server.config.UserLine;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Users as lines of an `aclfile` or of a settings file. Any thread may call; files are waited for.
+public final class UserFile {
+    private UserFile() {}
+
+    /// The users that a configuration declares, in its `aclfile` or in its own lines. `requirepass` is the password of
+    /// a declared `default` that has none.
+    ///
+    /// @return no `default` unless it is declared
+    /// @throws ConfigurationException if the file cannot be read, or a line is wrong
+    public static List<Account> read(Configuration configuration) {
+        String file = configuration.get(UserKeys.ACLFILE);
+        List<UserLine> lines = file.isEmpty() ? configuration.userLines() : UserLine.ofFile(file);
+        byte[] password = password(configuration);
+        return accounts(lines, AclKeys.hasAllChannels(configuration)).stream()
+                .map(account -> {
+                    boolean takesPassword = account.user().equals(User.DEFAULT)
+                            && account.passwordHashes().isEmpty()
+                            && password.length > 0;
+                    return takesPassword ? account.withOnlyPassword(password) : account;
+                })
+                .toList();
+    }
+
+    /// The users in the content of an `aclfile`.
+    ///
+    /// @param source the file's name, for messages
+    /// @throws ConfigurationException if a line is wrong; the message names it, and has no password
+    public static List<Account> parse(String source, byte[] bytes) {
+        return accounts(UserLine.parse(source, bytes), false);
+    }
+
+    private static List<Account> accounts(List<UserLine> lines, boolean hasAllChannels) {
+        Map<String, Account> byName = new TreeMap<>();
+        Map<String, String> rulesByName = new TreeMap<>();
+        for (UserLine line : lines) {
+            Account account = account(line, hasAllChannels);
+            if (byName.put(account.name(), account) != null && !line.overrides()) {
+                throw new ConfigurationException(line + " (user " + account.name() + " is declared twice)");
+            }
+            rulesByName.put(account.name(), StoredUsers.textOf(account));
+        }
+        rulesByName.putIfAbsent(User.DEFAULT.name(), StoredUsers.textOf(Account.DEFAULT.withOnlyPassword(new byte[1])));
+        Optional<String> excess = UserList.excess(rulesByName);
+        if (excess.isPresent()) throw new ConfigurationException(lines.getLast() + ": the file has " + excess.get());
+        return List.copyOf(byName.values());
+    }
+
+    private static Account account(UserLine line, boolean hasAllChannels) {
+        List<byte[]> words =
+                line.words().stream().map(word -> word.getBytes(ISO_8859_1)).toList();
+        try {
+            return Account.named(Account.nameOf(words.getFirst()), hasAllChannels)
+                    .apply(words.subList(1, words.size()), hasAllChannels);
+        } catch (RuleException wrong) {
+            // Not the rule itself: it may be the second half of a password with a space.
+            throw new ConfigurationException(line + ", rule " + (wrong.index() + 1) + " (" + wrong.reason() + ")");
+        } catch (Refusal _) {
+            throw new ConfigurationException(line + " (the name must be a short word in UTF-8)");
+        }
+    }
+
+    /// The user `default` of a node that declares none.
+    static Account plainDefault(Configuration configuration) {
+        return Account.DEFAULT.withOnlyPassword(password(configuration));
+    }
+
+    /// The value of `requirepass`; empty if there is none.
+    public static byte[] password(Configuration configuration) {
+        return configuration.get(Keys.REQUIREPASS).getBytes(UTF_8);
+    }
+
+    /// The lines that give a settings file these users. What `requirepass` says about `default` is left out.
+    public static List<UserLine> settings(Accounts accounts, Configuration configuration) {
+        Account plain = plainDefault(configuration);
+        List<UserLine> lines = new ArrayList<>();
+        for (Account account : accounts.all()) {
+            if (account.equals(plain)) continue;
+            List<String> words = words(account);
+            if (account.user().equals(User.DEFAULT) && account.passwordHashes().equals(plain.passwordHashes())) {
+                words.subList(1, words.size()).removeIf(word -> word.startsWith("#"));
+            }
+            lines.add(new UserLine("user " + account.name(), words));
+        }
+        return lines;
+    }
+
+    private static List<String> words(Account account) {
+        List<String> words = new ArrayList<>();
+        words.add(new String(account.name().getBytes(UTF_8), ISO_8859_1));
+        words.addAll(List.of(StoredUsers.textOf(account).split(" ", -1)));
+        return words;
+    }
+
+    /// Replaces an `aclfile` with one that only its owner may read. It survives a loss of power when this returns.
+    ///
+    /// @throws IOException if the file cannot be written; it is then unchanged
+    public static void write(Path named, Accounts accounts) throws IOException {
+        var text = new StringBuilder();
+        for (Account account : accounts.all()) {
+            text.append("user ").append(String.join(" ", words(account))).append('\n');
+        }
+        Path file = Files.exists(named) ? named.toRealPath() : named.toAbsolutePath(); // a link stays a link
+        // A name of its own: nodes on one machine may share the file.
+        Path next = Files.createTempFile(
+                file.getParent(),
+                file.getFileName() + ".",
+                ".next",
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try {
+            try (var channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
+                ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(ISO_8859_1));
+                while (bytes.hasRemaining()) channel.write(bytes);
+                channel.force(true);
+            }
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+        try (var folder = FileChannel.open(file.getParent())) {
+            folder.force(true);
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package io.quorate.server.users;
+
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Standing;
+import io.quorate.core.control.UserList;
+import io.quorate.core.node.Node;
+import io.quorate.core.shard.ShardEnv;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.Keys;
+import io.quorate.server.config.UserKeys;
+import io.quorate.server.log.NodeLog;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The users of a node: its own while it stands alone, else those of its cluster.
+///
+/// On the shard's thread, except where a method says otherwise.
+public final class Users {
+    /// Outcome of a change.
+    public sealed interface Outcome {
+        /// @param before the users to which the change was applied
+        record Done(Accounts before) implements Outcome {}
+
+        record Failed(Reply error) implements Outcome {}
+    }
+
+    /// The configuration with which the node has started.
+    private final Configuration configuration;
+
+    private final boolean isProtected;
+    private final List<Runnable> changeListeners = new ArrayList<>();
+    private final List<Consumer<Set<String>>> removalListeners = new ArrayList<>();
+    /// The users that the configuration declares; null if it declares none, or if they cannot be read.
+    private volatile @Nullable Accounts declared;
+
+    private volatile StoredUsers present;
+    private volatile boolean isKnown;
+    private @Nullable ClusterUsers cluster;
+
+    /// Users that nobody can log in as before [#begin].
+    public Users(Configuration configuration) {
+        this.configuration = configuration;
+        isProtected = configuration.isProtected();
+        present = StoredUsers.of(Accounts.OPEN.with(UserFile.plainDefault(configuration)));
+    }
+
+    // ---- The start ----
+
+    /// Reads the node's own users. Waits for the disk; before the shard's thread uses this object.
+    ///
+    /// @param isMember whether the data folder belongs to a cluster, whose users count instead
+    /// @throws ConfigurationException if the users count and are wrong
+    public void begin(boolean isMember) {
+        String recovered = configuration.get(UserKeys.RECOVER_USER);
+        try {
+            if (configuration.declaresUsers()) declared = read();
+        } catch (ConfigurationException wrong) {
+            if (!isMember || !recovered.isEmpty()) throw wrong;
+            NodeLog.warn("users.differ", "why", String.valueOf(wrong.getMessage()), "effect", "the cluster's count");
+        }
+        if (!recovered.isEmpty() && own().find(recovered).isEmpty()) {
+            throw new ConfigurationException(
+                    "recover-user: " + recovered + " (must be default, or have a line in aclfile or in the settings)");
+        }
+        if (isMember) return;
+        if (isProtected && declared != null && own().isOpen()) {
+            throw new ConfigurationException("host: " + configuration.get(Keys.HOST)
+                    + " (must be loopback, such as 127.0.0.1, as long as user default needs no password; add the line"
+                    + " 'user default off', set requirepass, or start with --no-protected-mode)");
+        }
+        present = present.changedTo(own());
+        isKnown = true;
+    }
+
+    private Accounts read() {
+        List<Account> all = new ArrayList<>(List.of(UserFile.plainDefault(configuration)));
+        all.addAll(UserFile.read(configuration));
+        Accounts accounts = Accounts.of(all);
+        byte[] password = UserFile.password(configuration);
+        if (password.length > 0 && !accounts.defaultAccount().hasPassword(password)) {
+            NodeLog.warn("users.requirepass-unused", "why", "the line of user default has other passwords");
+        }
+        return accounts;
+    }
+
+    /// The users by the node's configuration.
+    private Accounts own() {
+        Accounts accounts = declared;
+        return accounts == null ? Accounts.OPEN.with(UserFile.plainDefault(configuration)) : accounts;
+    }
+
+    /// Takes the users from a cluster from now on.
+    ///
+    /// @param folder the data folder
+    /// @return to be called with each new metadata, before other nodes are told that this node has it
+    public Consumer<Metadata> join(Node node, Standing.Belonging belonging, ShardEnv env, Path folder) {
+        present = present.changedTo(Accounts.OPEN.with(UserFile.plainDefault(configuration)));
+        var joined = new ClusterUsers(node, env, new UsersMark(folder), () -> present, this::become);
+        cluster = joined;
+        // Only a founder knows without asking that its cluster has begun without users.
+        isKnown = !joined.hadUsers()
+                && belonging.founding().filter(formed -> !formed.bringsUsers()).isPresent();
+        return metadata -> {
+            if (metadata.users().isUsed() && !joined.isReady()) isKnown = false;
+            joined.follow(metadata.users());
+        };
+    }
+
+    /// Runs a task once clients may log in: at once, unless the cluster's users are still to be learned.
+    public void whenKnown(Runnable then) {
+        if (cluster == null) {
+            then.run();
+            return;
+        }
+        Optional<Account> recovered = own().find(configuration.get(UserKeys.RECOVER_USER));
+        cluster.whenReady(Optional.ofNullable(declared), recovered, () -> {
+            isKnown = true;
+            compare();
+            then.run();
+        });
+    }
+
+    /// Says so if the cluster's users are not those of the node's configuration.
+    private void compare() {
+        Set<String> names = new TreeSet<>();
+        byte[] password = UserFile.password(configuration);
+        Account usual = accounts().defaultAccount();
+        if (declared != null) {
+            for (Account account : own().all()) names.add(account.name());
+            for (Account account : accounts().all()) names.add(account.name());
+            names.removeIf(name -> own().find(name).equals(accounts().find(name)));
+        } else if (password.length > 0 && (usual.needsNoPassword() || !usual.hasPassword(password))) {
+            names.add(usual.name());
+        }
+        if (names.isEmpty()) return;
+        NodeLog.warn(
+                "users.differ",
+                "users",
+                names.stream().limit(20).toList(),
+                "effect",
+                "the cluster's users count, not this node's settings (ACL LOAD takes an aclfile into the cluster)");
+    }
+
+    // ---- The present users ----
+
+    /// The present users. Any thread may call.
+    public Accounts accounts() {
+        return present.accounts();
+    }
+
+    /// The users for a login; empty while the node starts and does not know them. Any thread may call.
+    public Optional<Accounts> known() {
+        // Asked twice: on the shard's thread the users may become known, or unknown, in between.
+        return wasKnown && isKnown ? Optional.of(accounts) : Optional.empty();
+    }
+
+    /// True if `protected-mode` keeps other machines out now: `default` needs no password. Any thread may call.
+    public boolean keepsOthersOut() {
+        return isProtected && accounts().isOpen();
+    }
+
+    /// True if a change has to wait for other nodes.
+    public boolean areInCluster() {
+        return cluster != null;
+    }
+
+    /// True if the node belongs to a cluster that has users. In any other, each node has its own `requirepass`.
+    public boolean areShared() {
+        return cluster != null && cluster.hasUsers();
+    }
+
+    /// Runs a task after each change of the users.
+    public void onChange(Runnable listener) {
+        changeListeners.add(listener);
+    }
+
+    /// Passes on the names of removed users, also of those that were created again.
+    public void onRemoval(Consumer<Set<String>> listener) {
+        removalListeners.add(listener);
+    }
+
+    // ---- Changes ----
+
+    /// The users after an edit, which is not made.
+    ///
+    /// @throws Refusal if the edit refuses, or the users would exceed a limit
+    public Accounts tried(UnaryOperator<Accounts> edit) {
+        return edited(edit).accounts();
+    }
+
+    private StoredUsers edited(UnaryOperator<Accounts> edit) {
+        StoredUsers next = present.changedTo(edit.apply(accounts()));
+        Optional<String> excess = UserList.excess(next.rulesByName());
+        if (excess.isPresent()) throw new Refusal("ERR " + excess.get());
+        return next;
+    }
+
+    /// Changes the users: at once on a node that stands alone, else in the whole cluster.
+    ///
+    /// @param edit a pure function, which may throw [Refusal]; it may run several times
+    public void change(UnaryOperator<Accounts> edit, Consumer<Outcome> then) {
+        if (cluster != null) {
+            cluster.change(edit, then);
+            return;
+        }
+        Accounts before = accounts();
+        StoredUsers next;
+        try {
+            next = edited(edit);
+        } catch (Refusal refusal) {
+            then.accept(new Outcome.Failed(refusal.reply()));
+            return;
+        }
+        Set<String> removed = new TreeSet<>(present.rulesByName().keySet());
+        removed.removeAll(next.rulesByName().keySet());
+        become(next, removed);
+        then.accept(new Outcome.Done(before));
+    }
+
+    /// Sets the password of `default` at this node. Not while the users [are shared][#areShared].
+    ///
+    /// @param password empty for none
+    public void requirePassword(byte[] password) {
+        become(present.changedTo(accounts().with(accounts().defaultAccount().withOnlyPassword(password))), Set.of());
+    }
+
+    private void become(StoredUsers next, Set<String> removed) {
+        present = next;
+        if (!removed.isEmpty()) removalListeners.forEach(listener -> listener.accept(removed));
+        changeListeners.forEach(Runnable::run);
+    }
+}

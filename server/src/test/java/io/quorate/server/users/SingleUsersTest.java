@@ -1,0 +1,91 @@
+package io.quorate.server.users;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.server.RunningNode;
+import io.quorate.server.StartException;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.Sources;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The users of a node that stands alone.
+class SingleUsersTest {
+    private static final String WRONG = "-WRONGPASS invalid username-password pair or user is disabled.";
+    private static final String NOAUTH = "-NOAUTH Authentication required.";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aConnectionHasTheUserOfItsLastLoginUntilThatUserIsRemoved() throws Exception {
+        try (var node = RunningNode.start(folder, "requirepass=root", "user=anna on >a ~* +@all", "user=bo off >b");
+                var anna = new Line(node.port());
+                var admin = new Line(node.port())) {
+            assertThat(anna.ask("AUTH bo b")).isEqualTo(WRONG);
+            assertThat(anna.ask("HELLO 2 AUTH anna a")).contains("proto,:2");
+            assertThat(anna.ask("AUTH default a")).isEqualTo(WRONG);
+            assertThat(anna.ask("CLIENT INFO")).contains(" user=anna ");
+            assertThat(Line.ask(node.port(), "AUTH anna a", "RESET", "PING")).containsExactly("+OK", "+RESET", NOAUTH);
+
+            assertThat(admin.ask("AUTH root")).isEqualTo("+OK");
+            assertThat(admin.ask("CLIENT KILL USER nobody")).isEqualTo("-ERR No such user 'nobody'");
+            assertThat(admin.ask("CLIENT KILL USER bo")).isEqualTo(":0");
+            assertThat(admin.ask("CLIENT KILL USER anna")).isEqualTo(":1");
+            anna.awaitEnd();
+
+            assertThat(admin.ask("CONFIG SET requirepass other")).isEqualTo("+OK");
+            assertThat(Line.ask(node.port(), "AUTH root", "AUTH other")).containsExactly(WRONG, "+OK");
+            assertThat(node.talk("AUTH anna a\r\nACL DELUSER anna\r\nSET k v\r\n")).isEqualTo("+OK\r\n:1\r\n");
+            assertThat(admin.ask("EXISTS k")).isEqualTo(":0");
+            assertThat(admin.ask("ACL SETUSER big ~" + "x".repeat(40_000))).isEqualTo("+OK");
+            assertThat(admin.ask("ACL SETUSER big ~" + "y".repeat(40_000))).endsWith("(must be at most 65536)");
+        }
+    }
+
+    @Test
+    void aLoadChangesAllOrNothingAndASaveOutlastsTheNode() throws Exception {
+        Path file = Files.writeString(folder.resolve("users.acl"), "user default on >root +@all\nuser anna on >a\n");
+        Path data = folder.resolve("data");
+        try (var node = RunningNode.start(data, "aclfile=" + file);
+                var anna = new Line(node.port());
+                var admin = new Line(node.port())) {
+            anna.ask("AUTH anna a");
+            admin.ask("AUTH root");
+            Files.writeString(file, "user bo on >b\nuser cy on >marked +nonsense\n");
+            assertThat(admin.ask("ACL LOAD")).contains("users.acl, line 2, rule 3").doesNotContain("marked");
+            assertThat(admin.ask("ACL USERS")).isEqualTo("anna,default");
+
+            Files.writeString(file, "user bo on >b\n");
+            assertThat(admin.ask("ACL LOAD")).isEqualTo("+OK");
+            anna.awaitEnd();
+            assertThat(Line.ask(node.port(), "PING")).containsExactly(NOAUTH);
+            admin.ask("ACL SETUSER cy on >marked");
+            assertThat(admin.ask("ACL SAVE")).isEqualTo("+OK");
+        }
+        assertThat(file).content().doesNotContain("marked");
+        try (var node = RunningNode.start(data, "aclfile=" + file)) {
+            assertThat(Line.ask(node.port(), "AUTH cy marked", "AUTH root", "ACL USERS"))
+                    .containsExactly("+OK", "+OK", "bo,cy,default");
+        }
+        Files.delete(file);
+        assertThatThrownBy(() -> RunningNode.start(data, "aclfile=" + file))
+                .isInstanceOf(StartException.class)
+                .hasMessage("aclfile: " + file + " (does not exist; must be a readable file)");
+    }
+
+    @Test
+    void withoutAnAclfileARewriteKeepsTheUsers() throws Exception {
+        Path file = Files.writeString(folder.resolve("node.conf"), "timeout = 0\n");
+        try (var node = RunningNode.start(Sources.file(Configuration.defaults(), file), folder.resolve("data"))) {
+            assertThat(Line.ask(node.port(), "ACL SAVE").getFirst()).contains("not configured to use an ACL file");
+            assertThat(Line.ask(node.port(), "ACL SETUSER anna on >marked +get", "CONFIG REWRITE"))
+                    .containsOnly("+OK");
+        }
+        assertThat(file).content().doesNotContain("marked", "user default");
+        assertThat(UserFile.read(Sources.file(Configuration.defaults(), file))).hasToString("[anna]");
+    }
+}
