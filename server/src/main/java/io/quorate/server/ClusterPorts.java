@@ -109,7 +109,9 @@ final class ClusterPorts {
             Standing standing = known.orElseGet(
                             () -> Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE))))
                     .startedAgain();
-            var newcomer = new Newcomer(standing.process(), description(configuration, addresses));
+            Description own = description(configuration, addresses);
+            boolean bringsUsers = !belongs && configuration.declaresUsers();
+            var newcomer = new Newcomer(standing.process(), bringsUsers ? own.bringingUsers() : own);
             storage.standing().write(standing);
             PeerBridge network = network(loop, transport, peers, bugs);
             Optional<PeerFaults> faults =

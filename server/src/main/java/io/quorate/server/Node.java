@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.server.users.Users;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -72,6 +73,7 @@ public final class Node {
     private final EventLoopGroup group;
     private final EventLoop loop;
     private final Credentials credentials;
+    private final Users users;
     private final AtomicReference<State> state = new AtomicReference<>(State.STARTING);
     private final CountDownLatch served = new CountDownLatch(1);
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
@@ -84,7 +86,8 @@ public final class Node {
     private @Nullable AdminServer admin;
     private volatile int status;
 
-    private Node(Transport transport, Credentials credentials) {
+    private Node(Transport transport, Credentials credentials, Users users) {
+        this.users = users;
         this.credentials = credentials;
         group = transport.newGroup("shard");
         loop = group.next();
@@ -100,7 +103,7 @@ public final class Node {
         Credentials credentials = readCredentials(checked);
         chooseNativeFolder(checked);
         var transport = Transport.best();
-        var node = new Node(transport, credentials);
+        var node = new Node(transport, credentials, new Users(checked));
         boolean isOpen = false;
         try {
             node.open(checked, transport);
@@ -150,11 +153,20 @@ public final class Node {
         var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes);
         cluster = ClusterPorts.open(loop, transport, numbers, credentials, data, this::bug)
                 .orElse(null);
+        readUsers();
         if (cluster != null) listening.openDirect();
         admin = openAdmin(configuration, numbers);
         onLoop(() -> run(configuration, data, facts, watching, began));
         // A node of a cluster may wait long for the others; its log says so.
         if (cluster == null) awaitServing();
+    }
+
+    private void readUsers() throws StartException {
+        try {
+            users.begin(cluster != null && cluster.isSettled());
+        } catch (ConfigurationException wrong) {
+            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        }
     }
 
     private void run(Configuration configuration, Storage data, NodeFacts facts, Watch watching, long began) {
@@ -169,7 +181,7 @@ public final class Node {
                     began);
             return;
         }
-        loop.schedule(() -> greet(configuration, facts), GREETING_MILLIS, TimeUnit.MILLISECONDS);
+        loop.schedule(() -> greet(facts), GREETING_MILLIS, TimeUnit.MILLISECONDS);
         new ClusterEntry(
                         ports,
                         data,
@@ -188,9 +200,9 @@ public final class Node {
 
     /// Answers clients while the node waits for other nodes, which may take for ever. Most starts are quicker, and
     /// their clients wait.
-    private void greet(Configuration configuration, Facts facts) {
+    private void greet(Facts facts) {
         if (clientPorts == null || state.get() != State.STARTING) return;
-        var answers = new EarlyCommands(configuration, facts, this::whatIsWaitedFor, this::stop);
+        var answers = new EarlyCommands(users, facts, this::whatIsWaitedFor, this::stop);
         clientPorts.greet(answers);
     }
 
@@ -243,6 +255,7 @@ public final class Node {
                                 .withReadBytesMax(MemoryPlan.ofThisProcess().clusterReadBytesMax()),
                         configuration.get(Keys.MAX_CLOCK_SKEW),
                         terms.observer()));
+        node.onMetadata(users.join(node.node(), settled.cluster().orElseThrow(), terms.env(), data.folder()));
         ports.serve(node, settled);
         facts.alsoWarn(node::clockAlarm);
         return node;
@@ -262,6 +275,7 @@ public final class Node {
                 watching,
                 facts,
                 configuration,
+                users,
                 maker,
                 this::fail,
                 this::stop);

@@ -1,5 +1,7 @@
 package io.quorate.server;
 
+import io.quorate.server.net.Revocations;
+import io.quorate.server.users.Users;
 import io.netty.channel.EventLoop;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -127,6 +129,7 @@ final class ShardHost implements Figures {
             Watch watch,
             Facts facts,
             Configuration configuration,
+            Users users,
             Engine.Maker maker,
             Consumer<String> failed,
             Runnable stop) {
@@ -143,7 +146,7 @@ final class ShardHost implements Figures {
         sideThread = new SideThread(loop);
         backups = new Backups(loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES));
         checkpoints = new StoreCheckpoints(facts.startedMillis());
-        clients = new Clients(loop, configuration, new Traffic(), this::bug);
+        clients = new Clients(loop, configuration, users, new Traffic(), this::bug);
         clients.pause().letThrough(new ScriptPromises(scriptCache, this::libraries)::isWithoutWrites);
         slowNanos = slowNanos(configuration);
         slowTurns = new SlowTurns(loop, nanos -> latency.took(LatencyMonitor.Event.TURN, nanos));
@@ -154,6 +157,8 @@ final class ShardHost implements Figures {
         env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts, cacheBlocks);
         engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
         shard().rights().listen(denials);
+        shard().rights().follow(users::accounts);
+        users.onChange(() -> Revocations.apply(clients, shard().rights()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
         shard().bulkPace().limitTo(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
         wholeCluster = engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
@@ -264,11 +269,11 @@ final class ShardHost implements Figures {
         clients.start();
         loop.scheduleAtFixedRate(
                 () -> rates.sample(commandStats, clients.traffic(), System.nanoTime()), 0, 1, TimeUnit.SECONDS);
-        engine.start(() -> {
+        engine.start(() -> users().whenKnown(() -> {
             whenServing.run();
             interpreter.begin(); // not before: it would take time from the start
             cacheBlocks.begin();
-        });
+        }));
     }
 
     /// Hands over to other nodes before this node stops.

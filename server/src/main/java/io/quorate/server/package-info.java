@@ -1,8 +1,8 @@
 /// A running node: network, Redis protocol, shards, configuration, metrics, security, administration.
 ///
 /// May use `admin`, `cluster`, `command`, `config`, `core`, `log`, `memory`, `net`, `peer`, `script`, `stats`,
-/// `storage` and `tls`. Used by `bench` and `cli`. Logs through [java.lang.System.Logger], and so does Netty, by
-/// java.util.logging.
+/// `storage`, `tls` and `users`. Used by `bench` and `cli`. Logs through [java.lang.System.Logger], and so does Netty,
+/// by java.util.logging.
 @NullMarked
 package io.quorate.server;
 

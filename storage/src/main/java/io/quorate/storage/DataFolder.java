@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// FORMAT     "quorate data " and the version of everything else
 /// NODE       the node's identity and its cluster, if it belongs to one ([StandingFile])
 /// FUNCTIONS  the libraries of functions, if any were loaded
+/// USERS      empty; there if the node's cluster has users
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open

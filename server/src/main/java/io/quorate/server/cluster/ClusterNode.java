@@ -114,6 +114,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private final ClusterBackup backup;
     private final ClockWatch clockWatch;
     private @Nullable Runnable whenServing;
+    private Consumer<Metadata> follower = _ -> {};
     private boolean isRemoved;
     /// The other members of the cluster.
     private List<NodeId> others = List.of();
@@ -225,6 +226,11 @@ public final class ClusterNode implements PeerListener, Membership {
         return whole;
     }
 
+    /// Passes on each new metadata, before other nodes are told that this node has it. Called once, before [#start].
+    public void onMetadata(Consumer<Metadata> listener) {
+        follower = listener;
+    }
+
     /// Replays the commit log, then takes part in the cluster.
     ///
     /// @param whenServing runs once this node knows its cluster, so that it can answer clients
@@ -324,6 +330,7 @@ public final class ClusterNode implements PeerListener, Membership {
     /// Applies changed metadata: addresses, members, and whether clients can be served.
     private void known(Metadata metadata) {
         if (metadata.index() == 0) return;
+        follower.accept(metadata);
         SortedMap<NodeId, Endpoint> addresses = new TreeMap<>();
         SortedSet<NodeId> removed = new TreeSet<>();
         for (Member member : metadata.members().byId().values()) {

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
@@ -28,16 +29,16 @@ final class ClientFilter {
 
     /// @param from index of the first filter argument
     /// @throws Refusal if they are not pairs of a filter name and a value
-    static ClientFilter parse(Execution execution, int from, TypeReader types) {
+    static ClientFilter parse(Execution execution, int from, TypeReader types, Accounts accounts) {
         var filter = new ClientFilter();
         for (int i = from; i < execution.count(); i += 2) {
             if (i + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
-            filter.add(execution, i, types);
+            filter.add(execution, i, types, accounts);
         }
         return filter;
     }
 
-    private void add(Execution execution, int place, TypeReader types) {
+    private void add(Execution execution, int place, TypeReader types, Accounts accounts) {
         String value = Arguments.text(execution, place + 1);
         String name = Arguments.text(execution, place).toUpperCase(Locale.ROOT);
         switch (name) {
@@ -52,8 +53,10 @@ final class ClientFilter {
                 filters.put(name, client -> client.state().localAddress().equals(value));
             case "TYPE" -> filters.put(name, types.read(execution, place + 1));
             case "USER" -> {
-                if (!value.equals("default")) throw new Refusal("ERR No such user '" + value + "'");
-                filters.put(name, ClientConnection::isAuthenticated);
+                if (accounts.find(value).isEmpty()) {
+                    throw new Refusal("ERR No such user '" + Errors.quoted(execution.argument(place + 1)) + "'");
+                }
+                filters.put(name, client -> client.user().name().equals(value));
             }
             case "MAXAGE" -> {
                 long seconds = Arguments.integer(execution, place + 1, "ERR maxage is not an integer or out of range");

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.identity.User;
 import io.quorate.core.command.Command;
 import io.quorate.core.publish.Kind;
 import io.quorate.core.tracking.Tracker;
@@ -32,7 +33,8 @@ final class ClientLine {
                 + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=" + client.replyBytes()
                 + " tot-mem=" + total
                 + " events=r cmd=" + (last == null ? "NULL" : last.name())
-                + " user=default redir=" + redirection(client) + " resp=" + client.protocol()
+                + " user=" + (client.isAuthenticated() ? client.user() : User.DEFAULT).name()
+                + " redir=" + redirection(client) + " resp=" + client.protocol()
                 + " lib-name=" + state.libraryName()
                 + " lib-ver=" + state.libraryVersion();
     }

@@ -1,5 +1,10 @@
 package io.quorate.server.command;
 
+import io.quorate.core.acl.Accounts;
+import io.quorate.server.config.UserKeys;
+import io.quorate.server.users.UserFile;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import static io.quorate.core.command.Command.Flag.ADMIN;
 import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
@@ -39,6 +44,8 @@ final class ConfigCommands {
         REWRITE
             Rewrite the configuration file with the current configuration.\
         """;
+
+    private static final List<String> PASSWORD_KEYS = List.of(Keys.REQUIREPASS.name(), UserKeys.REQUIREPASS_FILE.name());
 
     private final Host host;
     /// Keys that `CONFIG SET` has changed since the node started.
@@ -129,12 +136,15 @@ final class ConfigCommands {
             }
         }
         Configuration result = changed;
+        boolean setsPassword = PASSWORD_KEYS.stream().anyMatch(values::containsKey);
+        if (setsPassword && host.users().areShared()) return setSharedPassword(execution, result, values.keySet());
         Runnable useTls = readTls(result, values.keySet());
         execution.effect(() -> {
             useTls.run();
             Configuration before = host.configuration();
             for (Key<?> key : Keys.all()) if (!before.get(key).equals(result.get(key))) changedKeys.add(key);
             host.configure(result);
+            if (setsPassword) host.users().requirePassword(UserFile.password(result));
             NodeLog.info(
                     "config.set",
                     "keys",
@@ -159,6 +169,16 @@ final class ConfigCommands {
         }
     }
 
+    /// Changes `default` in the whole cluster. The node's own key stays: the nodes may prove themselves with it.
+    private Reply setSharedPassword(Execution execution, Configuration changed, Set<String> names) {
+        if (names.size() > 1) {
+            throw failed(Keys.REQUIREPASS.name(), "changes a user of the whole cluster, and so must be set alone");
+        }
+        byte[] password = UserFile.password(changed);
+        UnaryOperator<Accounts> edit = users -> users.with(users.defaultAccount().withOnlyPassword(password));
+        return new UserChanges(host).change(execution, edit, _ -> Reply.OK);
+    }
+
     /// In a cluster the reply waits for the other nodes, so that the value outlasts this node. `EXEC` cannot wait.
     private Reply setEvents(Execution execution, String letters) {
         var reply = new Reply.Later();
@@ -175,14 +195,17 @@ final class ConfigCommands {
         if (host.clients().exchange().areEventsSet()) changedKeys.add(Keys.KEYSPACE_EVENTS);
         List<Key<?>> keys = List.copyOf(changedKeys);
         var reply = new Reply.Later();
-        execution.effect(() -> host.aside(() -> written(configuration, keys), answer -> reply.complete(answer)));
+        boolean hasOwnUsers = configuration.get(UserKeys.ACLFILE).isEmpty()
+                && (host.users().areShared() || !host.users().areInCluster());
+        Optional<Accounts> users = hasOwnUsers ? Optional.of(host.users().accounts()) : Optional.empty();
+        execution.effect(() -> host.aside(() -> written(configuration, keys, users), answer -> reply.complete(answer)));
         return reply;
     }
 
     /// Writes the settings file; not on the shard's thread.
-    private static Reply written(Configuration configuration, List<Key<?>> keys) {
+    private static Reply written(Configuration configuration, List<Key<?>> keys, Optional<Accounts> users) {
         try {
-            configuration.rewrite(keys);
+            configuration.rewrite(keys, users.map(accounts -> UserFile.settings(accounts, configuration)));
         } catch (IOException | RuntimeException failure) {
             NodeLog.warn("config.rewrite-failed", "why", failure);
             return Reply.error("ERR Rewriting config file: " + failure.getMessage());

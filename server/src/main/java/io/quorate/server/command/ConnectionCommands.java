@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.identity.User;
 import static io.quorate.core.command.Command.Flag.ALLOW_BUSY;
 import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.LOADING;
@@ -81,13 +82,12 @@ final class ConnectionCommands {
     private Reply hello(Execution execution) {
         ClientConnection client = ClientConnection.of(execution.caller());
         int protocol = execution.count() > 1 ? protocol(execution) : client.protocol();
-        boolean proves = false;
+        User proven = client.user();
         for (int i = 2; i < execution.count(); ) {
             int left = execution.count() - i;
             if (Arguments.is(execution, i, "AUTH") && left >= 3) {
-                String user = Arguments.text(execution, i + 1);
-                Password.check(host, user, execution.argument(i + 2), client);
-                proves = true;
+                String name = Arguments.text(execution, i + 1);
+                proven = Password.check(host, name, execution.argument(i + 2), client);
                 i += 3;
             } else if (Arguments.is(execution, i, "SETNAME") && left >= 2) {
                 String name = ClientCommands.name(execution, i + 1);
@@ -97,13 +97,14 @@ final class ConnectionCommands {
                 throw new Refusal("ERR Syntax error in HELLO option '" + Errors.quoted(execution.argument(i)) + "'");
             }
         }
-        if (!proves && !client.isAuthenticated()) {
+        if (proven.equals(User.ANONYMOUS)) {
             throw new Refusal("NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO "
                     + "<proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP "
                     + "protocol version at the same time");
         }
+        User user = proven;
         execution.effect(() -> {
-            client.authenticate(true);
+            client.authenticate(user);
             client.state().protocol(protocol);
         });
         return new Reply.Switching(
@@ -127,13 +128,13 @@ final class ConnectionCommands {
         if (execution.count() > 3) throw new Refusal(Errors.SYNTAX);
         ClientConnection client = ClientConnection.of(execution.caller());
         boolean hasUser = execution.count() == 3;
-        if (!hasUser && !Password.isWanted(host.configuration())) {
+        if (!hasUser && host.users().accounts().defaultAccount().needsNoPassword()) {
             throw new Refusal("ERR AUTH <password> called without any password configured for the default user. "
                     + "Are you sure your configuration is correct?");
         }
-        String user = hasUser ? Arguments.text(execution, 1) : "default";
-        Password.check(host, user, execution.argument(execution.count() - 1), client);
-        execution.effect(() -> client.authenticate(true));
+        String name = hasUser ? Arguments.text(execution, 1) : User.DEFAULT.name();
+        User user = Password.check(host, name, execution.argument(execution.count() - 1), client);
+        execution.effect(() -> client.authenticate(user));
         return Reply.OK;
     }
 
@@ -161,7 +162,7 @@ final class ConnectionCommands {
             client.nearCache().end();
             host.clients().monitors().end(client);
             client.sendReplies();
-            client.authenticate(!Password.isWanted(host.configuration()));
+            client.authenticate(host.clients().firstUser());
         });
         return new Reply.Switching(ReplyEncoder.FIRST_PROTOCOL, new Reply.Simple("RESET"));
     }

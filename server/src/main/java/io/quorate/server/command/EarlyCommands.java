@@ -1,5 +1,15 @@
 package io.quorate.server.command;
 
+import io.quorate.server.users.Users;
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.identity.User;
+import java.util.Optional;
+import static io.quorate.core.command.Command.Category.FAST;
+import static io.quorate.core.command.Command.Category.CONNECTION;
+import static io.quorate.core.command.Command.Category.SLOW;
+import static io.quorate.core.command.Command.Category.DANGEROUS;
+import static io.quorate.core.command.Command.Category.ADMIN;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
 import io.quorate.server.config.Configuration;
@@ -13,26 +23,36 @@ import java.util.function.Supplier;
 
 /// `PING HELLO AUTH CLIENT INFO SHUTDOWN QUIT` on a node that waits for its cluster. Any other command is refused
 /// with `-LOADING`, as by a Redis that loads its data: clients know that reply and try again.
+///
+/// A node that has met its cluster and does not know the users yet refuses everything, logins included.
 public final class EarlyCommands implements EarlyClient.Service {
     private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
+    private static final Reply USERS_UNKNOWN =
+            Reply.error("LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes)");
 
-    private final Configuration configuration;
+    private final Users users;
     private final Facts facts;
     private final Supplier<String> reason;
     private final Runnable stop;
 
     /// @param reason gives the reason why the node does not serve yet
     /// @param stop stops the node
-    public EarlyCommands(Configuration configuration, Facts facts, Supplier<String> reason, Runnable stop) {
-        this.configuration = configuration;
+    public EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop) {
+        this.users = users;
         this.facts = facts;
         this.reason = reason;
         this.stop = stop;
     }
 
     @Override
+    public User firstUser() {
+        return users.known().filter(Accounts::isOpen).isPresent() ? User.DEFAULT : User.ANONYMOUS;
+    }
+
+    @Override
     public Reply answer(EarlyClient client, byte[][] request) {
         String name = word(request, 0);
+        if (users.known().isEmpty() && !name.equals("QUIT")) return USERS_UNKNOWN;
         switch (name) {
             case "HELLO" -> {
                 return hello(client, request);
@@ -46,6 +66,10 @@ public final class EarlyCommands implements EarlyClient.Service {
             default -> {}
         }
         if (!client.isAuthenticated()) return NOAUTH;
+        if (!mayRun(client, name)) {
+            return Reply.error("NOPERM User " + client.user().name() + " has no permissions to run the '"
+                    + name.toLowerCase(Locale.ROOT) + "' command");
+        }
         return switch (name) {
             case "PING" -> request.length > 1 ? Reply.bulk(request[1]) : new Reply.Simple("PONG");
             case "INFO" -> new Reply.Verbatim("txt", info());
@@ -55,6 +79,17 @@ public final class EarlyCommands implements EarlyClient.Service {
                 yield new Reply.Closing(new Reply.Sequence(List.of()));
             }
             default -> loading();
+        };
+    }
+
+    /// False if the client's user has no right to a command that tells or does something here.
+    private boolean mayRun(EarlyClient client, String command) {
+        Optional<Account> account = users.accounts().find(client.user().name());
+        return switch (command) {
+            case "PING" -> account.filter(its -> its.mayRun("ping", FAST, CONNECTION)).isPresent();
+            case "INFO" -> account.filter(its -> its.mayRun("info", SLOW, DANGEROUS)).isPresent();
+            case "SHUTDOWN" -> account.filter(its -> its.mayRun("shutdown", ADMIN, SLOW, DANGEROUS)).isPresent();
+            default -> true;
         };
     }
 
@@ -80,9 +115,9 @@ public final class EarlyCommands implements EarlyClient.Service {
     }
 
     private boolean authenticate(EarlyClient client, String user, byte[] password) {
-        if (!Password.isRight(configuration, user, password)) return false;
-        client.authenticate();
-        return true;
+        Optional<Account> account = users.accounts().authenticate(user, password);
+        account.ifPresent(its -> client.authenticate(its.user()));
+        return account.isPresent();
     }
 
     private Reply hello(EarlyClient client, byte[][] request) {

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.server.users.Users;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;
@@ -18,6 +19,11 @@ public interface Host {
     Shard shard();
 
     Clients clients();
+
+    /// The users of the node, or of its cluster.
+    default Users users() {
+        return clients().users();
+    }
 
     CommandStats commandStats();
 

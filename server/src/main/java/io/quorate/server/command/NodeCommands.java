@@ -17,6 +17,7 @@ public final class NodeCommands {
         all.addAll(new ServerCommands(host, waits).commands());
         all.add(new InfoCommand(host, waits).command());
         all.add(new ConfigCommands(host).command());
+        all.add(new AclCommands(host).command());
         all.addAll(new PublishCommands(host).commands());
         all.add(new MonitorCommand(host).command());
         all.add(new SlowLogCommands(host).command());

@@ -43,6 +43,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// Largest buffer of input that waits for the reading of other sockets. It does not count as the client's memory.
     private static final int WAITING_INPUT_BYTES_MAX = 4 * 1024;
 
+    private static final String DENIED = "DENIED Quorate is running in protected mode: user default needs no password,"
+            + " so only clients on the node's own machine are served. Give that user a password, or switch it off";
+
     private final Clients clients;
     private final Shard shard;
     private final Connection connection;
@@ -96,6 +99,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         state.connected(ctx.channel());
         if (state.isTls()) outlet.writeThroughPipeline();
         clients.added(this);
+        if (clients.keepsOut(ctx.channel().remoteAddress())) closeWith(DENIED);
     }
 
     @Override
@@ -178,7 +182,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public User user() {
-        return state.isAuthenticated ? User.DEFAULT : User.ANONYMOUS;
+        return state.user;
     }
 
     @Override
@@ -426,14 +430,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return connection;
     }
 
-    /// Sets whether the client is authenticated.
-    public void authenticate(boolean isAuthenticated) {
-        state.isAuthenticated = isAuthenticated;
-        intake.trust(isAuthenticated);
+    /// Sets the client's user.
+    ///
+    /// @param user [User#ANONYMOUS] logs the client out
+    public void authenticate(User user) {
+        state.user = user;
+        intake.trust(isAuthenticated());
     }
 
     public boolean isAuthenticated() {
-        return state.isAuthenticated;
+        return !state.user.equals(User.ANONYMOUS);
     }
 
     /// Sends replies again, regardless of `CLIENT REPLY`.

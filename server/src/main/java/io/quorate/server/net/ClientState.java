@@ -1,5 +1,6 @@
 package io.quorate.server.net;
 
+import io.quorate.core.identity.User;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.core.command.Command;
@@ -15,7 +16,11 @@ public final class ClientState {
     /// When the client last sent something: seconds since the start, like all times here.
     long lastReadSecond;
 
-    boolean isAuthenticated;
+    /// [User#ANONYMOUS] before a login.
+    User user;
+
+    /// True while the client waits for its change of users, which may remove its own.
+    boolean isChangingUsers;
 
     @Nullable
     Command lastCommand;
@@ -34,7 +39,7 @@ public final class ClientState {
     /// A client that connects now.
     ClientState(Clients clients) {
         this.clients = clients;
-        isAuthenticated = clients.isOpen();
+        user = clients.firstUser();
         connectedSecond = clients.second();
         lastReadSecond = connectedSecond;
     }
@@ -124,6 +129,11 @@ public final class ClientState {
 
     public void touchNothing(boolean value) {
         isNotTouching = value;
+    }
+
+    /// Notes whether the client waits for its change of users. Meanwhile the removal of its user only logs it out.
+    public void changesUsers(boolean value) {
+        isChangingUsers = value;
     }
 
     /// An address in the format of `CLIENT LIST` and the log.

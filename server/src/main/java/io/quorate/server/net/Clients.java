@@ -1,5 +1,10 @@
 package io.quorate.server.net;
 
+import io.quorate.server.users.Users;
+import io.quorate.core.identity.User;
+import java.util.Set;
+import java.net.SocketAddress;
+import java.net.InetSocketAddress;
 import io.netty.channel.EventLoop;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.publish.Subscriptions;
@@ -35,6 +40,7 @@ public final class Clients {
     private final EventLoop loop;
     private Configuration configuration;
     private ClientLimits limits;
+    private final Users users;
     private final Traffic traffic;
     private final KeyByKey keyByKey = new KeyByKey(System::nanoTime);
     private final Consumer<Throwable> bugs;
@@ -63,7 +69,7 @@ public final class Clients {
 
     /// @param configuration the settings until [#configure]
     /// @param bugs receives exceptions thrown by requests: the node must then stop
-    public Clients(EventLoop loop, Configuration configuration, Traffic traffic, Consumer<Throwable> bugs) {
+    public Clients(EventLoop loop, Configuration configuration, Users users, Traffic traffic, Consumer<Throwable> bugs) {
         this.loop = loop;
         if (loop instanceof ReadingLoop reading) reading.afterReading(this::takeAll);
         tracking = new Tracking(loop::execute, Rules.ALL);
@@ -71,6 +77,8 @@ public final class Clients {
         this.limits = ClientLimits.of(configuration);
         exchange.configureEvents(configuration.get(Keys.KEYSPACE_EVENTS));
         limitTracking(configuration);
+        this.users = users;
+        users.onRemoval(this::endConnections);
         this.traffic = traffic;
         this.bugs = bugs;
         this.memory = new ClientMemory(loop, byId.values(), limits, this::guarded);
@@ -199,7 +207,31 @@ public final class Clients {
 
     /// True if new clients need no password.
     boolean isOpen() {
-        return configuration.get(Keys.REQUIREPASS).isEmpty();
+        return users.accounts().isOpen();
+    }
+
+    public Users users() {
+        return users;
+    }
+
+    /// The user of a new connection.
+    public User firstUser() {
+        return isOpen() ? User.DEFAULT : User.ANONYMOUS;
+    }
+
+    /// True if `protected-mode` refuses a client with this address.
+    boolean keepsOut(SocketAddress address) {
+        return users.keepsOthersOut()
+                && address instanceof InetSocketAddress inet
+                && !inet.getAddress().isLoopbackAddress();
+    }
+
+    private void endConnections(Set<String> removedUsers) {
+        for (ClientConnection client : all()) {
+            if (!removedUsers.contains(client.user().name())) continue;
+            client.authenticate(User.ANONYMOUS);
+            if (!client.state().isChangingUsers) client.close();
+        }
     }
 
     Input input() {

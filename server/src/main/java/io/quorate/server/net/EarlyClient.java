@@ -1,5 +1,6 @@
 package io.quorate.server.net;
 
+import io.quorate.core.identity.User;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,6 +26,9 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         ///
         /// @param request the arguments, at least one
         Reply answer(EarlyClient client, byte[][] request);
+
+        /// The user of a new connection.
+        User firstUser();
     }
 
     private final Service service;
@@ -32,13 +36,13 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     private final ReplyEncoder encoder = new ReplyEncoder();
     private final Input input = new Input();
     private final long id;
-    private boolean isAuthenticated;
+    private User user;
 
-    EarlyClient(Service service, RequestLimits limits, long id, boolean isOpen) {
+    EarlyClient(Service service, RequestLimits limits, long id) {
         this.service = service;
         this.id = id;
-        decoder = new RequestDecoder(limits, isOpen);
-        isAuthenticated = isOpen;
+        user = service.firstUser();
+        decoder = new RequestDecoder(limits, isAuthenticated());
     }
 
     /// ID of the connection, from 1.
@@ -53,12 +57,17 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
 
     /// True if the client has given the password, or needs none.
     public boolean isAuthenticated() {
-        return isAuthenticated;
+        return !user.equals(User.ANONYMOUS);
     }
 
-    /// Notes that the client has given the password.
-    public void authenticate() {
-        isAuthenticated = true;
+    /// The client's user; [User#ANONYMOUS] before a login.
+    public User user() {
+        return user;
+    }
+
+    /// Notes that the client has logged in.
+    public void authenticate(User proven) {
+        user = proven;
         decoder.trust(true);
     }
 

@@ -148,9 +148,8 @@ public final class Listener {
         if (service != null) {
             if (earlyClients.size() < configuration.get(Keys.MAXCLIENTS)) {
                 earlyClients.add(child);
-                boolean isOpen = configuration.get(Keys.REQUIREPASS).isEmpty();
                 var limits = ClientLimits.of(configuration).requests();
-                child.pipeline().addLast(new EarlyClient(service, limits, ++earlyCount, isOpen));
+                child.pipeline().addLast(new EarlyClient(service, limits, ++earlyCount));
             } else {
                 refuse(child);
             }

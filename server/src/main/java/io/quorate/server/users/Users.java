@@ -163,6 +163,8 @@ public final class Users {
     /// The users for a login; empty while the node starts and does not know them. Any thread may call.
     public Optional<Accounts> known() {
         // Asked twice: on the shard's thread the users may become known, or unknown, in between.
+        boolean wasKnown = isKnown;
+        Accounts accounts = accounts();
         return wasKnown && isKnown ? Optional.of(accounts) : Optional.empty();
     }
 

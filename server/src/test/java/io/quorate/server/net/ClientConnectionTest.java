@@ -1,5 +1,6 @@
 package io.quorate.server.net;
 
+import io.quorate.server.users.Users;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,7 +83,9 @@ class ClientConnectionTest {
         Consumer<Throwable> bugs = bug -> {
             throw new AssertionError(bug);
         };
-        var clients = new Clients(channel.eventLoop(), configuration, new Traffic(), bugs);
+        var users = new Users(configuration);
+        users.begin(false);
+        var clients = new Clients(channel.eventLoop(), configuration, users, new Traffic(), bugs);
         var disk = new NoDisk();
         Recovered recovered = Recovery.run(disk, 0, Rules.ALL);
         Aside noScripts = (_, _, _) -> {
