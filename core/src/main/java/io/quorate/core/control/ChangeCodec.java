@@ -1,13 +1,13 @@
 package io.quorate.core.control;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Encodes changes: one byte for the kind, then the fields in the order of the record.
 public final class ChangeCodec {

@@ -16,7 +16,8 @@ import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
 
-/// Everything that a cluster has decided about itself: its members, its tables, its users, and the replicas and leader of
+/// Everything that a cluster has decided about itself: its members, its tables, its users, and the replicas and leader
+/// of
 /// each partition.
 ///
 /// The metadata changes only by [#apply], a pure function of the metadata and the change, so all nodes that have
@@ -185,7 +186,15 @@ public record Metadata(
         // No older program has been part of the cluster, so none has to be able to return.
         int known = Math.min(founders.level(), FeatureLevel.KEPT_ROWS);
         return new Metadata(
-                index + 1, formed.clusterId(), dealt, founders, first, placed, seated, Math.max(needed, known), awaited);
+                index + 1,
+                formed.clusterId(),
+                dealt,
+                founders,
+                first,
+                placed,
+                seated,
+                Math.max(needed, known),
+                awaited);
     }
 
     /// The first replica sets of a placement.
@@ -284,7 +293,15 @@ public record Metadata(
 
     private Metadata with(Tables changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, changed, placements, leaderless.retained(changed), level, users);
+                index + 1,
+                clusterId,
+                partitioning,
+                members,
+                changed,
+                placements,
+                leaderless.retained(changed),
+                level,
+                users);
     }
 
     private Metadata with(Placements changed) {
@@ -296,7 +313,8 @@ public record Metadata(
     }
 
     private Metadata with(UserList changed) {
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, changed);
+        return new Metadata(
+                index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, changed);
     }
 
     /// Appends the encoded metadata to a sink.

@@ -1,6 +1,5 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.UserList;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.LeaderlessPlacements;
 import io.quorate.core.control.Member;
@@ -8,6 +7,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.UserList;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -134,7 +134,8 @@ final class ControlPlane {
     boolean knowsUsers(boolean hadUsers) {
         UserList known = system.metadata().users();
         // A new node reads the log from its start, and has seen all earlier users when it finds its own arrival.
-        if (!hadUsers && !known.isUsed()) return system.metadata().members().find(self.node()).isPresent();
+        if (!hadUsers && !known.isUsed())
+            return system.metadata().members().find(self.node()).isPresent();
         if (known.version() > 0 && system.hasAllUntil(beganNanos)) return true;
         marks.hurry();
         return false;

@@ -47,7 +47,8 @@ public final class UserRequests {
     public sealed interface Plan {
         /// All users after the change.
         ///
-        /// @param changesDefault whether a node that goes by its own password would now be wrong about `default`
+        /// @param changesDefault whether a node that goes by its own password would now be wrong about
+        `default`
         record Make(SortedMap<String, String> rulesByName, boolean changesDefault) implements Plan {}
 
         record Refuse(String reason) implements Plan {}
@@ -247,7 +248,8 @@ public final class UserRequests {
     /// Names of some of the other members.
     private List<String> others(Predicate<NodeId> which) {
         return metadata.get().members().byId().values().stream()
-                .filter(member -> !member.is(Member.State.REMOVED) && !member.id().equals(self))
+                .filter(member ->
+                        !member.is(Member.State.REMOVED) && !member.id().equals(self))
                 .filter(member -> which.test(member.id()))
                 .map(member -> member.description().name())
                 .toList();

@@ -1,7 +1,5 @@
 package io.quorate.core.control;
 
-import java.util.Map;
-import java.util.TreeMap;
 import static io.quorate.core.control.Samples.newcomer;
 import static io.quorate.core.control.Samples.node;
 import static io.quorate.core.control.Samples.process;
@@ -20,7 +18,9 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

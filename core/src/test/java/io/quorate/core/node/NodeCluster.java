@@ -1,7 +1,5 @@
 package io.quorate.core.node;
 
-import java.util.function.IntFunction;
-import io.quorate.core.control.Description;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
@@ -9,6 +7,7 @@ import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.control.Change;
+import io.quorate.core.control.Description;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
@@ -39,6 +38,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 

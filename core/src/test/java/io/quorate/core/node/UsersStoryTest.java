@@ -61,7 +61,8 @@ class UsersStoryTest {
             String rule = "~" + i + ":*";
             cluster.node(1 + i % 3).users().ask(adding("anna", rule), outcome -> {
                 assertThat(outcome).isEqualTo(new Outcome.Made(List.of()));
-                for (int node = 1; node <= 3; node++) assertThat(users(cluster, node).get("anna")).contains(rule);
+                for (int node = 1; node <= 3; node++)
+                    assertThat(users(cluster, node).get("anna")).contains(rule);
                 done.add(rule);
             });
         }
@@ -117,7 +118,8 @@ class UsersStoryTest {
     void noNodeServesBeforeTheUsersOfOneFounderAreThere() {
         NodeCluster cluster = cluster(number -> number == 2 ? newest(2).bringingUsers() : newest(number));
         cluster.run(Duration.ofSeconds(5));
-        for (int node = 1; node <= 3; node++) assertThat(cluster.node(node).knowsUsers(false)).isFalse();
+        for (int node = 1; node <= 3; node++)
+            assertThat(cluster.node(node).knowsUsers(false)).isFalse();
         change(cluster, 2, adding("default", "off"));
         cluster.runUntil(it -> it.node(1).knowsUsers(false) && it.node(3).knowsUsers(false), LONG);
     }
@@ -191,7 +193,8 @@ class UsersStoryTest {
         List<String> rules = rulesAt(cluster, 1);
         assertThat(rules).as("seed %d", seed).doesNotHaveDuplicates().containsAll(made);
         outcomes.forEach((rule, outcome) -> {
-            if (outcome instanceof Outcome.Refused) assertThat(rules).as("seed %d", seed).doesNotContain(rule);
+            if (outcome instanceof Outcome.Refused)
+                assertThat(rules).as("seed %d", seed).doesNotContain(rule);
         });
         return made.size();
     }
