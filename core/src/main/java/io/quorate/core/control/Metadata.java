@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Everything that a cluster has decided about itself: its members, its tables, its users, and the replicas and leader
-/// of
-/// each partition.
+/// of each partition.
 ///
 /// The metadata changes only by [#apply], a pure function of the metadata and the change, so all nodes that have
 /// applied the same log of `system` hold the same metadata. The replica set of `system` itself is not included: it is

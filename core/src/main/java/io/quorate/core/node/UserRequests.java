@@ -47,8 +47,7 @@ public final class UserRequests {
     public sealed interface Plan {
         /// All users after the change.
         ///
-        /// @param changesDefault whether a node that goes by its own password would now be wrong about
-        `default`
+        /// @param changesDefault whether the user `default` is another than before
         record Make(SortedMap<String, String> rulesByName, boolean changesDefault) implements Plan {}
 
         record Refuse(String reason) implements Plan {}
