@@ -1,9 +1,9 @@
 package io.quorate.server;
 
-import io.quorate.server.users.Users;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.control.Standing;
 import io.quorate.core.store.OrderedStore;
@@ -14,23 +14,29 @@ import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.ClusterView;
 import io.quorate.server.command.EarlyCommands;
 import io.quorate.server.command.Facts;
+import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.config.OpenFiles;
 import io.quorate.server.config.Ports;
+import io.quorate.server.config.TlsKeys;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.Transport;
 import io.quorate.server.net.WallClock;
 import io.quorate.server.tls.Credentials;
 import io.quorate.server.tls.Handshakes;
+import io.quorate.server.users.Users;
 import io.quorate.storage.NativeFolder;
 import io.quorate.storage.StoreEstimates;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -84,6 +90,7 @@ public final class Node {
     private @Nullable Watch watch;
     private volatile @Nullable ShardHost host;
     private @Nullable AdminServer admin;
+    private Audit audit = Audit.OFF;
     private volatile int status;
 
     private Node(Transport transport, Credentials credentials, Users users) {
@@ -150,12 +157,13 @@ public final class Node {
         watching.start();
         credentials.logAlarms();
         watching.also(credentials::logAlarms);
-        var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes);
+        Guard guard = openGuard(configuration);
+        var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes, guard);
         cluster = ClusterPorts.open(loop, transport, numbers, credentials, data, this::bug)
                 .orElse(null);
         readUsers();
         if (cluster != null) listening.openDirect();
-        admin = openAdmin(configuration, numbers);
+        openAdmin(numbers, transport, guard);
         onLoop(() -> run(configuration, data, facts, watching, began));
         // A node of a cluster may wait long for the others; its log says so.
         if (cluster == null) awaitServing();
@@ -309,16 +317,34 @@ public final class Node {
         fail("bug: " + thrown);
     }
 
-    private @Nullable AdminServer openAdmin(Configuration configuration, Ports numbers) throws StartException {
-        int adminPort = numbers.admin();
-        if (adminPort == Ports.NONE) return null;
+    private Guard openGuard(Configuration configuration) throws StartException {
         try {
-            return AdminServer.open(new InetSocketAddress(configuration.get(Keys.HOST), adminPort), new Source());
-        } catch (IOException | IllegalArgumentException failure) {
+            audit = Audit.open(configuration);
+            return new Guard(configuration, audit);
+        } catch (IOException failure) {
             throw new StartException(
-                    "admin-port: " + adminPort + " cannot be opened: " + failure.getMessage()
-                            + " (set another with --admin-port, or -1 for none)",
+                    "audit-log: " + configuration.get(AbuseKeys.AUDIT_LOG) + " cannot be written: " + failure
+                            + " (must be a file in a folder that exists, and that this user may write to)",
                     failure);
+        }
+    }
+
+    private void openAdmin(Ports numbers, Transport transport, Guard guard) throws StartException {
+        if (numbers.admin() == Ports.NONE && numbers.tlsAdmin() == Ports.NONE) return;
+        var server = new AdminServer(transport, credentials, guard, new Source());
+        admin = server;
+        String address = numbers.configuration().get(Keys.HOST);
+        for (boolean isTls : List.of(false, true)) {
+            String key = (isTls ? TlsKeys.ADMIN_PORT : Keys.ADMIN_PORT).name();
+            int number = isTls ? numbers.tlsAdmin() : numbers.admin();
+            try {
+                if (number != Ports.NONE) server.open(key, new InetSocketAddress(address, number), isTls);
+            } catch (IOException failure) {
+                throw new StartException(
+                        key + ": " + number + " cannot be opened: " + failure.getMessage() + " (set another with --"
+                                + key + ", or -1 for none)",
+                        failure);
+            }
         }
     }
 
@@ -349,9 +375,11 @@ public final class Node {
         return credentials;
     }
 
-    /// The port for operators; empty if it is switched off.
+    /// The port for operators without TLS; empty if it is switched off.
     public Optional<Integer> adminPort() {
-        return Optional.ofNullable(admin).map(AdminServer::port);
+        return Optional.ofNullable(clientPorts)
+                .map(ports -> ports.numbers().admin())
+                .filter(port -> port != Ports.NONE);
     }
 
     /// The reason why the node does not serve now; empty if it does. Any thread may call.
@@ -451,6 +479,7 @@ public final class Node {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         if (cluster != null) cluster.awaitEnd();
         if (host != null) host.close();
+        audit.close();
         if (storage != null) storage.close();
         if (status == 0) NodeLog.info("node.stopped");
         ended.complete(status);
@@ -488,11 +517,25 @@ public final class Node {
     /// Answers the admin port.
     private final class Source implements AdminServer.Source {
         @Override
+        public Optional<Accounts> accounts() {
+            return users.known();
+        }
+
+        @Override
+        public Future<Boolean> pulse() {
+            return host == null || loop.isShuttingDown() ? noShard() : loop.submit(() -> true);
+        }
+
+        private static <T> Future<T> noShard() {
+            var cancelled = new CompletableFuture<T>();
+            cancelled.cancel(false);
+            return cancelled;
+        }
+
+        @Override
         public Future<MetricSnapshots> metrics() {
             ShardHost shardHost = host;
-            if (shardHost == null || loop.isShuttingDown()) {
-                return CompletableFuture.failedFuture(new IllegalStateException("the shard is not running"));
-            }
+            if (shardHost == null || loop.isShuttingDown()) return noShard();
             return loop.submit(() -> {
                 ClusterPorts ports = cluster;
                 return Exposition.of(
@@ -503,9 +546,7 @@ public final class Node {
 
         @Override
         public Future<Optional<String>> cluster() {
-            if (loop.isShuttingDown()) {
-                return CompletableFuture.failedFuture(new IllegalStateException("the shard is not running"));
-            }
+            if (loop.isShuttingDown()) return noShard();
             return loop.submit(() -> {
                 ClusterPorts ports = cluster;
                 return ports == null ? Optional.empty() : ports.served().map(ClusterView::of);

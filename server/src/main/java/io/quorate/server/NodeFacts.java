@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.quorate.server.command.Facts;
 import io.quorate.server.config.Ports;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.tls.Credentials;
 import io.quorate.server.tls.Handshakes;
 import io.quorate.storage.StoreEstimates;
@@ -23,12 +24,14 @@ final class NodeFacts implements Facts {
     private final Ports ports;
     private final Credentials credentials;
     private final Handshakes handshakes;
+    private final Guard guard;
     private final long startedMillis = System.currentTimeMillis();
     private final String runId;
 
     private volatile Supplier<List<String>> more = List::of;
 
-    NodeFacts(Watch watch, String transport, Ports ports, Credentials credentials, Handshakes handshakes) {
+    NodeFacts(Watch watch, String transport, Ports ports, Credentials credentials, Handshakes handshakes, Guard guard) {
+        this.guard = guard;
         this.watch = watch;
         this.transport = transport;
         this.ports = ports;
@@ -68,6 +71,11 @@ final class NodeFacts implements Facts {
     @Override
     public Credentials credentials() {
         return credentials;
+    }
+
+    @Override
+    public Guard guard() {
+        return guard;
     }
 
     @Override
@@ -143,6 +151,7 @@ final class NodeFacts implements Facts {
         List<String> all = new ArrayList<>(watch.alarms());
         all.addAll(more.get());
         all.addAll(credentials.alarms());
+        all.addAll(guard.audit().alarms());
         return List.copyOf(all);
     }
 }

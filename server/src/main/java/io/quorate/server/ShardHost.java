@@ -1,7 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.server.net.Revocations;
-import io.quorate.server.users.Users;
 import io.netty.channel.EventLoop;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -10,6 +8,7 @@ import io.quorate.core.command.DataCommands;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.Secrets;
 import io.quorate.core.command.TableCommands;
 import io.quorate.core.script.FunctionCommands;
 import io.quorate.core.script.Libraries;
@@ -36,6 +35,7 @@ import io.quorate.server.command.NodeCommands;
 import io.quorate.server.command.StoreCheckpoints;
 import io.quorate.server.command.Topology;
 import io.quorate.server.command.WholeCluster;
+import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
@@ -45,6 +45,7 @@ import io.quorate.server.memory.NativeBlocks;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.Clients;
 import io.quorate.server.net.EventLoopEnv;
+import io.quorate.server.net.Revocations;
 import io.quorate.server.net.WallClock;
 import io.quorate.server.script.LateInterpreter;
 import io.quorate.server.script.LibraryFile;
@@ -54,6 +55,7 @@ import io.quorate.server.stats.LatencyMonitor;
 import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
 import io.quorate.server.stats.Traffic;
+import io.quorate.server.users.Users;
 import io.quorate.storage.StoreEstimates;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,7 +148,7 @@ final class ShardHost implements Figures {
         sideThread = new SideThread(loop);
         backups = new Backups(loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES));
         checkpoints = new StoreCheckpoints(facts.startedMillis());
-        clients = new Clients(loop, configuration, users, new Traffic(), this::bug);
+        clients = new Clients(loop, configuration, users, facts.guard(), new Traffic(), this::bug);
         clients.pause().letThrough(new ScriptPromises(scriptCache, this::libraries)::isWithoutWrites);
         slowNanos = slowNanos(configuration);
         slowTurns = new SlowTurns(loop, nanos -> latency.took(LatencyMonitor.Event.TURN, nanos));
@@ -325,7 +327,7 @@ final class ShardHost implements Figures {
         slowLog.add(
                 TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 TimeUnit.NANOSECONDS.toMicros(nanos),
-                arguments,
+                Secrets.hidden(arguments, AbuseKeys::isPlain),
                 isOwn ? ClientConnection.of(connection).state().address() : "",
                 isOwn ? ClientConnection.of(connection).state().name() : "",
                 configuration.get(Keys.SLOWLOG_MAX_LEN));

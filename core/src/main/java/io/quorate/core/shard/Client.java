@@ -53,7 +53,7 @@ public interface Client {
     /// Learns the command of the client's next request, before it is known whether the request may run.
     default void asksFor(Command command) {}
 
-    /// True if somebody looks at the requests of this client, which are then given to [#show].
+    /// True if somebody looks at the requests of this client, which are then given to [#show] and [#audit].
     default boolean isShown() {
         return false;
     }
@@ -62,4 +62,7 @@ public interface Client {
     ///
     /// @param arguments not to be changed
     default void show(int database, byte[][] arguments) {}
+
+    /// As [#show], for the audit log, and also with the commands for operators.
+    default void audit(Command command, byte[][] arguments) {}
 }

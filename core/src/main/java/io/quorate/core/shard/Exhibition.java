@@ -2,8 +2,8 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
 
-/// Shows the requests of clients to `MONITOR`, in the order of Redis: a script before its commands, the commands of a
-/// transaction before their `EXEC`, any other request once it has begun.
+/// Shows the requests of clients to `MONITOR` and the audit log, in the order of Redis: a script before its commands,
+/// the commands of a transaction before their `EXEC`, any other request once it has begun.
 final class Exhibition {
     private final TransactionCommands transactionCommands;
 
@@ -32,6 +32,7 @@ final class Exhibition {
 
     /// Commands for operators may contain passwords, and are not shown.
     private static void show(Connection connection, Command command, byte[][] arguments, int database) {
+        connection.client().audit(command, arguments);
         if (!command.is(Command.Flag.ADMIN)) connection.client().show(database, arguments);
     }
 }

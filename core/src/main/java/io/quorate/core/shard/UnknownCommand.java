@@ -1,6 +1,7 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.Secrets;
 import java.nio.charset.StandardCharsets;
 
 /// The reply to a command that does not exist, in Redis's words.
@@ -10,7 +11,8 @@ final class UnknownCommand {
 
     private UnknownCommand() {}
 
-    static Reply reply(byte[][] arguments) {
+    static Reply reply(byte[][] request) {
+        byte[][] arguments = Secrets.hiddenInUnknown(request);
         var beginning = new StringBuilder();
         for (int i = 1; i < arguments.length && beginning.length() < REPEATED_CHARACTERS_MAX; i++) {
             beginning

@@ -41,6 +41,7 @@ public final class Exposition {
         exposition.process();
         exposition.commands();
         exposition.connections();
+        exposition.defences();
         exposition.commitLog();
         exposition.rows();
         exposition.store();
@@ -135,6 +136,30 @@ public final class Exposition {
         all.metricSnapshot(closed.build());
         counter("quorate_received_bytes", "Bytes received from clients.", traffic.inputBytes());
         counter("quorate_sent_bytes", "Bytes sent to clients.", traffic.outputBytes());
+    }
+
+    private void defences() {
+        var guard = node.facts().guard();
+        counter("quorate_failed_logins", "Wrong passwords, on all ports.", guard.failedCount());
+        var limited = CounterSnapshot.builder().name("quorate_limited").help("Refusals and waits, by their limit.");
+        for (Traffic.Limited by : Traffic.Limited.values()) {
+            limited.dataPoint(point(
+                    node.clients().traffic().limitedCount(by),
+                    Labels.of("by", by.name().toLowerCase(Locale.ROOT))));
+        }
+        all.metricSnapshot(limited.build());
+        gauge(
+                "quorate_connections_without_login",
+                "Clients that have not logged in.",
+                node.clients().strangerCount());
+        counter(
+                "quorate_audit_lines",
+                "Lines written to the audit log.",
+                guard.audit().writtenCount());
+        counter(
+                "quorate_audit_dropped_lines",
+                "Lines of the audit log that were lost.",
+                guard.audit().droppedCount());
     }
 
     private void commitLog() {

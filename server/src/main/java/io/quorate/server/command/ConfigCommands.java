@@ -1,26 +1,25 @@
 package io.quorate.server.command;
 
-import io.quorate.core.acl.Accounts;
-import io.quorate.server.config.UserKeys;
-import io.quorate.server.users.UserFile;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import static io.quorate.core.command.Command.Flag.ADMIN;
 import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
 import static io.quorate.core.command.Command.Flag.STALE;
 
+import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.Secrets;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.UserKeys;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.users.UserFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,7 +29,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// `CONFIG`: the node's settings, under Quorate's names and under the names that Redis clients ask for.
 final class ConfigCommands {
@@ -45,7 +46,8 @@ final class ConfigCommands {
             Rewrite the configuration file with the current configuration.\
         """;
 
-    private static final List<String> PASSWORD_KEYS = List.of(Keys.REQUIREPASS.name(), UserKeys.REQUIREPASS_FILE.name());
+    private static final List<String> PASSWORD_KEYS =
+            List.of(Keys.REQUIREPASS.name(), UserKeys.REQUIREPASS_FILE.name());
 
     private final Host host;
     /// Keys that `CONFIG SET` has changed since the node started.
@@ -120,8 +122,11 @@ final class ConfigCommands {
         for (int i = 2; i < execution.count(); i += 2) {
             String name = Arguments.text(execution, i).toLowerCase(Locale.ROOT);
             if (Parameter.find(name) == null) {
+                // Behind a secret, the word may be the rest of a password with spaces.
+                boolean isBehindSecret =
+                        Keys.all().stream().anyMatch(key -> key.isSecret() && values.containsKey(key.name()));
                 throw new Refusal("ERR Unknown option or number of arguments for CONFIG SET - '"
-                        + Errors.quoted(execution.argument(i)) + "'");
+                        + (isBehindSecret ? Secrets.HIDDEN : Errors.quoted(execution.argument(i))) + "'");
             }
             boolean isTwice = values.put(name, Arguments.text(execution, i + 1)) != null;
             if (isTwice) throw failed(name, "duplicate parameter");
@@ -136,7 +141,8 @@ final class ConfigCommands {
             }
         }
         Configuration result = changed;
-        boolean setsPassword = PASSWORD_KEYS.stream().anyMatch(values::containsKey);
+        boolean setsPassword = PASSWORD_KEYS.stream()
+                .anyMatch(key -> values.containsKey(key) && !Secrets.HIDDEN.equals(values.get(key)));
         if (setsPassword && host.users().areShared()) return setSharedPassword(execution, result, values.keySet());
         Runnable useTls = readTls(result, values.keySet());
         execution.effect(() -> {
@@ -175,7 +181,8 @@ final class ConfigCommands {
             throw failed(Keys.REQUIREPASS.name(), "changes a user of the whole cluster, and so must be set alone");
         }
         byte[] password = UserFile.password(changed);
-        UnaryOperator<Accounts> edit = users -> users.with(users.defaultAccount().withOnlyPassword(password));
+        UnaryOperator<Accounts> edit =
+                users -> users.with(users.defaultAccount().withOnlyPassword(password));
         return new UserChanges(host).change(execution, edit, _ -> Reply.OK);
     }
 

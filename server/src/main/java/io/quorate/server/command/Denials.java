@@ -4,6 +4,8 @@ import io.quorate.core.acl.Denial;
 import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Rights;
 import io.quorate.server.config.AclKeys;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.stats.DenialLog;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +27,14 @@ public final class Denials implements Rights.Listener {
     public void denied(Connection connection, Denial denial, Denial.Context context) {
         var event = new DenialLog.Event(denial.reason().printed(), context.printed(), denial.object(), denial.user());
         add(event, describe(connection, denial.user()));
+        Origin origin = connection.client() instanceof ClientConnection client
+                ? client.state().origin()
+                : new Origin(nodeAddress(connection), "", false);
+        Audit.Via via = connection.isNode() ? Audit.Via.NODE : Audit.Via.CLIENT;
+        host.facts()
+                .guard()
+                .audit()
+                .refused(origin, via, denial.user(), denial.reason().printed(), denial.objectText());
     }
 
     /// Records a wrong password.
@@ -43,12 +53,16 @@ public final class Denials implements Rights.Listener {
     /// A client as in `CLIENT LIST`. Of another node's client only that node is known.
     private String describe(Connection connection, String user) {
         if (connection.client() instanceof ClientConnection client) return ClientLine.of(host, client);
-        String address = connection
+        return "id=" + connection.id() + " addr=" + nodeAddress(connection) + " laddr= fd=-1 name=(forwarded) user="
+                + user;
+    }
+
+    private String nodeAddress(Connection connection) {
+        return connection
                 .client()
                 .node()
                 .flatMap(node -> host.topology().flatMap(topology -> topology.place(node)))
                 .map(place -> place.addresses().plain().toString())
                 .orElse("");
-        return "id=" + connection.id() + " addr=" + address + " laddr= fd=-1 name=(forwarded) user=" + user;
     }
 }

@@ -1,24 +1,26 @@
 package io.quorate.server.command;
 
-import io.quorate.server.users.Users;
+import static io.quorate.core.command.Command.Category.ADMIN;
+import static io.quorate.core.command.Command.Category.CONNECTION;
+import static io.quorate.core.command.Command.Category.DANGEROUS;
+import static io.quorate.core.command.Command.Category.FAST;
+import static io.quorate.core.command.Command.Category.SLOW;
+
 import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
-import io.quorate.core.identity.User;
-import java.util.Optional;
-import static io.quorate.core.command.Command.Category.FAST;
-import static io.quorate.core.command.Command.Category.CONNECTION;
-import static io.quorate.core.command.Command.Category.SLOW;
-import static io.quorate.core.command.Command.Category.DANGEROUS;
-import static io.quorate.core.command.Command.Category.ADMIN;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
-import io.quorate.server.config.Configuration;
+import io.quorate.core.identity.User;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.net.EarlyClient;
 import io.quorate.server.resp.ReplyEncoder;
+import io.quorate.server.users.Users;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// `PING HELLO AUTH CLIENT INFO SHUTDOWN QUIT` on a node that waits for its cluster. Any other command is refused
@@ -27,8 +29,8 @@ import java.util.function.Supplier;
 /// A node that has met its cluster and does not know the users yet refuses everything, logins included.
 public final class EarlyCommands implements EarlyClient.Service {
     private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
-    private static final Reply USERS_UNKNOWN =
-            Reply.error("LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes)");
+    private static final Reply USERS_UNKNOWN = Reply.error(
+            "LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes)");
 
     private final Users users;
     private final Facts facts;
@@ -67,6 +69,14 @@ public final class EarlyCommands implements EarlyClient.Service {
         }
         if (!client.isAuthenticated()) return NOAUTH;
         if (!mayRun(client, name)) {
+            facts.guard()
+                    .audit()
+                    .refused(
+                            client.origin(),
+                            Audit.Via.CLIENT,
+                            client.user().name(),
+                            "command",
+                            name.toLowerCase(Locale.ROOT));
             return Reply.error("NOPERM User " + client.user().name() + " has no permissions to run the '"
                     + name.toLowerCase(Locale.ROOT) + "' command");
         }
@@ -75,6 +85,9 @@ public final class EarlyCommands implements EarlyClient.Service {
             case "INFO" -> new Reply.Verbatim("txt", info());
             case "CLIENT" -> client(client, request);
             case "SHUTDOWN" -> {
+                facts.guard()
+                        .audit()
+                        .did(client.origin(), Audit.Via.CLIENT, client.user().name(), "shutdown", List.of());
                 stop.run();
                 yield new Reply.Closing(new Reply.Sequence(List.of()));
             }
@@ -86,9 +99,13 @@ public final class EarlyCommands implements EarlyClient.Service {
     private boolean mayRun(EarlyClient client, String command) {
         Optional<Account> account = users.accounts().find(client.user().name());
         return switch (command) {
-            case "PING" -> account.filter(its -> its.mayRun("ping", FAST, CONNECTION)).isPresent();
-            case "INFO" -> account.filter(its -> its.mayRun("info", SLOW, DANGEROUS)).isPresent();
-            case "SHUTDOWN" -> account.filter(its -> its.mayRun("shutdown", ADMIN, SLOW, DANGEROUS)).isPresent();
+            case "PING" ->
+                account.filter(its -> its.mayRun("ping", FAST, CONNECTION)).isPresent();
+            case "INFO" ->
+                account.filter(its -> its.mayRun("info", SLOW, DANGEROUS)).isPresent();
+            case "SHUTDOWN" ->
+                account.filter(its -> its.mayRun("shutdown", ADMIN, SLOW, DANGEROUS))
+                        .isPresent();
             default -> true;
         };
     }
@@ -111,13 +128,21 @@ public final class EarlyCommands implements EarlyClient.Service {
     private Reply auth(EarlyClient client, byte[][] request) {
         if (request.length < 2 || request.length > 3) return Reply.error(Errors.wrongArity("auth"));
         String user = request.length == 3 ? text(request[1]) : "default";
-        return authenticate(client, user, request[request.length - 1]) ? Reply.OK : Reply.error(Password.WRONG);
+        return authenticate(client, user, request[request.length - 1]);
     }
 
-    private boolean authenticate(EarlyClient client, String user, byte[] password) {
-        Optional<Account> account = users.accounts().authenticate(user, password);
-        account.ifPresent(its -> client.authenticate(its.user()));
-        return account.isPresent();
+    /// @return `OK` or an error
+    private Reply authenticate(EarlyClient client, String user, byte[] password) {
+        Guard guard = facts.guard();
+        return switch (guard.check(users.accounts(), client.origin(), Audit.Via.CLIENT, user, password)) {
+            case Guard.Verdict.Wrong _ -> Reply.error(Password.WRONG);
+            case Guard.Verdict.TooEarly early -> Reply.error(early.error());
+            case Guard.Verdict.Accepted(Account account) -> {
+                client.authenticate(account.user());
+                guard.audit().login(client.origin(), Audit.Via.CLIENT, user);
+                yield Reply.OK;
+            }
+        };
     }
 
     private Reply hello(EarlyClient client, byte[][] request) {
@@ -125,7 +150,8 @@ public final class EarlyCommands implements EarlyClient.Service {
         if (!version.equals("2") && !version.equals("3")) return Reply.error("NOPROTO unsupported protocol version");
         for (int i = 2; i < request.length; ) {
             if (word(request, i).equals("AUTH") && i + 2 < request.length) {
-                if (!authenticate(client, text(request[i + 1]), request[i + 2])) return Reply.error(Password.WRONG);
+                if (authenticate(client, text(request[i + 1]), request[i + 2]) instanceof Reply.Error error)
+                    return error;
                 i += 3;
             } else if (word(request, i).equals("SETNAME") && i + 1 < request.length) {
                 i += 2;

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.server.guard.Guard;
 import io.quorate.server.tls.Credentials;
 import java.util.List;
 
@@ -22,6 +23,9 @@ public interface Facts {
 
     /// The node's key, certificates and authorities.
     Credentials credentials();
+
+    /// The check of logins, and the audit log.
+    Guard guard();
 
     /// Number of connections of clients that were refused because of TLS.
     long failedHandshakeCount();

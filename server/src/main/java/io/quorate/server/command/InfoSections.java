@@ -5,6 +5,7 @@ import io.quorate.core.shard.KeyCounts;
 import io.quorate.core.shard.KeyspaceCounts;
 import io.quorate.core.store.RowKey;
 import io.quorate.server.config.Keys;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.DenialLog;
 import io.quorate.server.stats.Rates;
@@ -169,6 +170,7 @@ final class InfoSections {
         lines.add("instantaneous_input_kbps", decimal(rates.input().perSecond() / 1024));
         lines.add("instantaneous_output_kbps", decimal(rates.output().perSecond() / 1024));
         lines.add("rejected_connections", traffic.connectionsRejected());
+        defences(lines, traffic);
         lines.add("sync_full", 0);
         lines.add("sync_partial_ok", 0);
         lines.add("sync_partial_err", 0);
@@ -194,6 +196,18 @@ final class InfoSections {
         lines.add("acl_access_denied_cmd", denials.count("command"));
         lines.add("acl_access_denied_key", denials.count("key"));
         lines.add("acl_access_denied_channel", denials.count("channel"));
+    }
+
+    private void defences(Lines lines, Traffic traffic) {
+        Guard guard = host.facts().guard();
+        lines.add("failed_logins", guard.failedCount());
+        for (Traffic.Limited by : Traffic.Limited.values()) {
+            lines.add("limited_" + by.name().toLowerCase(Locale.ROOT), traffic.limitedCount(by));
+        }
+        lines.add("clients_without_login", host.clients().strangerCount());
+        lines.add("closed_without_login", traffic.connectionsClosed(Traffic.Closed.NO_LOGIN));
+        lines.add("audit_lines", guard.audit().writtenCount());
+        lines.add("audit_dropped_lines", guard.audit().droppedCount());
     }
 
     private void replication(Lines lines) {

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.command.Secrets;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
@@ -106,12 +107,27 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
     }
 
     private static <T> Parameter of(Key<T> key) {
+        if (key.isSecret()) return secret(key);
         return key.isLive()
                 ? new Parameter(
                         key.name(),
                         configuration -> configuration.print(key),
                         (base, value) -> base.replacing(key, value))
                 : fixed(key.name(), configuration -> configuration.print(key));
+    }
+
+    /// A key whose value is never shown. A tool may write the mask back, and does not make it the password.
+    private static <T> Parameter secret(Key<T> key) {
+        Writer writer = (base, value) -> {
+            if (value.equals(Secrets.HIDDEN)) {
+                throw new ConfigurationException("must be the secret itself, not the mask that CONFIG GET shows");
+            }
+            return base.replacing(key, value);
+        };
+        return new Parameter(
+                key.name(),
+                configuration -> configuration.print(key).isEmpty() ? "" : Secrets.HIDDEN,
+                key.isLive() ? writer : refusing("can't set immutable config"));
     }
 
     /// An older name of a key.

@@ -1,16 +1,13 @@
 package io.quorate.server.command;
 
 import io.quorate.core.acl.Account;
-import io.quorate.core.identity.User;
-import java.util.Optional;
 import io.quorate.core.command.Refusal;
-import io.quorate.server.config.Configuration;
-import io.quorate.server.config.Keys;
+import io.quorate.core.identity.User;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.ClientConnection;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /// Checks the passwords of clients that log in.
 final class Password {
@@ -20,10 +17,19 @@ final class Password {
 
     /// The user that a client logs in as.
     ///
-    /// @throws Refusal `WRONGPASS` if the user or the password is wrong, or the user is off
+    /// @throws Refusal `WRONGPASS` if the user or the password is wrong, or the user is off; or the error of a limit
     static User check(Host host, String user, byte[] password, ClientConnection client) {
-        Optional<Account> account = host.users().accounts().authenticate(user, password);
-        if (account.isPresent()) return account.get().user();
+        Guard guard = host.facts().guard();
+        Origin origin = client.state().origin();
+        Guard.Verdict verdict = guard.check(host.users().accounts(), origin, Audit.Via.CLIENT, user, password);
+        if (verdict instanceof Guard.Verdict.TooEarly early) throw new Refusal(early.error());
+        if (verdict instanceof Guard.Verdict.Accepted(Account account)) {
+            String full =
+                    account.user().equals(client.user()) ? null : host.clients().userRefusal(origin, account.user());
+            if (full != null) throw new Refusal(full);
+            guard.audit().login(origin, Audit.Via.CLIENT, user);
+            return account.user();
+        }
         if (host.clients().mayLogMisuse()) {
             NodeLog.warn(
                     "client.wrong-password",

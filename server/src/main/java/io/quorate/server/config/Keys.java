@@ -323,6 +323,7 @@ public final class Keys {
         all.addAll(UserKeys.all());
 
         // Abuse and audit.
+        all.addAll(AbuseKeys.all());
 
         return List.copyOf(all);
     }

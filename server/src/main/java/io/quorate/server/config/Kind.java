@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// A type of value with its bounds: how it is parsed, printed and described in the manual.
@@ -200,6 +201,32 @@ sealed interface Kind<T> {
     record Text(String what) implements Kind<String> {
         @Override
         public String parse(String text) {
+            return text;
+        }
+
+        @Override
+        public String print(String value) {
+            return value;
+        }
+
+        @Override
+        public String show(String value) {
+            return value.isEmpty() ? "(empty)" : value;
+        }
+
+        @Override
+        public String describe() {
+            return what;
+        }
+    }
+
+    /// Text with a form of its own.
+    ///
+    /// @param check throws as [#parse] does
+    record Checked(String what, Consumer<String> check) implements Kind<String> {
+        @Override
+        public String parse(String text) {
+            check.accept(text);
             return text;
         }
 

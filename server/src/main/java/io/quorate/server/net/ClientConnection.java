@@ -18,6 +18,7 @@ import io.quorate.core.shard.Shard;
 import io.quorate.server.config.Keys;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.resp.ProtocolException;
+import io.quorate.server.stats.Traffic;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final Outlet outlet;
     private final Intake intake;
     private final Inbox inbox;
+    private final Throttle throttle;
     private final Subscriber subscriber = new Subscriber(this::push);
     private final NearCache nearCache;
 
@@ -65,6 +67,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private boolean isInputWaiting;
 
     private boolean isListedForFlush;
+    /// True while the client is among the [Strangers].
+    private boolean isStranger;
     /// The last reply, to be sent after all others; null if there is none, or if the connection is not ending.
     private @Nullable Reply farewell;
     /// True if the client has closed its sending side.
@@ -82,7 +86,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         memory = new MemoryAccount(clients.memory(), this);
         outlet = new Outlet(clients, this::listForFlush, this::fail);
         nearCache = new NearCache(clients, shard, connection, this);
-        intake = new Intake(clients, shard, connection, outlet, memory, nearCache);
+        throttle = new Throttle(
+                clients.allowances(), this::resume, () -> clients.traffic().limited(Traffic.Limited.RATE));
+        var login = new HeldLogin(clients, this, connection);
+        intake = new Intake(clients, shard, connection, outlet, memory, nearCache, login, throttle);
         inbox = new Inbox(connection);
     }
 
@@ -99,6 +106,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         state.connected(ctx.channel());
         if (state.isTls()) outlet.writeThroughPipeline();
         clients.added(this);
+        throttle.connected(state.origin().network());
+        authenticate(state.user);
         if (clients.keepsOut(ctx.channel().remoteAddress())) closeWith(DENIED);
     }
 
@@ -111,6 +120,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         nearCache.leave();
         shard.disconnect(connection);
         clients.removed(this);
+        throttle.disconnected();
         intake.drop();
         outlet.close();
         memory.leave();
@@ -153,10 +163,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             closeWhenTaken();
             return;
         }
-        memory.report(heldBytes());
+        reportMemory();
+        if (intake.isStopped()) return;
         boolean mustWait = memory.mustWait();
         readSocket(intake.isEmpty() && !mustWait);
         if (!isReading) watch();
+    }
+
+    private void reportMemory() {
+        memory.report(heldBytes());
+        if (isStranger) clients.strangers().holds(this, intake.keptBytes() + outlet.waitingBytes());
     }
 
     /// Checks soon whether the client reads its replies.
@@ -197,7 +213,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public boolean isShown() {
-        return clients.monitors().areThere();
+        return clients.monitors().areThere() || clients.guard().audit().isOn();
     }
 
     @Override
@@ -206,11 +222,21 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public void audit(Command command, byte[][] arguments) {
+        clients.guard().audit().began(state.origin(), state.user.name(), command, arguments);
+    }
+
+    @Override
     public void reply(Reply reply) {
         if (reply instanceof Reply.Error error) clients.traffic().failed(error.text());
         long bytes = outlet.add(reply);
         if (bytes > 0) {
             intake.answered(bytes);
+            throttle.spend(0, bytes);
+            if (isStranger && clients.strangers().hasHadEnough(this, reply)) {
+                farewell = new Reply.Closing(Strangers.ENOUGH);
+                quit();
+            }
             clients.memory().answered(bytes);
             long max = clients.limits().outputBytesMax();
             if (outlet.waitingBytes() > max) closeOverLimit("limits.output-bytes", max);
@@ -301,7 +327,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         outlet.overflow(ctx);
         if (!outlet.isIdle() && !outlet.isMoving() && ctx.channel().isWritable()) clients.flushInNextRound(this);
-        memory.report(heldBytes());
+        reportMemory();
         resume();
         boolean isDone = isInputOver && isIdle() && intake.isEmpty();
         if (isDone || isAbandoned() && connection.unansweredCount() == 1) closeWhenWritten();
@@ -345,6 +371,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void close() {
         intake.stop();
         if (context != null) context.close();
+    }
+
+    /// Closes the connection of a stranger, and frees its memory at once.
+    void dismiss() {
+        stopReading();
+        intake.abandon();
+        close();
     }
 
     /// Stops reading, and closes the connection once the client has read the replies to its earlier requests.
@@ -436,6 +469,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void authenticate(User user) {
         state.user = user;
         intake.trust(isAuthenticated());
+        throttle.become(isAuthenticated() ? user.name() : null);
+        isStranger = !isAuthenticated() && !intake.isStopped();
+        if (isStranger) clients.strangers().add(this, clients.second());
+        else clients.strangers().remove(this);
     }
 
     public boolean isAuthenticated() {
@@ -469,6 +506,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// True if `CLIENT PAUSE` holds back a request of this client.
     boolean isPaused() {
         return intake.isPaused();
+    }
+
+    /// True if a rate holds the client's input back.
+    boolean isThrottled() {
+        return throttle.isWaiting();
     }
 
     /// True if no request is in progress and no reply is unsent.

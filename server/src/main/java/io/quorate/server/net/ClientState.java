@@ -1,12 +1,11 @@
 package io.quorate.server.net;
 
-import io.quorate.core.identity.User;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.core.command.Command;
+import io.quorate.core.identity.User;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.resp.ReplyEncoder;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /// Details of a client, set by itself or recorded for `CLIENT LIST`.
@@ -26,7 +25,7 @@ public final class ClientState {
     Command lastCommand;
 
     private int protocol = ReplyEncoder.FIRST_PROTOCOL;
-    private String address = "";
+    private Origin origin = new Origin("", "", false);
     private String localAddress = "";
 
     private String name = "";
@@ -46,8 +45,8 @@ public final class ClientState {
 
     /// Notes the two ends of the client's socket.
     void connected(Channel socket) {
-        address = print(socket.remoteAddress());
-        localAddress = print(socket.localAddress());
+        origin = Origin.of(socket.remoteAddress());
+        localAddress = Origin.of(socket.localAddress()).address();
         isTls = socket.pipeline().get(SslHandler.class) != null;
     }
 
@@ -57,7 +56,12 @@ public final class ClientState {
     }
 
     public String address() {
-        return address;
+        return origin.address();
+    }
+
+    /// The other end, for limits and the audit log.
+    public Origin origin() {
+        return origin;
     }
 
     public String localAddress() {
@@ -134,13 +138,6 @@ public final class ClientState {
     /// Notes whether the client waits for its change of users. Meanwhile the removal of its user only logs it out.
     public void changesUsers(boolean value) {
         isChangingUsers = value;
-    }
-
-    /// An address in the format of `CLIENT LIST` and the log.
-    static String print(SocketAddress address) {
-        if (!(address instanceof InetSocketAddress inet)) return String.valueOf(address);
-        String host = inet.getAddress().getHostAddress();
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + inet.getPort();
     }
 
     /// Resets the details, for `RESET`.

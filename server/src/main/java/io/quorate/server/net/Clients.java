@@ -1,27 +1,31 @@
 package io.quorate.server.net;
 
-import io.quorate.server.users.Users;
-import io.quorate.core.identity.User;
-import java.util.Set;
-import java.net.SocketAddress;
-import java.net.InetSocketAddress;
 import io.netty.channel.EventLoop;
+import io.quorate.core.identity.User;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.publish.Subscriptions;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.tracking.Tracking;
+import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.resp.Input;
 import io.quorate.server.stats.Traffic;
+import io.quorate.server.users.Users;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +41,15 @@ public final class Clients {
     /// disconnected, and a `WAIT` may last for ever.
     private static final long LINGER_SECONDS_MAX = 2;
 
+    static final String TOO_MANY = "ERR max number of clients reached";
+
     private final EventLoop loop;
     private Configuration configuration;
     private ClientLimits limits;
     private final Users users;
+    private final Guard guard;
+    private final Allowances allowances;
+    private final Strangers strangers;
     private final Traffic traffic;
     private final KeyByKey keyByKey = new KeyByKey(System::nanoTime);
     private final Consumer<Throwable> bugs;
@@ -69,7 +78,13 @@ public final class Clients {
 
     /// @param configuration the settings until [#configure]
     /// @param bugs receives exceptions thrown by requests: the node must then stop
-    public Clients(EventLoop loop, Configuration configuration, Users users, Traffic traffic, Consumer<Throwable> bugs) {
+    public Clients(
+            EventLoop loop,
+            Configuration configuration,
+            Users users,
+            Guard guard,
+            Traffic traffic,
+            Consumer<Throwable> bugs) {
         this.loop = loop;
         if (loop instanceof ReadingLoop reading) reading.afterReading(this::takeAll);
         tracking = new Tracking(loop::execute, Rules.ALL);
@@ -80,6 +95,9 @@ public final class Clients {
         this.users = users;
         users.onRemoval(this::endConnections);
         this.traffic = traffic;
+        this.guard = guard;
+        allowances = new Allowances(configuration, System::nanoTime, this::afterMillis);
+        strangers = new Strangers(traffic, guard.audit());
         this.bugs = bugs;
         this.memory = new ClientMemory(loop, byId.values(), limits, this::guarded);
         this.disconnections = new Disconnections(traffic, this::mayLogMisuse);
@@ -101,6 +119,8 @@ public final class Clients {
         configuration = changed;
         limits = ClientLimits.of(changed);
         memory.configure(limits);
+        guard.configure(changed);
+        allowances.configure(changed);
         limitTracking(changed);
     }
 
@@ -180,8 +200,36 @@ public final class Clients {
         for (ClientConnection client : all()) client.closeWhenTaken();
     }
 
-    boolean hasRoom() {
-        return byId.size() < configuration.count(Keys.MAXCLIENTS);
+    /// Makes room for a new client.
+    ///
+    /// @return the error for a client that there is no room for; else null
+    @Nullable
+    String admit(Origin origin) {
+        if (!allowances.hasRoomForAddress(origin.network())) {
+            return refusal(origin, null, Traffic.Limited.ADDRESS_CONNECTIONS, AbuseKeys.ADDRESS_CONNECTIONS.name());
+        }
+        String refusal = isOpen() ? userRefusal(origin, User.DEFAULT) : null;
+        if (refusal != null || byId.size() < configuration.count(Keys.MAXCLIENTS) || strangers.makeRoom())
+            return refusal;
+        guard.audit().refused(origin, Audit.Via.CLIENT, null, Keys.MAXCLIENTS.name(), "");
+        return TOO_MANY;
+    }
+
+    /// The error for one more connection of a user; null if it is allowed.
+    public @Nullable String userRefusal(Origin origin, User user) {
+        if (allowances.hasRoomForUser(user.name())) return null;
+        return refusal(origin, user.name(), Traffic.Limited.USER_CONNECTIONS, AbuseKeys.USER_CONNECTIONS.name());
+    }
+
+    private String refusal(Origin origin, @Nullable String user, Traffic.Limited by, String key) {
+        traffic.limited(by);
+        guard.audit().refused(origin, Audit.Via.CLIENT, user, key, "");
+        return TOO_MANY + " for this " + (user == null ? "address" : "user") + ": see " + key;
+    }
+
+    /// Number of clients that have not logged in.
+    public int strangerCount() {
+        return strangers.count();
     }
 
     void added(ClientConnection client) {
@@ -192,6 +240,7 @@ public final class Clients {
 
     void removed(ClientConnection client) {
         byId.remove(client.id());
+        strangers.remove(client);
     }
 
     // ---- What connections share ----
@@ -232,6 +281,18 @@ public final class Clients {
             client.authenticate(User.ANONYMOUS);
             if (!client.state().isChangingUsers) client.close();
         }
+    }
+
+    Guard guard() {
+        return guard;
+    }
+
+    Allowances allowances() {
+        return allowances;
+    }
+
+    Strangers strangers() {
+        return strangers;
     }
 
     Input input() {
@@ -342,10 +403,16 @@ public final class Clients {
     private void sweep() {
         second += SWEEP_SECONDS;
         memory.sweep(second);
+        allowances.sweep();
+        strangers.sweep(second, configuration.get(AbuseKeys.LOGIN_TIMEOUT).toSeconds());
         long idleMax = configuration.get(Keys.TIMEOUT).toSeconds();
         long stallMax = configuration.get(Keys.OUTPUT_STALL_MAX).toSeconds();
         for (ClientConnection client : all()) {
-            if (idleMax > 0 && client.state().idleSeconds() > idleMax && client.isIdle() && !client.takesMessages()) {
+            if (idleMax > 0
+                    && client.state().idleSeconds() > idleMax
+                    && client.isIdle()
+                    && !client.takesMessages()
+                    && !client.isThrottled()) {
                 traffic.closed(Traffic.Closed.IDLE);
                 NodeLog.info(
                         "client.idle",

@@ -1,17 +1,20 @@
 package io.quorate.server.net;
 
-import io.quorate.core.identity.User;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.server.config.AbuseKeys;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.resp.Input;
 import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.resp.ReplyEncoder;
 import io.quorate.server.resp.RequestDecoder;
-import io.quorate.server.resp.RequestLimits;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 
 /// A client of a node that waits for its cluster and has no shard yet.
 ///
@@ -19,6 +22,8 @@ import java.io.IOException;
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome of a write or a close does not matter here
 public final class EarlyClient extends ChannelInboundHandlerAdapter {
     private static final int WRITE_BYTES_MAX = 64 * 1024;
+    /// Memory for the unfinished request of a client that has not logged in.
+    private static final int STRANGER_REQUEST_BYTES_MAX = 4 * 1024;
 
     /// Answers requests that need no data, and refuses all others.
     public interface Service {
@@ -34,20 +39,34 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     private final Service service;
     private final RequestDecoder decoder;
     private final ReplyEncoder encoder = new ReplyEncoder();
-    private final Input input = new Input();
+    private final Input input;
+    private final Origin origin;
+    private final long loginSecondsMax;
     private final long id;
     private User user;
 
-    EarlyClient(Service service, RequestLimits limits, long id) {
+    /// Size of the replies before a login.
+    private long strangerBytes;
+
+    /// @param input shared by the connections of a thread
+    EarlyClient(Service service, Configuration configuration, Input input, Origin origin, long id) {
+        this.input = input;
+        this.origin = origin;
+        loginSecondsMax = configuration.get(AbuseKeys.LOGIN_TIMEOUT).toSeconds();
         this.service = service;
         this.id = id;
         user = service.firstUser();
-        decoder = new RequestDecoder(limits, isAuthenticated());
+        decoder = new RequestDecoder(ClientLimits.of(configuration).requests(), isAuthenticated());
     }
 
     /// ID of the connection, from 1.
     public long id() {
         return id;
+    }
+
+    /// The other end of the connection.
+    public Origin origin() {
+        return origin;
     }
 
     /// Version of the Redis protocol on this connection, 2 or 3.
@@ -72,13 +91,23 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        if (isAuthenticated() || loginSecondsMax == 0) return;
+        Runnable check = () -> {
+            if (!isAuthenticated()) context.close();
+        };
+        var timer = context.executor().schedule(check, loginSecondsMax, TimeUnit.SECONDS);
+        context.channel().closeFuture().addListener(_ -> timer.cancel(false));
+    }
+
+    @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
-            while (bytes.isReadable() && !encoder.isClosing()) {
+            while (bytes.isReadable() && !encoder.isClosing() && !hasHadEnough()) {
                 input.load(bytes);
                 byte[][] request;
-                while ((request = decoder.next(input)) != null) encoder.add(service.answer(this, request));
+                while (!hasHadEnough() && (request = decoder.next(input)) != null) answer(request);
                 bytes.skipBytes(input.consumed());
             }
         } catch (ProtocolException wrong) {
@@ -86,7 +115,19 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         } finally {
             bytes.release();
         }
+        if (hasHadEnough()) encoder.add(new Reply.Closing(Strangers.ENOUGH));
         flush(context);
+    }
+
+    private void answer(byte[][] request) {
+        Reply reply = service.answer(this, request);
+        encoder.add(reply);
+        if (!isAuthenticated()) strangerBytes += Strangers.sizeOf(reply);
+    }
+
+    private boolean hasHadEnough() {
+        return !isAuthenticated()
+                && (strangerBytes > Strangers.REPLY_BYTES_MAX || decoder.heldBytes() > STRANGER_REQUEST_BYTES_MAX);
     }
 
     private void flush(ChannelHandlerContext context) {

@@ -23,6 +23,8 @@ final class Intake {
     private final RequestDecoder decoder;
     private final RequestWindow window = new RequestWindow();
     private final PausedRequest paused;
+    private final HeldLogin login;
+    private final Throttle throttle;
     private final KeyByKey.Watcher keyByKey;
     /// Input that was read from the socket but not parsed, because too much was in progress.
     private final Deque<ByteBuf> unread = new ArrayDeque<>();
@@ -42,7 +44,11 @@ final class Intake {
             Connection connection,
             Outlet outlet,
             MemoryAccount memory,
-            NearCache nearCache) {
+            NearCache nearCache,
+            HeldLogin login,
+            Throttle throttle) {
+        this.login = login;
+        this.throttle = throttle;
         this.clients = clients;
         this.nearCache = nearCache;
         this.connection = connection;
@@ -69,13 +75,18 @@ final class Intake {
         Input input = clients.input();
         while (mayGoOn()) {
             ByteBuf bytes = unread.peek();
-            if (bytes == null) return;
+            if (bytes == null || !throttle.lets()) return;
             input.load(bytes);
             byte[][] request;
-            for (boolean isFirst = true; mayGoOn() && (request = decoder.next(input)) != null; isFirst = false) {
-                keyByKey.onRequest(request, isFirst && isAnswered());
+            int counted = 0;
+            while ((request = decoder.next(input)) != null) {
+                keyByKey.onRequest(request, counted == 0 && isAnswered());
+                throttle.spend(1, input.consumed() - counted);
+                counted = input.consumed();
                 take(request);
+                if (!input.hasMore() || !mayGoOn() || !throttle.lets()) break;
             }
+            throttle.spend(0, input.consumed() - counted);
             bytes.skipBytes(input.consumed());
             unreadBytes -= input.consumed();
             if (!bytes.isReadable()) unread.remove().release();
@@ -85,7 +96,7 @@ final class Intake {
     private boolean mayGoOn() {
         return !isStopped
                 && !hasQuit
-                && !paused.isThere()
+                && !isHeld()
                 && nearCache.mayGoOn()
                 && window.hasRoom(connection.unansweredCount(), outlet.waitingBytes(), clients.limits())
                 && memory.mayRead();
@@ -94,7 +105,7 @@ final class Intake {
     private void take(byte[][] request) {
         window.took(request);
         memory.took();
-        if (!paused.keeps(request)) carryOut(request);
+        if (!paused.keeps(request) && !login.keeps(request)) carryOut(request);
     }
 
     private void carryOut(byte[][] request) {
@@ -110,14 +121,20 @@ final class Intake {
         return name.length == QUIT.length() && QUIT.equalsIgnoreCase(new String(name, StandardCharsets.ISO_8859_1));
     }
 
-    /// Carries out the request that `CLIENT PAUSE` has held back, if that is allowed now.
+    /// Carries out the request that `CLIENT PAUSE` or failed logins have held back, if that is allowed now.
     ///
     /// @return whether more input may be there to read
     boolean resume() {
-        boolean wasPaused = paused.isThere();
-        byte[][] request = isStopped ? null : paused.release();
-        if (request != null) carryOut(request);
-        return wasPaused || !unread.isEmpty();
+        boolean wasHeld = isHeld();
+        if (wasHeld && !isStopped) {
+            byte[][] request = paused.isThere() ? paused.release() : login.release();
+            if (request != null && !login.keeps(request)) carryOut(request);
+        }
+        return wasHeld || !unread.isEmpty();
+    }
+
+    private boolean isHeld() {
+        return paused.isThere() || login.isThere();
     }
 
     /// The shard has answered a request.
@@ -134,7 +151,7 @@ final class Intake {
 
     /// True if every request that was read is answered.
     boolean isAnswered() {
-        return !paused.isThere() && connection.unansweredCount() == 0;
+        return !isHeld() && connection.unansweredCount() == 0;
     }
 
     /// True if `CLIENT PAUSE` holds back a request.
@@ -144,7 +161,7 @@ final class Intake {
 
     /// True if all input is parsed and no request is held back.
     boolean isEmpty() {
-        return unread.isEmpty() && !paused.isThere();
+        return unread.isEmpty() && !isHeld();
     }
 
     /// Sets whether the client is authenticated: until then, it may send small requests only.
@@ -188,6 +205,13 @@ final class Intake {
     /// Size of the input that is not parsed.
     long unreadBytes() {
         return unreadBytes;
+    }
+
+    /// Memory of all input that is kept, with the unused parts of its buffers.
+    long keptBytes() {
+        long bytes = decoder.heldBytes() + login.bytes();
+        for (ByteBuf each : unread) bytes += each.capacity();
+        return bytes;
     }
 
     /// Size of the unfinished request.

@@ -18,6 +18,7 @@ import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.resp.Input;
 import io.quorate.server.tls.Handshakes;
 import java.io.IOException;
@@ -36,8 +37,6 @@ public final class Listener {
     /// Unanswered keepalive probes before the connection counts as lost.
     private static final int KEEPALIVE_PROBES = 3;
 
-    private static final byte[] TOO_MANY = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
-
     /// What a port is for.
     ///
     /// @param key its configuration key, for the log
@@ -50,6 +49,7 @@ public final class Listener {
     private final Channel channel;
     private final Configuration configuration;
     private final ChannelGroup earlyClients;
+    private final Input earlyInput = new Input();
     private long earlyCount;
     /// True if the node stops. A handshake may end later than that.
     private boolean isClosed;
@@ -148,25 +148,28 @@ public final class Listener {
         if (service != null) {
             if (earlyClients.size() < configuration.get(Keys.MAXCLIENTS)) {
                 earlyClients.add(child);
-                var limits = ClientLimits.of(configuration).requests();
-                child.pipeline().addLast(new EarlyClient(service, limits, ++earlyCount));
+                child.pipeline()
+                        .addLast(new EarlyClient(
+                                service, configuration, earlyInput, Origin.of(child.remoteAddress()), ++earlyCount));
             } else {
-                refuse(child);
+                refuse(child, Clients.TOO_MANY);
             }
             return;
         }
         if (clients == null || shard == null)
             throw new IllegalStateException("a client connected before the node serves");
-        if (clients.hasRoom()) {
+        String refusal = clients.admit(Origin.of(child.remoteAddress()));
+        if (refusal == null) {
             child.pipeline().addLast(new ClientConnection(clients, shard, port.kind()));
         } else {
             clients.traffic().rejected();
-            refuse(child);
+            refuse(child, refusal);
         }
     }
 
-    private static void refuse(Channel child) {
-        child.writeAndFlush(Unpooled.wrappedBuffer(TOO_MANY)).addListener(ChannelFutureListener.CLOSE);
+    private static void refuse(Channel child, String error) {
+        child.writeAndFlush(Unpooled.copiedBuffer("-" + error + "\r\n", StandardCharsets.US_ASCII))
+                .addListener(ChannelFutureListener.CLOSE);
     }
 
     /// The port, also if any free port was requested.

@@ -2,10 +2,10 @@ package io.quorate.server.net;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
-import java.nio.charset.StandardCharsets;
+import io.quorate.core.command.Secrets;
+import io.quorate.server.config.AbuseKeys;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +19,6 @@ public final class Monitors {
 
     /// A monitor counts as a replica in Redis, so the error says so.
     private static final Reply NO_KEYS = Reply.error("ERR Replica can't interact with the keyspace");
-
-    private static final String SECRET = "\"(redacted)\"";
 
     /// Replaced, never changed: a monitor that reads too slowly is disconnected while a line is sent to all.
     private List<ClientConnection> monitors = List.of();
@@ -68,11 +66,11 @@ public final class Monitors {
 
     // ---- The line ----
 
-    static String line(Instant now, int database, String origin, byte[][] arguments) {
+    static String line(Instant now, int database, String origin, byte[][] request) {
         var line = new StringBuilder();
         line.append(String.format(Locale.ROOT, "%d.%06d", now.getEpochSecond(), now.getNano() / 1_000));
         line.append(" [").append(database).append(' ').append(origin).append(']');
-        BitSet secrets = secrets(arguments);
+        byte[][] arguments = Secrets.hidden(request, AbuseKeys::isPlain);
         int left = LINE_BYTES_MAX;
         for (int i = 0; i < arguments.length; i++) {
             if (left <= 0)
@@ -81,35 +79,11 @@ public final class Monitors {
                         .append(" more arguments)")
                         .toString();
             line.append(' ');
-            if (secrets.get(i)) {
-                line.append(SECRET);
-                continue;
-            }
             int shown = Math.min(left, arguments[i].length);
             left -= Math.max(1, shown);
             quote(arguments[i], shown, line);
         }
         return line.toString();
-    }
-
-    /// Indices of the arguments with passwords: those of `AUTH`, and each user and password behind `AUTH` in `HELLO`.
-    private static BitSet secrets(byte[][] arguments) {
-        var secrets = new BitSet();
-        String name = word(arguments[0]);
-        if (name.equals("AUTH")) secrets.set(1, arguments.length);
-        if (!name.equals("HELLO")) return secrets;
-        for (int i = 2; i < arguments.length; i++) {
-            String option = word(arguments[i]);
-            if (option.equals("SETNAME")) i++;
-            if (!option.equals("AUTH")) continue;
-            secrets.set(i + 1, i + 3);
-            i += 2;
-        }
-        return secrets;
-    }
-
-    private static String word(byte[] argument) {
-        return argument.length > 8 ? "" : new String(argument, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }
 
     /// Appends an argument in quotes, with the escapes of Redis.

@@ -21,6 +21,11 @@ public final class Input {
         buffer.getBytes(buffer.readerIndex(), bytes, 0, limit);
     }
 
+    /// True if some of the bytes are not read yet.
+    public boolean hasMore() {
+        return position < limit;
+    }
+
     /// Number of bytes read since [#load].
     public int consumed() {
         return position;

@@ -206,6 +206,9 @@ public final class RequestDecoder {
             throw ProtocolException.because("unauthenticated bulk length");
         }
         long total = argumentBytes + (filledCount + 1L) * RequestLimits.ARGUMENT_OVERHEAD_BYTES + number;
+        if (!isTrusted && total > RequestLimits.REQUEST_BYTES_MAX_BEFORE_AUTH) {
+            throw ProtocolException.because("unauthenticated bulk length");
+        }
         if (total > limits.requestBytesMax()) {
             throw ProtocolException.because("too big request, more than " + limits.requestBytesMax() + " bytes");
         }
@@ -232,7 +235,8 @@ public final class RequestDecoder {
     private void append(Input in, int count, int lengthMax) {
         int wanted = filledBytes + count;
         if (wanted > bulk.length) {
-            bulk = Arrays.copyOf(bulk, (int) Math.min(lengthMax, Math.max(BULK_BYTES_AT_FIRST, 2L * wanted)));
+            long roomMin = isTrusted ? BULK_BYTES_AT_FIRST : 0;
+            bulk = Arrays.copyOf(bulk, (int) Math.min(lengthMax, Math.max(roomMin, 2L * wanted)));
         }
         System.arraycopy(in.bytes, in.position, bulk, filledBytes, count);
         in.position += count;
@@ -253,10 +257,12 @@ public final class RequestDecoder {
     private byte @Nullable [][] readInline(Input in) throws ProtocolException {
         int end = in.position;
         while (end < in.limit && in.bytes[end] != '\n') end++;
-        if (filledBytes + (end - in.position) > limits.inlineBytesMax()) {
+        int bytesMax = Math.min(
+                limits.inlineBytesMax(), isTrusted ? Integer.MAX_VALUE : RequestLimits.REQUEST_BYTES_MAX_BEFORE_AUTH);
+        if (filledBytes + (end - in.position) > bytesMax) {
             throw ProtocolException.because("too big inline request");
         }
-        append(in, end - in.position, limits.inlineBytesMax());
+        append(in, end - in.position, bytesMax);
         if (end == in.limit) return null;
         in.position = end + 1;
         int length = filledBytes > 0 && bulk[filledBytes - 1] == '\r' ? filledBytes - 1 : filledBytes;

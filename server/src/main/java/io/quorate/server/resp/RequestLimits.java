@@ -13,4 +13,7 @@ public record RequestLimits(int argumentsMax, int bulkBytesMax, int inlineBytesM
     static final int ARGUMENTS_MAX_BEFORE_AUTH = 10;
     /// As in Redis.
     static final int BULK_BYTES_MAX_BEFORE_AUTH = 16_384;
+
+    /// Size of a whole request, or of an inline one: a name and a password of the greatest length, and some words.
+    static final int REQUEST_BYTES_MAX_BEFORE_AUTH = 2 * BULK_BYTES_MAX_BEFORE_AUTH + 1_024;
 }

@@ -16,7 +16,19 @@ public final class Traffic {
         /// Sent bytes that are not a request.
         PROTOCOL_ERROR,
         /// A bug while handling its requests or replies.
-        INTERNAL_ERROR
+        INTERNAL_ERROR,
+        /// Had not logged in, and took too long or too much, or made room for another client.
+        NO_LOGIN
+    }
+
+    /// A limit that has refused a client or made it wait.
+    public enum Limited {
+        ADDRESS_CONNECTIONS,
+        USER_CONNECTIONS,
+        /// Requests or bytes a second.
+        RATE,
+        /// The delay after failed logins.
+        LOGIN_DELAYED
     }
 
     /// Number of error codes that are counted by name; further ones are counted together.
@@ -27,6 +39,7 @@ public final class Traffic {
     private long connectionsReceived;
     private long connectionsRejected;
     private final Map<Closed, Long> closed = new EnumMap<>(Closed.class);
+    private final Map<Limited, Long> limited = new EnumMap<>(Limited.class);
     private long inputBytes;
     private long outputBytes;
     private long errorReplies;
@@ -46,6 +59,16 @@ public final class Traffic {
     /// Counts a connection that the node has closed.
     public void closed(Closed why) {
         closed.merge(why, 1L, Long::sum);
+    }
+
+    /// Counts a refusal or a wait because of a limit.
+    public void limited(Limited by) {
+        limited.merge(by, 1L, Long::sum);
+    }
+
+    /// Number of refusals or waits because of this limit.
+    public long limitedCount(Limited by) {
+        return limited.getOrDefault(by, 0L);
     }
 
     /// Counts bytes received from clients.
@@ -104,6 +127,7 @@ public final class Traffic {
         connectionsReceived = 0;
         connectionsRejected = 0;
         closed.clear();
+        limited.clear();
         inputBytes = 0;
         outputBytes = 0;
         errorReplies = 0;

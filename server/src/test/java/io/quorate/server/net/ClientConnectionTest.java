@@ -1,6 +1,5 @@
 package io.quorate.server.net;
 
-import io.quorate.server.users.Users;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +22,10 @@ import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.store.CacheBlocks;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.stats.Traffic;
+import io.quorate.server.users.Users;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -85,7 +87,8 @@ class ClientConnectionTest {
         };
         var users = new Users(configuration);
         users.begin(false);
-        var clients = new Clients(channel.eventLoop(), configuration, users, new Traffic(), bugs);
+        var clients = new Clients(
+                channel.eventLoop(), configuration, users, new Guard(configuration, Audit.OFF), new Traffic(), bugs);
         var disk = new NoDisk();
         Recovered recovered = Recovery.run(disk, 0, Rules.ALL);
         Aside noScripts = (_, _, _) -> {

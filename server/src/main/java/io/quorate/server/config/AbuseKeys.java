@@ -1,0 +1,109 @@
+package io.quorate.server.config;
+
+import io.quorate.server.config.Kind.Bytes;
+import io.quorate.server.config.Kind.Checked;
+import io.quorate.server.config.Kind.Count;
+import io.quorate.server.config.Kind.Flag;
+import io.quorate.server.config.Kind.Text;
+import io.quorate.server.config.Kind.Time;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/// The keys that defend a node against its clients: limits, the audit log, and access to the admin port.
+public final class AbuseKeys {
+    static final Count COUNT = new Count(0, 1_000_000_000);
+    static final Bytes BYTES = new Bytes(0, 1L << 40);
+
+    public static final Key<Long> ADDRESS_CONNECTIONS = live("limits.address-connections", COUNT, 0L, """
+        Most connections of clients from one address: see [limits](abuse.md#limits). 0: no limit.\
+        """);
+    public static final Key<Long> ADDRESS_REQUESTS = live("limits.address-requests", COUNT, 0L, """
+        Most requests a second from one address. Further requests wait. 0: no limit.\
+        """);
+    public static final Key<Long> ADDRESS_BYTES = live("limits.address-bytes", BYTES, 0L, """
+        Most bytes a second of the requests and replies of one address. Further requests wait. 0: no limit.\
+        """);
+    public static final Key<Long> USER_CONNECTIONS =
+            live("limits.user-connections", COUNT, 0L, "Most connections of one user to this node. 0: no limit.");
+    public static final Key<Long> USER_REQUESTS =
+            live("limits.user-requests", COUNT, 0L, "As `limits.address-requests`, for one user.");
+    public static final Key<Long> USER_BYTES =
+            live("limits.user-bytes", BYTES, 0L, "As `limits.address-bytes`, for one user.");
+    public static final Key<String> USERS =
+            live("limits.users", new Checked("users, each with its limits", Quota::ofUsers), "", """
+                Other limits for single users, such as `batch requests=500 bytes=10mb admin connections=0`.\
+                """);
+    public static final Key<Duration> LOGIN_DELAY = live(
+            "limits.login-delay",
+            new Time(Time.Unit.MS, Duration.ZERO, Duration.ofSeconds(30)),
+            Duration.ofSeconds(2),
+            """
+            Longest wait of a login after [failed logins](abuse.md#failed-logins) from its address. 0: no wait.\
+            """);
+    public static final Key<Duration> LOGIN_TIMEOUT = live(
+            "limits.login-timeout",
+            new Time(Time.Unit.S, Duration.ZERO, Duration.ofDays(1)),
+            Duration.ofSeconds(60),
+            "Time in which a client must log in, or it is disconnected. 0: no limit.");
+
+    public static final Key<String> AUDIT_LOG = fixed("audit-log", new Text("a file"), "", """
+        File of the [audit log](abuse.md#the-audit-log): logins, refusals and administrative commands. Empty: none.\
+        """);
+    public static final Key<Long> AUDIT_LOG_BYTES =
+            fixed("audit-log-bytes", new Bytes(64 << 10, 1L << 40), 64L << 20, """
+        Size at which the audit log is renamed to `<file>.1`, and a new file begins.\
+        """);
+    public static final Key<Long> AUDIT_LOG_FILES =
+            fixed("audit-log-files", new Count(1, 1_000), 4L, "Number of renamed audit logs that are kept.");
+
+    public static final Key<Boolean> ADMIN_TRUSTS_LOOPBACK = live("admin-trusts-loopback", new Flag(), true, """
+        Whether the [admin port](abuse.md#the-admin-port) serves loopback without a login. Other addresses log in.\
+        """);
+    public static final Key<String> ADMIN_OPEN_PATHS =
+            live("admin-open-paths", new Checked("`/healthz`, `/readyz`, or both", AbuseKeys::openPaths), "", """
+                Paths of the admin port that everybody may ask for without a login, separated by spaces.\
+                """);
+
+    private AbuseKeys() {}
+
+    static List<Key<?>> all() {
+        return List.of(
+                ADDRESS_CONNECTIONS,
+                ADDRESS_REQUESTS,
+                ADDRESS_BYTES,
+                USER_CONNECTIONS,
+                USER_REQUESTS,
+                USER_BYTES,
+                USERS,
+                LOGIN_DELAY,
+                LOGIN_TIMEOUT,
+                AUDIT_LOG,
+                AUDIT_LOG_BYTES,
+                AUDIT_LOG_FILES,
+                ADMIN_TRUSTS_LOOPBACK,
+                ADMIN_OPEN_PATHS);
+    }
+
+    /// True if a key with this name exists, and its value is no secret.
+    public static boolean isPlain(String name) {
+        return Keys.all().stream().anyMatch(key -> key.name().equals(name) && !key.isSecret());
+    }
+
+    /// The paths in a value of `admin-open-paths`.
+    public static List<String> openPaths(String text) {
+        List<String> paths = Arrays.stream(text.split("[\\s,]+", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
+        if (List.of("/healthz", "/readyz").containsAll(paths)) return paths;
+        throw new IllegalArgumentException("must be /healthz, /readyz, or both with a space between");
+    }
+
+    private static <T> Key<T> live(String name, Kind<T> kind, T byDefault, String about) {
+        return new Key<>(name, kind, byDefault, true, false, about);
+    }
+
+    private static <T> Key<T> fixed(String name, Kind<T> kind, T byDefault, String about) {
+        return new Key<>(name, kind, byDefault, false, false, about);
+    }
+}

@@ -1,0 +1,166 @@
+package io.quorate.server.guard;
+
+import io.quorate.server.log.NodeLog;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// The lines of the audit log on their way to the disk, and the thread that writes them.
+///
+/// A line that finds no room, or that the disk refuses, is dropped and counted. The next write says how many.
+final class AuditWriter implements AutoCloseable {
+    /// Takes whole lines, or none of them.
+    interface Sink {
+        void append(byte[] lines) throws IOException;
+    }
+
+    /// Memory of waiting lines. Refusals get half of it, so that strangers cannot crowd out an operator's command.
+    static final int WAITING_BYTES_MAX = 4 << 20;
+    /// Refusals cost their sender nothing. Without a bound, a flood would rotate all other lines away in seconds.
+    static final int REFUSALS_AT_ONCE = 2_000;
+
+    private static final double REFUSALS_PER_NANO = 100 / 1e9;
+    /// Size of one write, but for its last line. Half of the smallest file.
+    private static final int WRITE_BYTES = 32 * 1024;
+    /// Time after which dropped lines are reported, if no other line is written.
+    private static final long REPORT_MILLIS = 1_000;
+
+    private static final Duration CLOSING_TIME_MAX = Duration.ofSeconds(5);
+
+    private final Sink sink;
+    private final Thread thread;
+    private final Deque<byte[]> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private double refusalsLeft = REFUSALS_AT_ONCE;
+    private long refusalsNanos = System.nanoTime();
+    private long writtenCount;
+    private long droppedCount;
+    /// The part of [#droppedCount] that the file tells of.
+    private long reportedCount;
+
+    private boolean isClosed;
+    private volatile List<String> alarms = List.of();
+
+    private AuditWriter(Sink sink) {
+        this.sink = sink;
+        thread = Thread.ofPlatform().name("audit").daemon().unstarted(this::run);
+    }
+
+    static AuditWriter start(Sink sink) {
+        var writer = new AuditWriter(sink);
+        writer.thread.start();
+        return writer;
+    }
+
+    /// True if a refusal may have a line now. If not, the line counts as dropped.
+    synchronized boolean takesRefusal() {
+        long now = System.nanoTime();
+        refusalsLeft = Math.min(REFUSALS_AT_ONCE, refusalsLeft + (now - refusalsNanos) * REFUSALS_PER_NANO);
+        refusalsNanos = now;
+        if (refusalsLeft < 1) {
+            droppedCount++;
+            return false;
+        }
+        refusalsLeft--;
+        return true;
+    }
+
+    void add(JsonLine line, boolean isRefusal) {
+        byte[] bytes = line.bytes();
+        synchronized (this) {
+            if (waitingBytes + bytes.length > (isRefusal ? WAITING_BYTES_MAX / 2 : WAITING_BYTES_MAX)) {
+                droppedCount++;
+                return;
+            }
+            waiting.add(bytes);
+            waitingBytes += bytes.length;
+            notifyAll();
+        }
+    }
+
+    private void run() {
+        try {
+            while (awaitLines()) write();
+            write();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// @return false once the log is closed and no line waits
+    @SuppressWarnings("WaitNotInLoop") // the caller's loop also serves the report of dropped lines
+    private synchronized boolean awaitLines() throws InterruptedException {
+        if (waiting.isEmpty() && !isClosed) TimeUnit.MILLISECONDS.timedWait(this, REPORT_MILLIS);
+        return !waiting.isEmpty() || !isClosed;
+    }
+
+    private void write() {
+        var lines = new ByteArrayOutputStream();
+        int count = 0;
+        long unreported;
+        synchronized (this) {
+            for (; !waiting.isEmpty() && lines.size() < WRITE_BYTES; count++) lines.writeBytes(waiting.remove());
+            waitingBytes -= lines.size();
+            unreported = droppedCount - reportedCount;
+        }
+        if (unreported > 0)
+            lines.writeBytes(new JsonLine(Instant.now(), "dropped")
+                    .number("lines", unreported)
+                    .bytes());
+        if (lines.size() == 0) return;
+        try {
+            sink.append(lines.toByteArray());
+            written(count, unreported);
+        } catch (IOException failure) {
+            lost(count, failure);
+        }
+    }
+
+    private void written(int count, long reported) {
+        if (!alarms.isEmpty()) NodeLog.info("audit.recovered", "dropped-lines", reported);
+        alarms = List.of();
+        synchronized (this) {
+            writtenCount += count;
+            reportedCount += reported;
+        }
+    }
+
+    private void lost(int count, IOException failure) {
+        if (alarms.isEmpty())
+            NodeLog.warn("audit.failed", "why", failure, "effect", "lines of the audit log are dropped");
+        alarms = List.of("the audit log cannot be written, and its lines are dropped: " + failure.getMessage());
+        synchronized (this) {
+            droppedCount += count;
+        }
+    }
+
+    synchronized long writtenCount() {
+        return writtenCount;
+    }
+
+    synchronized long droppedCount() {
+        return droppedCount;
+    }
+
+    List<String> alarms() {
+        return alarms;
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+            notifyAll();
+        }
+        try {
+            if (!thread.join(CLOSING_TIME_MAX)) NodeLog.warn("audit.failed", "why", "the disk does not answer");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

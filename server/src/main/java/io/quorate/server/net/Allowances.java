@@ -1,0 +1,126 @@
+package io.quorate.server.net;
+
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.Quota;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/// The allowances of all addresses and users, and the turns of the connections that wait for them.
+///
+/// An allowance outlives its last connection until it is full again, so that reconnecting gains nothing.
+final class Allowances {
+    /// Entries of a table above which an allowance ends with its last connection.
+    static final int KEPT_MAX = 20_000;
+
+    /// Shortest wait: at a high rate, a timer for each request would cost more than the request.
+    private static final long WAIT_MILLIS_MIN = 2;
+    /// Longest wait before the next look, so that a raised limit takes effect.
+    private static final long WAIT_MILLIS_MAX = 250;
+
+    private final LongSupplier clock;
+    private final BiConsumer<Long, Runnable> afterMillis;
+    private final Map<String, Allowance> addresses = new HashMap<>();
+    private final Map<String, Allowance> users = new HashMap<>();
+    private Quota ofAddress;
+    private Quota ofUser;
+    private Map<String, Quota> ofNamedUsers;
+    private boolean hasRates;
+
+    /// @param clock monotonic, in nanoseconds
+    /// @param afterMillis runs a task after a delay
+    Allowances(Configuration configuration, LongSupplier clock, BiConsumer<Long, Runnable> afterMillis) {
+        this.clock = clock;
+        this.afterMillis = afterMillis;
+        configure(configuration);
+    }
+
+    void configure(Configuration configuration) {
+        ofAddress = Quota.ofAddress(configuration);
+        ofUser = Quota.ofUser(configuration);
+        ofNamedUsers = Quota.ofNamedUsers(configuration);
+        hasRates = ofAddress.hasRate()
+                || ofUser.hasRate()
+                || ofNamedUsers.values().stream().anyMatch(Quota::hasRate);
+        for (Allowance each : addresses.values()) each.limitTo(ofAddress);
+        users.forEach((name, each) -> each.limitTo(ofNamedUsers.getOrDefault(name, ofUser)));
+    }
+
+    /// True if any request may have to wait. Otherwise a request costs only this call.
+    boolean hasRates() {
+        return hasRates;
+    }
+
+    boolean hasRoomForAddress(String network) {
+        Allowance allowance = addresses.get(network);
+        return allowance == null || allowance.hasRoom();
+    }
+
+    boolean hasRoomForUser(String name) {
+        Allowance allowance = users.get(name);
+        return allowance == null || allowance.hasRoom();
+    }
+
+    Allowance joinAddress(String network) {
+        return join(addresses, network, ofAddress);
+    }
+
+    Allowance joinUser(String name) {
+        return join(users, name, ofNamedUsers.getOrDefault(name, ofUser));
+    }
+
+    private Allowance join(Map<String, Allowance> table, String key, Quota quota) {
+        Allowance allowance = table.computeIfAbsent(key, _ -> new Allowance(quota, clock.getAsLong()));
+        allowance.connectionCount++;
+        return allowance;
+    }
+
+    /// Takes a connection from its address. Users need no such bound: strangers cannot make more of them.
+    void leaveAddress(String network, Allowance allowance) {
+        allowance.connectionCount--;
+        if (allowance.connectionCount == 0 && addresses.size() > KEPT_MAX) addresses.remove(network);
+    }
+
+    /// Forgets the allowances that nobody uses. Called once a second.
+    void sweep() {
+        long now = clock.getAsLong();
+        for (var table : List.of(addresses, users)) table.values().removeIf(each -> each.isUnused(now));
+    }
+
+    int entryCount() {
+        return addresses.size() + users.size();
+    }
+
+    // ---- Turns ----
+
+    /// True if a connection may begin a request now. If not, it gets a turn later.
+    ///
+    /// @param hasTurn whether it may pass the connections that wait
+    boolean lets(Allowance allowance, Throttle throttle, boolean hasTurn) {
+        if (!allowance.quota().hasRate()) return true;
+        if ((hasTurn || allowance.waiting.isEmpty()) && allowance.waitNanos(clock.getAsLong()) == 0) return true;
+        allowance.waiting.add(throttle);
+        time(allowance);
+        return false;
+    }
+
+    private void time(Allowance allowance) {
+        if (allowance.isTimed || allowance.waiting.isEmpty()) return;
+        allowance.isTimed = true;
+        long millis = TimeUnit.NANOSECONDS.toMillis(allowance.waitNanos(clock.getAsLong())) + 1;
+        afterMillis.accept(Math.clamp(millis, WAIT_MILLIS_MIN, WAIT_MILLIS_MAX), () -> giveTurns(allowance));
+    }
+
+    /// A connection that uses up the allowance goes to the end of the line, so a long pipeline starves nobody.
+    private void giveTurns(Allowance allowance) {
+        for (int left = allowance.waiting.size(); left > 0 && !allowance.waiting.isEmpty(); left--) {
+            if (allowance.waitNanos(clock.getAsLong()) > 0) break;
+            allowance.waiting.removeFirst().takeTurn();
+        }
+        allowance.isTimed = false;
+        time(allowance);
+    }
+}

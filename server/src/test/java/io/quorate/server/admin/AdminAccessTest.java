@@ -1,0 +1,113 @@
+package io.quorate.server.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.acl.Account;
+import io.quorate.core.acl.Accounts;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.Sources;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
+import io.quorate.server.guard.Origin;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class AdminAccessTest {
+    private static final Origin HERE = new Origin("127.0.0.1:1", "127.0.0.1", true);
+    private static final Origin FAR = new Origin("192.0.2.1:1", "192.0.2.1", false);
+
+    private final Guard guard = new Guard(Configuration.defaults(), Audit.OFF);
+    private Optional<Accounts> accounts = Optional.of(Accounts.of(List.of(
+            Account.DEFAULT.withOnlyPassword("a:\u00FC".getBytes(UTF_8)),
+            Account.named("scraper", false)
+                    .apply(
+                            Stream.of("on", ">p", "+info")
+                                    .map(rule -> rule.getBytes(UTF_8))
+                                    .toList(),
+                            false))));
+    private final AdminAccess access = new AdminAccess(guard, () -> accounts);
+
+    private void set(String assignment) {
+        guard.configure(Sources.set(guard.configuration(), assignment));
+    }
+
+    private static String basic(String login) {
+        return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+    }
+
+    private int status(Origin origin, String path, @Nullable String header) throws InterruptedException {
+        var request = new AdminRequest(origin, "GET", path, header, new byte[0]);
+        return access.decide(request, () -> false) instanceof AdminAccess.Refused refused
+                ? refused.answer().status().code()
+                : 200;
+    }
+
+    @Test
+    void withoutALoginOnlyLoopbackIsServed() throws Exception {
+        for (String path : AdminPages.PATHS) {
+            assertThat(status(HERE, path, null)).isEqualTo(200);
+            assertThat(status(FAR, path, null)).isEqualTo(401);
+        }
+        set("admin-trusts-loopback=no");
+        assertThat(status(HERE, "/metrics", null)).isEqualTo(401);
+    }
+
+    @Test
+    void onlyTheConfiguredPathIsOpen() throws Exception {
+        set("admin-open-paths=/healthz");
+
+        assertThat(status(FAR, "/healthz", null)).isEqualTo(200);
+        assertThat(status(FAR, "/readyz", null)).isEqualTo(401);
+    }
+
+    @Test
+    void aUserGetsThePathsOfItsCommands() throws Exception {
+        assertThat(status(FAR, "/metrics", basic("scraper:p"))).isEqualTo(200);
+        assertThat(status(FAR, "/cluster", basic("scraper:p"))).isEqualTo(403);
+        assertThat(status(FAR, "/faults", basic("scraper:p"))).isEqualTo(403);
+        assertThat(status(FAR, "/faults", basic("default:a:\u00FC"))).isEqualTo(200);
+    }
+
+    @Test
+    void aWrongOrMalformedLoginIsRefusedAlsoFromLoopback() throws Exception {
+        for (String header : List.of(basic("scraper:q"), basic("nobody:p"), basic("scraper"), "Basic ?", "Bearer p")) {
+            assertThat(status(HERE, "/metrics", header)).as(header).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void aGuesserThatDoesNotWaitIsRefusedUnchecked() throws Exception {
+        int checked = 0;
+        int last;
+        while ((last = status(FAR, "/metrics", basic("scraper:q"))) == 401) checked++;
+
+        assertThat(last).isEqualTo(429);
+        assertThat(guard.failedCount()).isEqualTo(checked).isGreaterThanOrEqualTo(3);
+        assertThat(status(HERE, "/metrics", basic("scraper:p"))).isEqualTo(200);
+    }
+
+    @Test
+    void aNodeThatIsOpenToAllHasAnOpenAdminPortOnlyWithoutProtectedMode() throws Exception {
+        Optional<Accounts> withPassword = accounts;
+        accounts = Optional.of(Accounts.OPEN);
+        assertThat(status(FAR, "/metrics", null)).isEqualTo(401);
+        assertThat(status(FAR, "/metrics", basic("default:anything"))).isEqualTo(403);
+        set("protected-mode=no");
+        assertThat(status(FAR, "/metrics", null)).isEqualTo(200);
+        accounts = withPassword;
+        assertThat(status(FAR, "/metrics", null)).isEqualTo(401);
+    }
+
+    @Test
+    void nobodyLogsInBeforeTheUsersAreKnown() throws Exception {
+        accounts = Optional.empty();
+
+        assertThat(status(FAR, "/metrics", basic("scraper:p"))).isEqualTo(503);
+        assertThat(status(HERE, "/readyz", null)).isEqualTo(200);
+    }
+}
