@@ -1,6 +1,5 @@
 package io.quorate.server.command;
 
-import io.quorate.core.identity.User;
 import static io.quorate.core.command.Command.Flag.ALLOW_BUSY;
 import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.LOADING;
@@ -14,6 +13,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.resp.ReplyEncoder;
 import java.util.List;
@@ -87,7 +87,7 @@ final class ConnectionCommands {
             int left = execution.count() - i;
             if (Arguments.is(execution, i, "AUTH") && left >= 3) {
                 String name = Arguments.text(execution, i + 1);
-                proven = Password.check(host, name, execution.argument(i + 2), client);
+                proven = logIn(execution, name, i + 2);
                 i += 3;
             } else if (Arguments.is(execution, i, "SETNAME") && left >= 2) {
                 String name = ClientCommands.name(execution, i + 1);
@@ -133,9 +133,23 @@ final class ConnectionCommands {
                     + "Are you sure your configuration is correct?");
         }
         String name = hasUser ? Arguments.text(execution, 1) : User.DEFAULT.name();
-        User user = Password.check(host, name, execution.argument(execution.count() - 1), client);
+        User user = logIn(execution, name, execution.count() - 1);
         execution.effect(() -> client.authenticate(user));
         return Reply.OK;
+    }
+
+    /// Checks a password, and notes a wrong one for `ACL LOG`.
+    ///
+    /// @param place index of the password among the arguments
+    private User logIn(Execution execution, String name, int place) {
+        ClientConnection client = ClientConnection.of(execution.caller());
+        try {
+            return Password.check(host, name, execution.argument(place), client);
+        } catch (Refusal refused) {
+            boolean isWrong = Password.WRONG.equals(refused.getMessage());
+            if (isWrong) host.denials().refusedLogin(client, name, Arguments.text(execution, 0));
+            throw refused;
+        }
     }
 
     private static Reply ping(Execution execution) {
