@@ -195,7 +195,9 @@ public final class Configuration {
             throw new ConfigurationException(
                     userLines.getFirst() + " (declares a user, but aclfile is set: move the line into that file)");
         }
-        if (get(Keys.REQUIREPASS).isEmpty() && !declaresUsers() && isProtected()) {
+        // A node with the secret of a cluster may get its users from there. Without any, it serves loopback only.
+        boolean mayGetUsers = !get(Keys.JOIN).isBlank() && !get(PeerKeys.SECRET).isEmpty();
+        if (get(Keys.REQUIREPASS).isEmpty() && !declaresUsers() && !mayGetUsers && isProtected()) {
             throw new ConfigurationException("host: " + get(Keys.HOST)
                     + " (must be loopback, such as 127.0.0.1, as long as no password is set; set requirepass, or start"
                     + " with --no-protected-mode to let everybody who reaches the port read and write)");

@@ -81,7 +81,7 @@ public final class Users {
                     + " 'user default off', set requirepass, or start with --no-protected-mode)");
         }
         present = present.changedTo(own());
-        isKnown = true;
+        isKnown = !keepsOthersOut();
     }
 
     private Accounts read() {
@@ -111,6 +111,7 @@ public final class Users {
         cluster = joined;
         // Only a founder knows without asking that its cluster has begun without users.
         isKnown = !joined.hadUsers()
+                && !keepsOthersOut()
                 && belonging.founding().filter(formed -> !formed.bringsUsers()).isPresent();
         return metadata -> {
             if (metadata.users().isUsed() && !joined.isReady()) isKnown = false;
@@ -128,6 +129,9 @@ public final class Users {
         cluster.whenReady(Optional.ofNullable(declared), recovered, () -> {
             isKnown = true;
             compare();
+            if (keepsOthersOut()) {
+                NodeLog.warn("users.open", "why", "user default needs no password", "effect", "only loopback is served");
+            }
             then.run();
         });
     }

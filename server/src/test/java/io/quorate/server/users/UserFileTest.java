@@ -140,6 +140,13 @@ class UserFileTest {
     }
 
     @Test
+    void aNodeThatJoinsWithASecretNeedsNoPasswordOfItsOwnAndLetsNobodyInMeanwhile() throws IOException {
+        var users = new Users(settings("host = \"0.0.0.0\"\njoin = a\ncluster-secret = s").checked());
+        users.begin(false);
+        assertThat(users.known()).isEmpty();
+    }
+
+    @Test
     void aRewriteReplacesTheUsersInPlaceAndReadsBackTheSame() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "marked\n");
         Configuration before = settings("# first\nuser old on\nrequirepass-file = \"" + secret + "\"\nuser older on\n");
