@@ -71,7 +71,7 @@ public final class QuorateCluster implements AutoCloseable {
 
     /// As [#start(int, Path)], with further settings.
     ///
-    /// @param settings gives assignments such as `requirepass=secret` for the number of a node, at each of its starts
+    /// @param settings gives assignments such as `requirepass=secret` for the number of a node, at each start
     public static QuorateCluster start(int count, Path folder, IntFunction<List<String>> settings)
             throws StartException {
         if (count < 1) throw new IllegalArgumentException("count: " + count + " (must be at least 1)");

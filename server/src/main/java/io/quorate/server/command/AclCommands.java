@@ -154,7 +154,11 @@ final class AclCommands {
         if (names.contains(User.DEFAULT.name())) throw new Refusal("ERR The 'default' user cannot be removed");
         return changes.change(
                 execution,
-                accounts -> Accounts.of(accounts.all().stream().filter(each -> !names.contains(each.name())).toList()),
-                before -> Reply.integer(names.stream().filter(name -> before.find(name).isPresent()).count()));
+                accounts -> Accounts.of(accounts.all().stream()
+                        .filter(each -> !names.contains(each.name()))
+                        .toList()),
+                before -> Reply.integer(names.stream()
+                        .filter(name -> before.find(name).isPresent())
+                        .count()));
     }
 }

@@ -284,7 +284,8 @@ final class ClientCommands {
                     .orElseThrow(() -> new Refusal("ERR No such client"));
             return kill(execution, self, List.of(found)) ? new Reply.Closing(Reply.OK) : Reply.OK;
         }
-        var filter = ClientFilter.parse(execution, 2, ClientCommands::ofType, host.users().accounts());
+        var filter = ClientFilter.parse(
+                execution, 2, ClientCommands::ofType, host.users().accounts());
         Optional<Reply> elsewhere = filter.id().flatMap(id -> ClientNodes.passOn(host, execution, id));
         if (elsewhere.isPresent()) return elsewhere.get();
         List<ClientConnection> found = host.clients().all().stream()

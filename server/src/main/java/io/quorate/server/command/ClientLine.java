@@ -1,7 +1,7 @@
 package io.quorate.server.command;
 
-import io.quorate.core.identity.User;
 import io.quorate.core.command.Command;
+import io.quorate.core.identity.User;
 import io.quorate.core.publish.Kind;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.net.ClientConnection;

@@ -1,6 +1,5 @@
 package io.quorate.server.command;
 
-import io.quorate.server.users.Users;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;
@@ -9,6 +8,7 @@ import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.LatencyMonitor;
 import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
+import io.quorate.server.users.Users;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -35,7 +35,7 @@ final class UserChanges {
 
     /// Changes the users. A client that removes its own user gets the reply before its connection ends.
     ///
-    /// @param edit a pure function, which may throw [Refusal]; in a cluster it runs again if another change was faster
+    /// @param edit a pure function, which may throw [Refusal]; in a cluster it may run several times
     /// @param reply makes the reply from the users to which the edit was applied
     Reply change(Execution execution, UnaryOperator<Accounts> edit, Function<Accounts, Reply> reply) {
         ClientConnection client = ClientConnection.of(execution.caller());
@@ -56,15 +56,17 @@ final class UserChanges {
     }
 
     private void make(
-            ClientConnection client, UnaryOperator<Accounts> edit, Function<Accounts, Reply> reply, Consumer<Reply> then) {
+            ClientConnection client,
+            UnaryOperator<Accounts> edit,
+            Function<Accounts, Reply> reply,
+            Consumer<Reply> then) {
         client.state().changesUsers(true);
         host.users().change(edit, outcome -> {
             client.state().changesUsers(false);
-            Reply answer =
-                    switch (outcome) {
-                        case Users.Outcome.Done(Accounts before) -> reply.apply(before);
-                        case Users.Outcome.Failed(Reply error) -> error;
-                    };
+            Reply answer = switch (outcome) {
+                case Users.Outcome.Done(Accounts before) -> reply.apply(before);
+                case Users.Outcome.Failed(Reply error) -> error;
+            };
             then.accept(client.isAuthenticated() ? answer : new Reply.Closing(answer));
         });
     }

@@ -1,16 +1,16 @@
 package io.quorate.server.config;
 
-import java.util.ArrayList;
-import java.util.Optional;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A valid value for every key. Immutable.
@@ -36,7 +36,10 @@ public final class Configuration {
     private final @Nullable Path file;
 
     private Configuration(
-            IdentityHashMap<Key<?>, Object> changed, IdentityHashMap<Key<?>, Object> fromFiles, List<UserLine> userLines, @Nullable Path file) {
+            IdentityHashMap<Key<?>, Object> changed,
+            IdentityHashMap<Key<?>, Object> fromFiles,
+            List<UserLine> userLines,
+            @Nullable Path file) {
         this.changed = changed;
         this.fromFiles = fromFiles;
         this.userLines = List.copyOf(userLines);

@@ -1,6 +1,5 @@
 package io.quorate.server.config;
 
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Writes settings into a user's settings file, for `CONFIG REWRITE`. All other lines stay as they are.
 ///

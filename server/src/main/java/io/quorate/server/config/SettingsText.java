@@ -1,11 +1,11 @@
 package io.quorate.server.config;
 
-import java.util.StringJoiner;
-import java.util.function.Consumer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
-import java.util.ArrayList;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,8 @@ public final class Sources {
     public static Configuration file(Configuration base, Path file) {
         Configuration result = base;
         List<UserLine> users = new ArrayList<>();
-        for (Map.Entry<String, String> entry : SettingsFile.read(file, users::add).entrySet()) {
+        for (Map.Entry<String, String> entry :
+                SettingsFile.read(file, users::add).entrySet()) {
             result = set(result, entry.getKey(), entry.getValue());
         }
         return result.withUsers(users).readFrom(file);

@@ -115,7 +115,8 @@ final class ClusterUsers {
     private void recover(Account user, Runnable done, Runnable again) {
         change(accounts -> accounts.with(user), outcome -> {
             if (outcome instanceof Users.Outcome.Failed(Reply error)) {
-                NodeLog.warn("users.not-recovered", "user", user.name(), "why", error, "effect", "the node tries again");
+                NodeLog.warn(
+                        "users.not-recovered", "user", user.name(), "why", error, "effect", "the node tries again");
                 env.schedule(RETRY_NANOS, again);
             } else {
                 NodeLog.warn("users.recovered", "user", user.name(), "advice", "remove recover-user from the settings");
@@ -145,7 +146,8 @@ final class ClusterUsers {
         @Override
         public UserRequests.Plan plan(UserList users) {
             // The metadata may be newer than what was followed. Without users, this node's `default` is the first.
-            StoredUsers base = users.version() == 0 ? present.get() : present.get().changedTo(users.rules());
+            StoredUsers base =
+                    users.version() == 0 ? present.get() : present.get().changedTo(users.rules());
             before = base.accounts();
             try {
                 StoredUsers next = base.changedTo(edit.apply(before));

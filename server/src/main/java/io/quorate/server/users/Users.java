@@ -130,7 +130,8 @@ public final class Users {
             isKnown = true;
             compare();
             if (keepsOthersOut()) {
-                NodeLog.warn("users.open", "why", "user default needs no password", "effect", "only loopback is served");
+                NodeLog.warn(
+                        "users.open", "why", "user default needs no password", "effect", "only loopback is served");
             }
             then.run();
         });

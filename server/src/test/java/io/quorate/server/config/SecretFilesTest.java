@@ -51,15 +51,16 @@ class SecretFilesTest {
     @Test
     void bothFormsAtOnceAreRefused() throws IOException {
         Configuration both = Sources.set(from(secret("one")), "requirepass=two");
-        assertThatThrownBy(both::checked).hasMessageEndingWith("(requirepass is set, too; must be only one of the two)");
+        assertThatThrownBy(both::checked)
+                .hasMessageEndingWith("(requirepass is set, too; must be only one of the two)");
     }
 
     @Test
     void aRewriteWritesTheFormInUseAndNeverTheContentOfTheFile() throws IOException {
         Path settings = Files.writeString(folder.resolve("node.conf"), "requirepass = \"old\"\n");
         Path file = secret("marked");
-        Configuration filed = Sources.file(Configuration.defaults(), settings)
-                .replacing(UserKeys.REQUIREPASS_FILE, file.toString());
+        Configuration filed =
+                Sources.file(Configuration.defaults(), settings).replacing(UserKeys.REQUIREPASS_FILE, file.toString());
         filed.rewrite(List.of(Keys.REQUIREPASS));
         assertThat(settings).content().doesNotContain("marked", "old");
         assertThat(Sources.file(Configuration.defaults(), settings).checked().get(Keys.REQUIREPASS))

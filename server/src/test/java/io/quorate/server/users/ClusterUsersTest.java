@@ -30,7 +30,8 @@ class ClusterUsersTest {
 
             // A node's own file no longer counts, and a change reaches a node that was down.
             cluster.stop(1);
-            Files.writeString(file, "user default on nopass ~* +@all\nuser admin on >new ~* &* +@all\nuser eve on >e\n");
+            Files.writeString(
+                    file, "user default on nopass ~* +@all\nuser admin on >new ~* &* +@all\nuser eve on >e\n");
             assertThat(Line.ask(cluster.port(0), "AUTH admin a", "ACL SETUSER cy on >marked-password"))
                     .containsOnly("+OK");
             second.add("recover-user=admin");
@@ -86,11 +87,11 @@ class ClusterUsersTest {
             cluster.stop(0);
             cluster.stop(1);
             cluster.begin(0);
-                assertThat(Line.ask(cluster.port(0), "AUTH old", "HELLO 3 AUTH default old", "PING", "SHUTDOWN"))
-                        .allMatch(reply -> reply.startsWith("-LOADING this node does not know the users"));
-                cluster.start(1);
-                assertThat(Line.ask(cluster.port(1), "AUTH old", "AUTH new", "AUTH anna a"))
-                        .containsExactly("-WRONGPASS invalid username-password pair or user is disabled.", "+OK", "+OK");
+            assertThat(Line.ask(cluster.port(0), "AUTH old", "HELLO 3 AUTH default old", "PING", "SHUTDOWN"))
+                    .allMatch(reply -> reply.startsWith("-LOADING this node does not know the users"));
+            cluster.start(1);
+            assertThat(Line.ask(cluster.port(1), "AUTH old", "AUTH new", "AUTH anna a"))
+                    .containsExactly("-WRONGPASS invalid username-password pair or user is disabled.", "+OK", "+OK");
         }
     }
 }

@@ -39,7 +39,8 @@ class SingleUsersTest {
 
             assertThat(admin.ask("CONFIG SET requirepass other")).isEqualTo("+OK");
             assertThat(Line.ask(node.port(), "AUTH root", "AUTH other")).containsExactly(WRONG, "+OK");
-            assertThat(node.talk("AUTH anna a\r\nACL DELUSER anna\r\nSET k v\r\n")).isEqualTo("+OK\r\n:1\r\n");
+            assertThat(node.talk("AUTH anna a\r\nACL DELUSER anna\r\nSET k v\r\n"))
+                    .isEqualTo("+OK\r\n:1\r\n");
             assertThat(admin.ask("EXISTS k")).isEqualTo(":0");
             assertThat(admin.ask("ACL SETUSER big ~" + "x".repeat(40_000))).isEqualTo("+OK");
             assertThat(admin.ask("ACL SETUSER big ~" + "y".repeat(40_000))).endsWith("(must be at most 65536)");
@@ -56,7 +57,9 @@ class SingleUsersTest {
             anna.ask("AUTH anna a");
             admin.ask("AUTH root");
             Files.writeString(file, "user bo on >b\nuser cy on >marked +nonsense\n");
-            assertThat(admin.ask("ACL LOAD")).contains("users.acl, line 2, rule 3").doesNotContain("marked");
+            assertThat(admin.ask("ACL LOAD"))
+                    .contains("users.acl, line 2, rule 3")
+                    .doesNotContain("marked");
             assertThat(admin.ask("ACL USERS")).isEqualTo("anna,default");
 
             Files.writeString(file, "user bo on >b\n");

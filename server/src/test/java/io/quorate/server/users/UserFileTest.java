@@ -69,7 +69,8 @@ class UserFileTest {
 
     @Test
     void otherEncodingsLineEndsAndCommentsChangeNothing() {
-        String spelled = "\uFEFF# Our users\r\n\r\n  " + OF_REDIS.replace("\n", " \r\n").replace(" on ", "\ton  ");
+        String spelled =
+                "\uFEFF# Our users\r\n\r\n  " + OF_REDIS.replace("\n", " \r\n").replace(" on ", "\ton  ");
         for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
             assertThat(Accounts.of(UserFile.parse("f", spelled.getBytes(Charset.forName(charset)))))
                     .isEqualTo(parse(OF_REDIS));
@@ -141,7 +142,8 @@ class UserFileTest {
 
     @Test
     void aNodeThatJoinsWithASecretNeedsNoPasswordOfItsOwnAndLetsNobodyInMeanwhile() throws IOException {
-        var users = new Users(settings("host = \"0.0.0.0\"\njoin = a\ncluster-secret = s").checked());
+        var users = new Users(
+                settings("host = \"0.0.0.0\"\njoin = a\ncluster-secret = s").checked());
         users.begin(false);
         assertThat(users.known()).isEmpty();
     }
