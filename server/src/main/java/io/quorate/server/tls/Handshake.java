@@ -32,6 +32,11 @@ final class Handshake extends ChannelDuplexHandler {
     private static final int ALERT = 21;
     private static final int ALERT_BYTES = 7;
 
+    /// Input of a usual handshake. A connection that sends more counts towards the memory of all handshakes.
+    private static final int USUAL_BYTES = 4 << 10;
+    /// More than any handshake has. Further input is requests, which wait in the socket until the handshake is over.
+    private static final int PASSED_BYTES_MAX = 64 << 10;
+
     /// Time for a refused peer to read the reason. A socket that is closed with unread input resets the connection.
     private static final long LINGER_MILLIS = 1_000;
 
@@ -55,7 +60,11 @@ final class Handshake extends ChannelDuplexHandler {
     /// The part of the first record that has arrived.
     private @Nullable ByteBuf part;
 
+    /// Size of the input that the engine was given.
+    private int passedBytes;
+    /// The share of this connection in the memory of all handshakes.
     private int heldBytes;
+
     private @Nullable Future<?> timer;
     private @Nullable ChannelHandlerContext context;
     private boolean isInputOver;
@@ -95,7 +104,7 @@ final class Handshake extends ChannelDuplexHandler {
             case AWAITING_HELLO -> onFirstBytes(ctx, bytes);
             case RUNNING, SUCCEEDED -> {
                 noteAlert(bytes);
-                ctx.fireChannelRead(bytes);
+                pass(ctx, bytes);
             }
             case FAILED -> bytes.release();
         }
@@ -118,12 +127,31 @@ final class Handshake extends ChannelDuplexHandler {
             state = State.RUNNING;
             Credentials credentials = all.credentials();
             ctx.pipeline().addLast(credentials.handler(credentials.serverEngine()), new Decrypted(this));
-            ctx.fireChannelRead(first);
+            pass(ctx, first);
         } else {
-            int more = first.capacity() - heldBytes;
-            heldBytes += more;
-            all.holds(this, more);
+            hold(first.capacity());
         }
+    }
+
+    /// Gives input to the engine, which keeps it while a message is incomplete or a signature is checked.
+    private void pass(ChannelHandlerContext ctx, ByteBuf bytes) {
+        passedBytes += bytes.readableBytes();
+        ctx.fireChannelRead(bytes);
+        if (state != State.RUNNING || passedBytes <= USUAL_BYTES) return;
+        if (passedBytes > PASSED_BYTES_MAX) channel.config().setAutoRead(false);
+        hold(passedBytes);
+    }
+
+    /// The engine asks for input by itself while the socket is not read.
+    @Override
+    public void read(ChannelHandlerContext ctx) {
+        if (channel.config().isAutoRead()) ctx.read();
+    }
+
+    private void hold(int bytes) {
+        int more = bytes - heldBytes;
+        heldBytes = bytes;
+        all.holds(this, more);
     }
 
     private static boolean mayBeHello(ByteBuf first) {
@@ -158,6 +186,7 @@ final class Handshake extends ChannelDuplexHandler {
         if (state != State.RUNNING) return false;
         state = State.SUCCEEDED;
         channel.pipeline().remove(this);
+        channel.config().setAutoRead(true);
         then.run();
         return true;
     }
@@ -199,6 +228,7 @@ final class Handshake extends ChannelDuplexHandler {
             ctx.close();
         } else if (!duplex.isOutputShutdown()) {
             ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> duplex.shutdownOutput());
+            channel.config().setAutoRead(true);
             after(ctx, LINGER_MILLIS, ctx::close);
         }
     }

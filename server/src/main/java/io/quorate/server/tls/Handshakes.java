@@ -11,13 +11,14 @@ import java.util.SequencedSet;
 public final class Handshakes {
     /// Handshakes that may run while the node has no room for a client: such a client is told so over TLS.
     private static final int SPARE = 32;
-    /// Memory for first records that have arrived in part. A real hello has 2 KiB, and nearly always arrives whole.
-    static final long PARTS_BYTES_MAX = 2 << 20;
+    /// Memory for first records that have arrived in part, and for handshakes that are larger than usual. A real hello
+    /// has 2 KiB, and nearly always arrives whole.
+    static final long PARTS_BYTES_MAX = 4 << 20;
 
     private final Credentials credentials;
     private final HandshakeLog log = new HandshakeLog();
     private final SequencedSet<Handshake> unfinished = new LinkedHashSet<>();
-    /// The handshakes that hold a part of their first record.
+    /// The handshakes that hold some of that memory.
     private final SequencedSet<Handshake> holding = new LinkedHashSet<>();
 
     private long partsBytes;
@@ -65,7 +66,7 @@ public final class Handshakes {
         return log;
     }
 
-    /// Notes that a handshake holds more of its first record, or nothing any more.
+    /// Notes that a handshake holds more input, or nothing any more.
     void holds(Handshake handshake, int changeBytes) {
         partsBytes += changeBytes;
         if (changeBytes < 0) {
@@ -74,7 +75,7 @@ public final class Handshakes {
         }
         holding.add(handshake);
         while (partsBytes > PARTS_BYTES_MAX) {
-            holding.removeFirst().abort("crowded: too many connections have sent only a part of their hello");
+            holding.removeFirst().abort("crowded: unfinished handshakes hold too much input");
         }
     }
 

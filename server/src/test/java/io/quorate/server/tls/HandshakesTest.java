@@ -76,11 +76,23 @@ class HandshakesTest {
     @Test
     void partsOfHellosHaveABoundAndTheOldestGoFirst() {
         byte[] part = Arrays.copyOf(HexFormat.of().parseHex("160301400001"), 16_000);
-        List<EmbeddedChannel> all = Stream.generate(this::connect).limit(200).toList();
+        List<EmbeddedChannel> all = Stream.generate(this::connect).limit(300).toList();
         for (EmbeddedChannel channel : all) channel.writeInbound(Unpooled.wrappedBuffer(part));
         assertThat(all.stream().filter(EmbeddedChannel::isOpen).count())
                 .isEqualTo(Handshakes.PARTS_BYTES_MAX / part.length);
         assertThat(List.of(all.getFirst().isOpen(), all.getLast().isOpen())).containsExactly(false, true);
+        all.forEach(EmbeddedChannel::finishAndReleaseAll);
+    }
+
+    @Test
+    void largeHellosThatNeverEndHaveTheSameBound() {
+        // A whole record, with the first half of a hello.
+        byte[] record = Arrays.copyOf(HexFormat.of().parseHex("160301400001007f00"), 5 + 0x4000);
+        List<EmbeddedChannel> all = Stream.generate(this::connect).limit(300).toList();
+        for (EmbeddedChannel channel : all) channel.writeInbound(Unpooled.wrappedBuffer(record));
+        assertThat(all.getLast().pipeline().get(SslHandler.class)).isNotNull();
+        assertThat(all.stream().filter(EmbeddedChannel::isOpen).count()).isEqualTo(Handshakes.PARTS_BYTES_MAX / record.length);
+        all.forEach(EmbeddedChannel::close);
         all.forEach(EmbeddedChannel::finishAndReleaseAll);
     }
 
