@@ -23,9 +23,13 @@ class HangupTest {
                 "--tls-key-file=" + files.key())) {
             authority.issue(Subject.node("second", "localhost")).write(folder, "node");
 
-            assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid()).start().waitFor()).isZero();
+            assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
 
-            assertThat(node.awaitLine(line -> line.contains("tls.reload"))).contains("tls.reloaded certificate='CN=second'");
+            assertThat(node.awaitLine(line -> line.contains("tls.reload")))
+                    .contains("tls.reloaded certificate='CN=second'");
             assertThat(node.output()).doesNotContain("node.stopping");
         }
     }

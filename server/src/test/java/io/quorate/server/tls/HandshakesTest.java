@@ -91,7 +91,8 @@ class HandshakesTest {
         List<EmbeddedChannel> all = Stream.generate(this::connect).limit(300).toList();
         for (EmbeddedChannel channel : all) channel.writeInbound(Unpooled.wrappedBuffer(record));
         assertThat(all.getLast().pipeline().get(SslHandler.class)).isNotNull();
-        assertThat(all.stream().filter(EmbeddedChannel::isOpen).count()).isEqualTo(Handshakes.PARTS_BYTES_MAX / record.length);
+        assertThat(all.stream().filter(EmbeddedChannel::isOpen).count())
+                .isEqualTo(Handshakes.PARTS_BYTES_MAX / record.length);
         all.forEach(EmbeddedChannel::close);
         all.forEach(EmbeddedChannel::finishAndReleaseAll);
     }

@@ -1,6 +1,5 @@
 package io.quorate.server.tls;
 
-import java.util.concurrent.locks.LockSupport;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued.Written;
 import io.quorate.server.authority.Subject;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 
 /// An authority of a test, with its files in a folder.

@@ -1,12 +1,12 @@
 package io.quorate.server.tls;
 
-import io.quorate.server.authority.Issued.Written;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
+import io.quorate.server.authority.Issued.Written;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -89,12 +89,14 @@ class TlsPortTest {
             assertThat(node.port()).isEqualTo(-1);
             assertThat(talk(socket(node, "TLSv1.2"), "SET k v\r\nQUIT\r\n")).isEqualTo("+OK\r\n+OK\r\n");
             assertThat(talk(socket(node, "TLSv1.3"), "GET k\r\nQUIT\r\n")).isEqualTo("$1\r\nv\r\n+OK\r\n");
-            assertThat(operator.text("INFO", "server")).contains("tcp_port:0\r\ntls_port:" + node.node().tlsPort());
+            assertThat(operator.text("INFO", "server"))
+                    .contains("tcp_port:0\r\ntls_port:" + node.node().tlsPort());
 
             assertThatThrownBy(() -> operator.call("CONFIG", "SET", "tls-protocols", "TLSv1.1 TLSv1.2"))
                     .hasMessageContaining("older versions are not safe");
             operator.call("CONFIG", "SET", "tls-protocols", "tlsv1.3");
-            assertThatThrownBy(() -> talk(socket(node, "TLSv1.2"), "QUIT\r\n")).hasMessageContaining("protocol_version");
+            assertThatThrownBy(() -> talk(socket(node, "TLSv1.2"), "QUIT\r\n"))
+                    .hasMessageContaining("protocol_version");
             assertThat(log.next()).contains("why=\"no common version");
         }
     }
@@ -104,22 +106,35 @@ class TlsPortTest {
         var foreign = new Issuer(folder, "theirs");
         try (var node = start();
                 var log = new TlsLog("tls.refused")) {
-            assertRefused(node, authority.client(authority.issue("old", -9, -1)), log, "expired: the certificate 'CN=old");
-            assertRefused(node, authority.client(authority.issue("new", 1, 9)), log, "not yet valid: the certificate 'CN=new");
-            assertRefused(node, authority.client(foreign.issue("stranger")), log, "foreign authority: the certificate 'CN=stranger");
+            assertRefused(
+                    node, authority.client(authority.issue("old", -9, -1)), log, "expired: the certificate 'CN=old");
+            assertRefused(
+                    node,
+                    authority.client(authority.issue("new", 1, 9)),
+                    log,
+                    "not yet valid: the certificate 'CN=new");
+            assertRefused(
+                    node,
+                    authority.client(foreign.issue("stranger")),
+                    log,
+                    "foreign authority: the certificate 'CN=stranger");
             assertRefused(node, authority.anonymous(), log, "no client certificate");
 
             assertThatThrownBy(() -> ping(node, foreign.anonymous())).hasMessageContaining("foreign authority");
             assertThat(log.next()).containsPattern("why=\"(certificate refused by the peer|closed)");
             var elsewhere = new InetSocketAddress(
-                    InetAddress.getByAddress("elsewhere", InetAddress.getLoopbackAddress().getAddress()),
+                    InetAddress.getByAddress(
+                            "elsewhere", InetAddress.getLoopbackAddress().getAddress()),
                     node.node().tlsPort());
-            assertThatThrownBy(() -> new RespClient(elsewhere, 60_000, trusted).close()).hasMessageContaining("wrong host");
+            assertThatThrownBy(() -> new RespClient(elsewhere, 60_000, trusted).close())
+                    .hasMessageContaining("wrong host");
             assertThat(log.next()).containsPattern("why=\"(certificate refused by the peer|closed)");
 
-            assertThat(RunningNode.talk(node.node().tlsPort(), "AUTH marked\r\n")).startsWith("-ERR this port speaks TLS only");
+            assertThat(RunningNode.talk(node.node().tlsPort(), "AUTH marked\r\n"))
+                    .startsWith("-ERR this port speaks TLS only");
             assertThat(log.next()).contains("port=tls-port", "why=\"plain text").doesNotContain("marked");
-            assertThatThrownBy(() -> Issuer.connect(node.port(), trusted).close()).isInstanceOf(SSLException.class);
+            assertThatThrownBy(() -> Issuer.connect(node.port(), trusted).close())
+                    .isInstanceOf(SSLException.class);
             assertThat(log.next()).contains("port=port", "why=\"TLS on a plain port");
 
             try (var client = connect(node, trusted)) {
@@ -152,11 +167,17 @@ class TlsPortTest {
         try (var node = start();
                 var log = new TlsLog("tls.reload-failed");
                 var operator = connect(node, trusted)) {
-            assertThatThrownBy(() -> operator.call("CONFIG", "SET", "tls-cert-file", second.certificate().toString()))
+            assertThatThrownBy(() -> operator.call(
+                            "CONFIG",
+                            "SET",
+                            "tls-cert-file",
+                            second.certificate().toString()))
                     .hasMessageContaining("the key does not match the certificate 'CN=second");
             assertThatThrownBy(() -> use(operator, expired)).hasMessageContaining("expired");
-            assertThatThrownBy(() -> operator.call("CONFIG", "SET", "tls-cert-file", "")).hasMessageContaining("needs a certificate");
-            assertThat(operator.call("CONFIG", "GET", "tls-cert-file")).isEqualTo(List.of("tls-cert-file", own.certificate().toString()));
+            assertThatThrownBy(() -> operator.call("CONFIG", "SET", "tls-cert-file", ""))
+                    .hasMessageContaining("needs a certificate");
+            assertThat(operator.call("CONFIG", "GET", "tls-cert-file"))
+                    .isEqualTo(List.of("tls-cert-file", own.certificate().toString()));
             assertThat(shownName(node)).contains("CN=node");
 
             use(operator, second);
@@ -179,7 +200,13 @@ class TlsPortTest {
     }
 
     private static void use(RespClient operator, Written next) throws IOException {
-        operator.call("CONFIG", "SET", "tls-cert-file", next.certificate().toString(), "tls-key-file", next.key().toString());
+        operator.call(
+                "CONFIG",
+                "SET",
+                "tls-cert-file",
+                next.certificate().toString(),
+                "tls-key-file",
+                next.key().toString());
     }
 
     private static void overwrite(Written files, Written with) throws IOException {
@@ -191,7 +218,8 @@ class TlsPortTest {
     void twoAuthoritiesAreValidUntilTheFormerIsRemoved() throws Exception {
         var next = new Issuer(folder, "next");
         SSLContext ofNext = authority.client(next.issue("later"));
-        Path both = Files.writeString(folder.resolve("both"), Files.readString(authority.file()) + Files.readString(next.file()));
+        Path both = Files.writeString(
+                folder.resolve("both"), Files.readString(authority.file()) + Files.readString(next.file()));
         try (var node = start();
                 var operator = connect(node, trusted)) {
             operator.call("CONFIG", "SET", "tls-ca-cert-file", both.toString());
@@ -213,7 +241,9 @@ class TlsPortTest {
                 var operator = connect(node, trusted)) {
             assertThat(log.next()).contains("the TLS certificate 'CN=ending", "in 28 days");
             assertThat(operator.text("INFO")).contains("alarms:1\r\nalarm0:the TLS certificate 'CN=ending");
-            try (var metrics = URI.create("http://127.0.0.1:" + adminPort + "/metrics").toURL().openStream()) {
+            try (var metrics = URI.create("http://127.0.0.1:" + adminPort + "/metrics")
+                    .toURL()
+                    .openStream()) {
                 assertThat(new String(metrics.readAllBytes(), ISO_8859_1))
                         .contains("quorate_alarms 1", "quorate_tls_certificate_expiry_time_seconds ");
             }
@@ -228,7 +258,10 @@ class TlsPortTest {
         try (var node = start("tls-ca-cert-file=" + over.file());
                 var log = new TlsLog("tls.refused")) {
             assertRefused(node, authority.client(over.issue("late")), log, "expired: the authority 'CN=over'");
-            assertThat(node.node().credentials().alarms()).singleElement().asString().contains("TLS authority 'CN=over'");
+            assertThat(node.node().credentials().alarms())
+                    .singleElement()
+                    .asString()
+                    .contains("TLS authority 'CN=over'");
         }
     }
 
@@ -252,7 +285,8 @@ class TlsPortTest {
             // More than the sockets hold. The last requests wait unread, so the node takes the client for stuck.
             client.send(Collections.nCopies(count, new String[] {"GET", "large"}));
             while (!Files.exists(folder.resolve("data/overflow"))) Issuer.pause();
-            for (int i = 0; i < count; i++) assertThat(large.equals(client.receive())).isTrue();
+            for (int i = 0; i < count; i++)
+                assertThat(large.equals(client.receive())).isTrue();
         }
     }
 
@@ -268,13 +302,19 @@ class TlsPortTest {
     void aClientThatClosesItsSendingSideGetsItsReplies() throws Exception {
         try (var node = start()) {
             for (boolean saysSo : new boolean[] {true, false}) {
-                try (var plain = new Socket(InetAddress.getLoopbackAddress(), node.node().tlsPort());
-                        var socket = trusted.getSocketFactory().createSocket(plain, "localhost", plain.getPort(), true)) {
+                try (var plain = new Socket(
+                                InetAddress.getLoopbackAddress(), node.node().tlsPort());
+                        var socket =
+                                trusted.getSocketFactory().createSocket(plain, "localhost", plain.getPort(), true)) {
                     socket.getOutputStream().write("PING\r\n".getBytes(ISO_8859_1));
-                    assertThat(socket.getInputStream().readNBytes(7)).asString(ISO_8859_1).isEqualTo("+PONG\r\n");
+                    assertThat(socket.getInputStream().readNBytes(7))
+                            .asString(ISO_8859_1)
+                            .isEqualTo("+PONG\r\n");
                     socket.getOutputStream().write("SET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
                     (saysSo ? socket : plain).shutdownOutput();
-                    assertThat(socket.getInputStream().readAllBytes()).asString(ISO_8859_1).isEqualTo("+OK\r\n$1\r\nv\r\n");
+                    assertThat(socket.getInputStream().readAllBytes())
+                            .asString(ISO_8859_1)
+                            .isEqualTo("+OK\r\n$1\r\nv\r\n");
                 }
             }
         }
@@ -291,9 +331,11 @@ class TlsPortTest {
 
     @Test
     void aNodeDoesNotStartWithoutTheFilesThatItNeeds() {
-        assertThatThrownBy(() -> start("tls-cert-file=")).hasMessageStartingWith("tls-cert-file: not set (tls-port needs");
+        assertThatThrownBy(() -> start("tls-cert-file="))
+                .hasMessageStartingWith("tls-cert-file: not set (tls-port needs");
         assertThatThrownBy(() -> start("tls-ca-cert-file=")).hasMessageContaining("or set tls-auth-clients=no");
-        assertThatThrownBy(() -> start("tls-key-file=" + folder.resolve("none"))).hasMessageEndingWith("none (no such file)");
+        assertThatThrownBy(() -> start("tls-key-file=" + folder.resolve("none")))
+                .hasMessageEndingWith("none (no such file)");
         assertThatThrownBy(() -> start("tls-key-file=" + folder)).hasMessageEndingWith("(must be a regular file)");
     }
 
