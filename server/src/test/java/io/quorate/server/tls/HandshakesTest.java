@@ -93,7 +93,6 @@ class HandshakesTest {
         assertThat(all.getLast().pipeline().get(SslHandler.class)).isNotNull();
         assertThat(all.stream().filter(EmbeddedChannel::isOpen).count())
                 .isEqualTo(Handshakes.PARTS_BYTES_MAX / record.length);
-        all.forEach(EmbeddedChannel::close);
         all.forEach(EmbeddedChannel::finishAndReleaseAll);
     }
 
