@@ -198,6 +198,7 @@ class RightsTest {
         assertThat(admin.ask("SET hidden value\r\n" + script, 3)).isEqualTo("+OK $5 value");
         grant("+@all ~o1");
         assertThat(user.ask(script, 1)).startsWith("-NOPERM nothing was done: the token 'first'");
+        assertThat(user.ask("ONCE first SET o1 guess", 1)).endsWith("has come from another user before");
         String transaction = "MULTI\r\nINCR o1\r\n";
         assertThat(user.ask((transaction + "ONCE second EXEC\r\n").repeat(2) + transaction, 10))
                 .isEqualTo("+OK +QUEUED *1 :1 ".repeat(2) + "+OK +QUEUED");

@@ -92,16 +92,20 @@ public final class OnceToken {
         var source = new ByteSource(value);
         source.skip(Long.BYTES + Short.BYTES);
         source.getText();
-        if (source.getLong() != fingerprint && transaction.rules().hold(Rule.TOKEN_HAS_ONE_COMMAND)) {
+        long first = source.getLong();
+        Reply reply = ReplyCodec.decode(source);
+        String owner = source.remaining() > 0 ? source.getText() : User.DEFAULT.name();
+        // The same words do not mean the same rights: a script reads keys that its request does not name. This check
+        // comes first, or the other error would tell whether a guess of the owner's request is right.
+        if (!owner.equals(sender.name()) && !sender.hasAllRights()) {
+            throw new Refusal("NOPERM nothing was done: the token '" + Errors.quoted(token)
+                    + "' of ONCE has come from another user before");
+        }
+        if (first != fingerprint && transaction.rules().hold(Rule.TOKEN_HAS_ONE_COMMAND)) {
             throw new Refusal("ERR nothing was done: the token '" + Errors.quoted(token)
                     + "' of ONCE has come with another command before");
         }
-        Reply reply = ReplyCodec.decode(source);
-        String owner = source.remaining() > 0 ? source.getText() : User.DEFAULT.name();
-        // The same words do not mean the same rights: a script reads keys that its request does not name.
-        if (owner.equals(sender.name()) || sender.hasAllRights()) return Optional.of(reply);
-        throw new Refusal("NOPERM nothing was done: the token '" + Errors.quoted(token)
-                + "' of ONCE has come from another user before");
+        return Optional.of(reply);
     }
 
     /// A wait that also ends when another attempt with this token is carried out.
