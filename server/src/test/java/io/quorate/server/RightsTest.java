@@ -61,15 +61,27 @@ class RightsTest {
         return node.talk(requests + "\r\nQUIT\r\n").replace("\r\n", " ");
     }
 
+    private static Stream<Command> allCommands() {
+        return node.node().commands().listed().stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), each.subcommands().stream()));
+    }
+
     @Test
     void rulesCanNameEveryCommand() {
-        assertThat(node.node().commands().listed().stream()
-                        .flatMap(each -> Stream.concat(Stream.of(each), each.subcommands().stream())))
+        assertThat(allCommands())
                 .filteredOn(Command::isListed)
                 .allSatisfy(each -> assertThat(each.number()).as(each.name()).isNotEqualTo(CommandNames.NONE))
                 .allSatisfy(each -> assertThat(CommandNames.isContainer(each.name()))
                         .as(each.name())
                         .isEqualTo(!each.subcommands().isEmpty()));
+    }
+
+    @Test
+    void noCommandWithKeysHasChannelsOrAReach() {
+        assertThat(allCommands())
+                .filteredOn(each -> each.reach().isPresent() || each.is(Command.Flag.PUBSUB))
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(each.keys()).as(each.name()).isEmpty());
     }
 
     @ParameterizedTest

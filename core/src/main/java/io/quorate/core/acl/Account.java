@@ -175,6 +175,7 @@ public final class Account {
         }
         int place = selector.keys().deniedPlace(command, arguments, tables);
         if (place != KeyRights.NO_PLACE) return new Denial(name(), Denial.Reason.KEY, arguments[place], place);
+        if (!command.keys().isEmpty()) return null; // no command has both keys and channels, or keys and a reach
         place = selector.channels().deniedPlace(command, arguments);
         if (place != KeyRights.NO_PLACE) return new Denial(name(), Denial.Reason.CHANNEL, arguments[place], place);
         if (command.reach().isEmpty() || !command.accepts(arguments.length)) return null;

@@ -136,6 +136,9 @@ final class KeyPattern {
     }
 
     private static boolean begins(byte[] key, byte[] start) {
-        return key.length >= start.length && Arrays.equals(key, 0, start.length, start, 0, start.length);
+        if (key.length < start.length) return false;
+        // For a few bytes a loop is faster than Arrays.equals.
+        for (int i = 0; i < start.length; i++) if (key[i] != start[i]) return false;
+        return true;
     }
 }

@@ -20,10 +20,14 @@ final class KeyRights {
     private final boolean isAll;
     private final KeyPattern[] patterns;
 
+    /// True if a pattern gives only reading or only writing. Else a check need not find out how a key is used.
+    private final boolean dependsOnAccess;
+
     /// @param isAll whether the rule `allkeys` was given
     KeyRights(boolean isAll, Collection<KeyPattern> patterns) {
         this.isAll = isAll;
         this.patterns = patterns.toArray(KeyPattern[]::new);
+        dependsOnAccess = !patterns.stream().allMatch(each -> each.gives(KeyPattern.BOTH));
     }
 
     boolean isAll() {
@@ -62,6 +66,7 @@ final class KeyRights {
     int deniedPlace(Command command, byte[][] arguments, NamedTables tables) {
         if (isAll) return NO_PLACE;
         List<KeyRange> ranges = command.keys();
+        if (ranges.size() == 1) return deniedPlace(ranges.get(0), arguments, tables);
         for (int i = 0; i < ranges.size(); i++) {
             int place = deniedPlace(ranges.get(i), arguments, tables);
             if (place != NO_PLACE) return place;
@@ -70,7 +75,7 @@ final class KeyRights {
     }
 
     private int deniedPlace(KeyRange range, byte[][] arguments, NamedTables tables) {
-        int access = accessOf(range.usesIn(arguments));
+        int access = dependsOnAccess ? accessOf(range.usesIn(arguments)) : KeyPattern.BOTH;
         int end = arguments.length - 1;
         if (range.search() instanceof Search.Regular) {
             int last = range.last() < 0 ? arguments.length + range.last() : Math.min(range.last(), end);
