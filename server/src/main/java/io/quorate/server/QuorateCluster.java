@@ -101,6 +101,13 @@ public final class QuorateCluster implements AutoCloseable {
         return ports.get(node).direct();
     }
 
+    /// The TLS port of a running node; -1 unless its settings have `tls-port`.
+    public int tlsPort(int node) {
+        Node running = nodes.get(node);
+        if (running == null) throw new IllegalStateException("node " + node + " is not running");
+        return running.tlsPort();
+    }
+
     /// Starts another node, which joins the cluster and serves, but has no data yet: `NODE ADD` gives it a share, and
     /// `NODE REPLACE` the place of another node.
     ///

@@ -35,8 +35,9 @@ public final class Planning implements Course {
 
     /// A node that has a copy of a partition.
     ///
-    /// @param address `host:port` of its plain port
-    public record Copy(String address, String zone) {}
+    /// @param address `host:port` of its plain port, or of its TLS port if it has no other
+    /// @param tlsAddress `host:port` of its TLS port; empty if it has none
+    public record Copy(String address, String zone, String tlsAddress) {}
 
     /// @param arguments `BULK PLAN` and options
     /// @param copies the copies of a partition, its leader's first
@@ -150,7 +151,8 @@ public final class Planning implements Course {
         int slot = selection.onlySlot();
         List<Reply> nodes = new ArrayList<>();
         for (Copy copy : copies.apply(area.partition())) {
-            nodes.add(Reply.array(List.of(Reply.bulk(copy.address()), Reply.bulk(copy.zone()))));
+            nodes.add(Reply.array(
+                    List.of(Reply.bulk(copy.address()), Reply.bulk(copy.zone()), Reply.bulk(copy.tlsAddress()))));
         }
         return new Reply.Pairs(List.of(
                 Reply.bulk("partition"),

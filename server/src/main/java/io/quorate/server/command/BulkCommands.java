@@ -129,7 +129,8 @@ final class BulkCommands {
                 .filter(place -> !topology.suspects(place))
                 .map(place -> new Planning.Copy(
                         place.addresses().plain().toString(),
-                        place.member().description().zone()))
+                        place.member().description().zone(),
+                        place.addresses().tls().map(Object::toString).orElse("")))
                 .toList();
     }
 
