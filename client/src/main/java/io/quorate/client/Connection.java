@@ -186,10 +186,20 @@ final class Connection {
             List<String> arguments = new ArrayList<>(List.of("INFO"));
             arguments.addAll(NEWER);
             Reply reply = ask(Request.of("COMMAND", arguments), patience);
-            known = reply.error().isPresent() ? Collections.nCopies(NEWER.size(), Reply.NIL) : reply.list();
+            if (reply.error().isEmpty()) known = reply.list();
+            else if (reply.error().get().startsWith("NOPERM")) known = probe(patience);
+            else known = Collections.nCopies(NEWER.size(), Reply.NIL);
             newer = known;
         }
         return !known.get(NEWER.indexOf(command)).isNil();
+    }
+
+    /// Finds the [#NEWER] commands for a user who may not ask `COMMAND`. Without arguments none of them does anything.
+    private List<Reply> probe(Duration patience) {
+        return dispatch(NEWER.stream().map(name -> Request.of(name)).toList()).stream()
+                .map(reply -> served(await(reply, patience)))
+                .map(reply -> reply.error().orElse("").startsWith("ERR unknown command") ? Reply.NIL : reply)
+                .toList();
     }
 
     void close() {

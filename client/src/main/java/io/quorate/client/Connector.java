@@ -7,13 +7,15 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
+import io.lettuce.core.SslOptions;
+import io.lettuce.core.SslVerifyMode;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Opens connections, and owns their threads.
@@ -34,6 +36,7 @@ final class Connector implements AutoCloseable {
 
     Connector(ClientSettings settings) {
         this.settings = settings;
+        SslOptions tls = settings.certificates().forLettuce();
         resources = ClientResources.builder()
                 .ioThreadPoolSize(THREAD_COUNT)
                 .computationThreadPoolSize(THREAD_COUNT)
@@ -46,6 +49,7 @@ final class Connector implements AutoCloseable {
                 .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
                 .protocolVersion(ProtocolVersion.RESP2)
                 .maintNotificationsConfig(MaintNotificationsConfig.disabled())
+                .sslOptions(tls)
                 .timeoutOptions(TimeoutOptions.create())
                 .socketOptions(
                         SocketOptions.builder().connectTimeout(connectTimeout()).build())
@@ -67,7 +71,8 @@ final class Connector implements AutoCloseable {
         Address parsed = Address.of(address);
         RedisURI.Builder uri = RedisURI.Builder.redis(parsed.host(), parsed.port())
                 .withSsl(settings.tls())
-                .withTimeout(isGiven(address) ? connectTimeout() : COPY_TIMEOUT);
+                .withVerifyPeer(SslVerifyMode.FULL)
+                .withTimeout(isGiven(address) ? connectTimeout() : copyTimeout());
         String user = settings.user();
         String password = settings.password();
         if (password != null && user != null) uri.withAuthentication(user, password);
@@ -76,13 +81,17 @@ final class Connector implements AutoCloseable {
             return new Connection(address, lettuce.connect(ByteArrayCodec.INSTANCE, uri.build()), settings.timeout());
         } catch (RedisException failed) {
             Throwable cause = Connection.rootOf(failed);
-            if (cause instanceof NotSslRecordException) {
-                throw new QuorateException(address + ": tls is set, but this port does not speak TLS", false);
-            }
+            Optional<String> lasting = TlsFailures.lasting(failed);
+            if (lasting.isPresent()) throw new QuorateException(address + ": " + lasting.get(), false);
             String reason = Connection.reasonOf(failed);
             boolean isRefused = cause instanceof RedisCommandExecutionException && !Outcomes.isTransient(reason);
             throw new QuorateException(address + ": " + reason, !isRefused);
         }
+    }
+
+    private Duration copyTimeout() {
+        // The first handshake of a JVM loads many classes.
+        return settings.tls() ? COPY_TIMEOUT.multipliedBy(3) : COPY_TIMEOUT;
     }
 
     private Duration connectTimeout() {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Makes plans from the reply to `BULK PLAN`, and chooses the copy of a split.
 final class Plans {
@@ -59,23 +60,25 @@ final class Plans {
     private static List<Split.Copy> copies(Reply partition) {
         return partition.get("copies").list().stream()
                 .map(Reply::texts)
-                .map(copy -> new Split.Copy(copy.get(0), copy.get(1)))
+                .map(copy -> new Split.Copy(copy.get(0), copy.get(1), tlsAddressOf(copy)))
                 .toList();
     }
 
+    /// Older nodes name only address and zone.
+    private static @Nullable String tlsAddressOf(List<String> copy) {
+        return copy.size() > 2 && !copy.get(2).isEmpty() ? copy.get(2) : null;
+    }
+
     /// The addresses at which a split is read, the best first: copies on this host, copies in the client's zone, other
-    /// copies, and last the client's own addresses, whose nodes forward.
+    /// copies, and last the client's own addresses, whose nodes forward. A client with TLS never uses a plain port.
     static List<String> addresses(Split split, ClientSettings settings) {
-        // Nodes name their own ports, which do not speak TLS.
-        if (settings.tls()) return settings.addresses();
         List<Split.Copy> copies = new ArrayList<>(split.copies());
         // Equally near copies take turns.
         Collections.rotate(copies, split.firstSlot() / (split.lastSlot() - split.firstSlot() + 1));
         copies.sort(Comparator.comparingInt(
                 copy -> (isLocal(copy.host()) ? 0 : 2) + (copy.zone().equals(settings.zone()) ? 0 : 1)));
-        return Stream.concat(copies.stream().map(Split.Copy::address), settings.addresses().stream())
-                .distinct()
-                .toList();
+        Stream<String> direct = copies.stream().flatMap(copy -> copy.addressFor(settings.tls()).stream());
+        return Stream.concat(direct, settings.addresses().stream()).distinct().toList();
     }
 
     private static boolean isLocal(String host) {

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import java.io.Serializable;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A piece of a bulk read: a run of hash slots in one partition. Any client of the same cluster can read it.
@@ -23,8 +24,16 @@ public record Split(
         implements Serializable {
     /// A node that has a copy.
     ///
-    /// @param address `host:port`
-    public record Copy(String address, String zone) implements Serializable {
+    /// @param address `host:port` of its plain port, or of its TLS port if it has no other
+    /// @param tlsAddress `host:port` of its TLS port; null if it has none
+    public record Copy(
+            String address, String zone, @Nullable String tlsAddress) implements Serializable {
+        /// The address for a client with or without TLS; empty if the node has no such port.
+        Optional<String> addressFor(boolean usesTls) {
+            if (usesTls) return Optional.ofNullable(tlsAddress);
+            return address.equals(tlsAddress) ? Optional.empty() : Optional.of(address);
+        }
+
         public String host() {
             return Address.of(address).host();
         }
