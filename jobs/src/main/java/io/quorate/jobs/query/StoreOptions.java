@@ -4,8 +4,11 @@ import io.quorate.client.ClientSettings;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.jobs.run.Refusal;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,8 +32,23 @@ public final class StoreOptions {
             description = "Password of the store (default: the variable REDISCLI_AUTH).")
     private @Nullable String password;
 
-    @Option(names = "--tls", description = "Connect with TLS.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File with the password of the store.")
+    private @Nullable Path passwordFile;
+
+    @Option(names = "--tls", description = "Connect with TLS. The next three options imply it.")
     private boolean usesTls;
+
+    @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "Authority of the nodes' certificates, as PEM (default: those that Java trusts).")
+    private @Nullable Path authority;
+
+    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate, as PEM.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--key", paramLabel = "FILE", description = "Private key of the client certificate, as PEM.")
+    private @Nullable Path key;
 
     /// The options for a node without a password.
     public static StoreOptions at(String address) {
@@ -42,7 +60,9 @@ public final class StoreOptions {
 
     /// True if the user gave any of these options.
     public boolean isGiven() {
-        return address != null || user != null || password != null || usesTls;
+        return usesTls
+                || Stream.of(address, user, password, passwordFile, authority, certificate, key)
+                        .anyMatch(Objects::nonNull);
     }
 
     /// @throws Refusal if no node answers
@@ -55,8 +75,19 @@ public final class StoreOptions {
         }
     }
 
+    /// @throws Refusal if options contradict each other
+    /// @throws IllegalArgumentException if a file cannot be used
     public ClientSettings settings() {
-        return ClientSettings.of(address()).withLogin(user, password()).withTls(usesTls);
+        if (password != null && passwordFile != null) {
+            throw new Refusal("--password and --password-file exclude each other");
+        }
+        if ((certificate == null) != (key == null)) throw new Refusal("--cert and --key need each other");
+        ClientSettings settings = ClientSettings.of(address()).withTls(usesTls);
+        if (authority != null) settings = settings.withAuthority(authority);
+        if (certificate != null && key != null) settings = settings.withCertificate(certificate, key);
+        return passwordFile == null
+                ? settings.withLogin(user, password())
+                : settings.withPasswordFile(user, passwordFile);
     }
 
     /// The same, as options of the connector.
@@ -65,8 +96,12 @@ public final class StoreOptions {
         options.put("address", address());
         if (user != null) options.put("user", user);
         String secret = password();
-        if (secret != null) options.put("password", secret);
+        if (passwordFile != null) options.put("password-file", passwordFile.toString());
+        else if (secret != null) options.put("password", secret);
         if (usesTls) options.put("tls", "true");
+        if (authority != null) options.put("tls-ca-cert-file", authority.toString());
+        if (certificate != null) options.put("tls-cert-file", certificate.toString());
+        if (key != null) options.put("tls-key-file", key.toString());
         return options;
     }
 

@@ -3,6 +3,7 @@ package io.quorate.spark.store;
 import io.quorate.client.ClientSettings;
 import io.quorate.spark.value.Times;
 import java.io.Serializable;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,11 @@ public record Options(
             "address",
             "user",
             "password",
+            "password-file",
             "tls",
+            "tls-ca-cert-file",
+            "tls-cert-file",
+            "tls-key-file",
             "table",
             "keys",
             "key-column",
@@ -125,14 +130,32 @@ public record Options(
     private static ClientSettings client(Map<String, String> given) {
         String address = given.get("address");
         if (address == null) throw new IllegalArgumentException("option 'address' is missing (such as 127.0.0.1:7001)");
-        String tls = given.getOrDefault("tls", "false").toLowerCase(Locale.ROOT);
-        check(List.of("true", "yes", "false", "no").contains(tls), "tls: '" + tls + "' (must be true or false)");
         // The connector repeats its writes itself, and its reads name their positions.
-        return ClientSettings.of(address)
-                .withOnce(false)
-                .withSession(false)
-                .withLogin(given.get("user"), given.get("password"))
-                .withTls(tls.equals("true") || tls.equals("yes"));
+        ClientSettings plain = ClientSettings.of(address).withOnce(false).withSession(false);
+        return withTls(withLogin(plain, given), given);
+    }
+
+    private static ClientSettings withLogin(ClientSettings settings, Map<String, String> given) {
+        String file = given.get("password-file");
+        if (file == null) return settings.withLogin(given.get("user"), given.get("password"));
+        check(!given.containsKey("password"), "options 'password' and 'password-file' contradict each other");
+        return settings.withPasswordFile(given.get("user"), Path.of(file));
+    }
+
+    /// The driver reads the files, and tasks get their content.
+    private static ClientSettings withTls(ClientSettings settings, Map<String, String> given) {
+        String authority = given.get("tls-ca-cert-file");
+        String certificate = given.get("tls-cert-file");
+        String key = given.get("tls-key-file");
+        check((certificate == null) == (key == null), "options 'tls-cert-file' and 'tls-key-file' need each other");
+        boolean hasFiles = authority != null || certificate != null;
+        String tls = given.getOrDefault("tls", Boolean.toString(hasFiles)).toLowerCase(Locale.ROOT);
+        check(List.of("true", "yes", "false", "no").contains(tls), "tls: '" + tls + "' (must be true or false)");
+        boolean usesTls = tls.equals("true") || tls.equals("yes");
+        check(usesTls || !hasFiles, "tls=" + tls + " contradicts the options with certificates");
+        ClientSettings secure = settings.withTls(usesTls);
+        if (authority != null) secure = secure.withAuthority(Path.of(authority));
+        return certificate == null || key == null ? secure : secure.withCertificate(Path.of(certificate), Path.of(key));
     }
 
     private static Keys keys(@Nullable String table, @Nullable String pattern) {

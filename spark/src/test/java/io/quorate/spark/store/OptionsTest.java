@@ -23,6 +23,10 @@ class OptionsTest {
             table=t batch=                         | option 'batch' is empty
             table=t row=list                       | must be hash, json or stream
             table=t tls=maybe                      | must be true or false
+            table=t password=a password-file=b     | contradict each other
+            table=t password-file=missing          | cannot read missing: no such file
+            table=t tls-cert-file=a                | need each other
+            table=t tls=no tls-ca-cert-file=a      | contradicts the options with certificates
             table=t user=ada                       | without a password
             table=t address=nowhere                | must be host:port
             table=t complete-up-to=yesterday       | must be an ISO time
