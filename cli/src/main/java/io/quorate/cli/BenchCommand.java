@@ -161,6 +161,7 @@ final class BenchCommand implements Runnable {
                 "From 2,000,000 keys on it measures the rows `large ...`, and gives Quorate as much memory as Redis"
                         + " takes. Above 20,000,000 keys it leaves Redis out, and compares with RocksDB alone."
                         + " Without Redis, Quorate gets 2 GB. --only chooses other rows.",
+                "With --only TLS,ACL it measures the throughput that TLS and the rules of a user cost.",
                 "Status 1 if a target is missed."
             },
             mixinStandardHelpOptions = true,

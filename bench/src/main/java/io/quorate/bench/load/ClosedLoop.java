@@ -90,7 +90,10 @@ final class ClosedLoop implements AutoCloseable {
             int outBytes = Math.multiplyExact(longest, plan.pipeline());
             for (int i = 0; i < plan.connections(); i++) {
                 Share share = plan.shares().get(i % plan.shares().size());
-                lanes.add(new Lane(RespConnection.open(share.server(), selector, outBytes), share, plan.pipeline()));
+                lanes.add(new Lane(
+                        RespConnection.open(share.server(), share.access(), selector, outBytes),
+                        share,
+                        plan.pipeline()));
             }
         } catch (IOException | RuntimeException failure) {
             close();

@@ -101,6 +101,12 @@ public record ServerCommand(String name, List<String> words) {
         return new ServerCommand(name, Stream.concat(setting, words.stream()).toList());
     }
 
+    /// The same server with further arguments.
+    public ServerCommand with(List<String> arguments) {
+        return new ServerCommand(
+                name, Stream.concat(words.stream(), arguments.stream()).toList());
+    }
+
     List<String> words(int port, Path data, Durability durability) {
         return words.stream()
                 .map(word -> word.replace("{port}", Integer.toString(port))

@@ -58,6 +58,7 @@ public final class SingleNodeBenchmark {
     private final LargeData large;
     private final Map<Side, ServerCommand> commands = new EnumMap<>(Side.class);
     private final List<SingleNodeOutcome> outcomes = new ArrayList<>();
+    private final CostTable costs = new CostTable();
     private final Set<String> versions = new LinkedHashSet<>();
     /// Results that are not rows of the table.
     private final List<String> notes = new ArrayList<>();
@@ -88,9 +89,9 @@ public final class SingleNodeBenchmark {
     ///     output
     /// @throws IllegalArgumentException if [SingleNodeOptions#only] matches no row
     public boolean run(PrintStream report, PrintStream progress) throws IOException {
-        List<SingleNodeRow> all = new ArrayList<>(large.rows());
-        if (all.isEmpty() || !options.only().isEmpty()) all.addAll(SingleNodeRow.all(options.residentKeys()));
-        List<SingleNodeRow> rows = new ArrayList<>(SingleNodeRow.select(all, options.only()));
+        List<CostRow> costRows = CostRow.select(
+                options.only().stream().filter(CostRow::isAskedBy).toList());
+        List<SingleNodeRow> rows = new ArrayList<>(selectedRows());
         List<SingleNodeRow> largeRows =
                 large.rows().stream().filter(rows::contains).toList();
         rows.removeAll(largeRows);
@@ -106,13 +107,36 @@ public final class SingleNodeBenchmark {
             for (SingleNodeRow row : rows) {
                 if (row instanceof SingleNodeRow.Resident resident) outcomes.add(measure(resident, progress));
             }
+            measureCosts(costRows, progress);
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while measuring");
         } finally {
-            if (!outcomes.isEmpty()) print(report);
+            if (!outcomes.isEmpty() || !costs.isEmpty()) print(report);
         }
-        return table().isGood() && isFastBesideStore;
+        return table().isGood() && isFastBesideStore && costs.isGood();
+    }
+
+    private List<SingleNodeRow> selectedRows() {
+        List<String> only =
+                options.only().stream().filter(part -> !CostRow.isAskedBy(part)).toList();
+        if (only.isEmpty() && !options.only().isEmpty()) return List.of();
+        List<SingleNodeRow> all = new ArrayList<>(large.rows());
+        if (all.isEmpty() || !only.isEmpty()) all.addAll(SingleNodeRow.all(options.residentKeys()));
+        return SingleNodeRow.select(all, only);
+    }
+
+    private void measureCosts(List<CostRow> rows, PrintStream progress) throws IOException {
+        var benchmark =
+                new CostBenchmark(options, costs, command -> start(command, Durability.BUFFERED, progress), progress);
+        for (CostRow.Feature feature : CostRow.Feature.values()) {
+            List<CostRow> alike =
+                    rows.stream().filter(row -> row.feature() == feature).toList();
+            if (alike.isEmpty()) continue;
+            for (Map.Entry<Side, ServerCommand> command : commands.entrySet()) {
+                benchmark.measure(command.getKey(), command.getValue(), alike);
+            }
+        }
     }
 
     private void measure(Durability durability, List<SingleNodeRow> rows, PrintStream progress)
@@ -298,7 +322,7 @@ public final class SingleNodeBenchmark {
         }
     }
 
-    private static void fill(ServerProcess server, KeySpace each, Request request) throws IOException {
+    static void fill(ServerProcess server, KeySpace each, Request request) throws IOException {
         LoadResult result;
         try {
             result = LoadGenerator.fill(server.address(), each, request, FILL_CONNECTIONS, FILL_PIPELINE, 1);
@@ -355,7 +379,7 @@ public final class SingleNodeBenchmark {
         }
     }
 
-    private static IOException died(ServerProcess server, IOException failure) {
+    static IOException died(ServerProcess server, IOException failure) {
         return new IOException(
                 server.name() + ": " + failure.getMessage() + "; its output:\n" + server.logTail(), failure);
     }
@@ -390,8 +414,9 @@ public final class SingleNodeBenchmark {
                 options.pinned()
                         ? "servers on cores " + serverCores() + ", generator on core " + generatorCore()
                         : "no process pinned to a core");
-        out.print(table().print(options.markdown()));
+        if (!outcomes.isEmpty()) out.print(table().print(options.markdown()));
         notes.forEach(out::println);
+        if (!costs.isEmpty()) out.print((outcomes.isEmpty() ? "" : "\n") + costs.print(options.markdown()));
     }
 
     private SingleNodeTable table() {

@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param valueBytes length of a value
 /// @param residentKeys number of keys to write before memory is measured
 /// @param only parts of row names, ignoring case; rows that match none are left out. A part that is the whole name of a
-///     row selects only that row. Empty for all rows
+///     row selects only that row. Empty for all rows but those of [CostRow], which only `TLS...` and `ACL...` select
 /// @param markdown whether to print the report as a Markdown table instead of columns for a terminal
 /// @param pinned whether to pin the generator to the last core and the servers to the others: the figures are steadier,
 ///     but a server has one core less for its background work. Needs `taskset`

@@ -1,9 +1,10 @@
 /// Compares one node of Quorate with one Redis, on one machine in one run, and with the targets.
 ///
 /// Begin at [SingleNodeBenchmark]. [SingleNodeRow] lists the measurements and their targets; [SingleNodeTable] prints
-/// the results. [LargeData] has the rows for millions of keys.
+/// the results. [LargeData] has the rows for millions of keys, and [CostBenchmark] the costs of TLS and of users.
 ///
-/// May use `figures`, `load`, `peer`, `core.store`, `server.client` and `storage`. Used by `cli`.
+/// May use `figures`, `load`, `peer`, `core.store`, `server.authority`, `server.client`, `server.tls` and
+/// `storage`. Used by `cli`.
 ///
 /// The generator takes one core. On a machine of two cores, the servers and their background work share the other one.
 /// So each window also reports the share of its core that the generator used (near 100 % it was the bottleneck) and the
