@@ -3,6 +3,7 @@ package io.quorate.core.command;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -89,14 +90,25 @@ public final class RedisServer implements AutoCloseable {
 
     private static void awaitReady(Process process) throws IOException {
         var output = new StringBuilder();
-        // Left open: Redis prints nothing more that could fill the pipe.
         var reader = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
         for (String line;
                 (line = reader.readLine()) != null;
                 output.append(line).append('\n')) {
-            if (line.contains("Ready to accept connections")) return;
+            if (line.contains("Ready to accept connections")) {
+                Thread.ofPlatform().daemon().name("redis-log").start(() -> discard(reader));
+                return;
+            }
         }
         throw new IOException("redis-server did not start:\n" + output);
+    }
+
+    /// Redis stands still when its warnings have filled the pipe.
+    private static void discard(BufferedReader log) {
+        try (log) {
+            log.transferTo(Writer.nullWriter());
+        } catch (IOException _) {
+            // The server has ended.
+        }
     }
 
     Reply run(byte[]... arguments) throws IOException {
