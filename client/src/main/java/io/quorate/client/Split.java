@@ -28,6 +28,11 @@ public record Split(
     /// @param tlsAddress `host:port` of its TLS port; null if it has none
     public record Copy(
             String address, String zone, @Nullable String tlsAddress) implements Serializable {
+        /// A copy on a node without a TLS port.
+        public Copy(String address, String zone) {
+            this(address, zone, null);
+        }
+
         /// The address for a client with or without TLS; empty if the node has no such port.
         Optional<String> addressFor(boolean usesTls) {
             if (usesTls) return Optional.ofNullable(tlsAddress);
