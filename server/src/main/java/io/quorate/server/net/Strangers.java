@@ -17,7 +17,12 @@ final class Strangers {
     static final long REPLY_BYTES_MAX = 16 * 1024;
     /// Memory for the requests and replies of all strangers together.
     static final long BYTES_MAX = 2 << 20;
-    /// A stranger that holds no more than this is not counted: a login fits.
+    /// Input and replies that all strangers together may have at once beyond their free bytes, and each second. Bytes
+    /// that are dropped soon still take memory, until the next garbage collection.
+    private static final long CREDIT_BYTES_MAX = 1 << 20;
+
+    private static final long CREDIT_BYTES_PER_SECOND = 128 * 1024;
+    /// A stranger that holds and exchanges no more than this is not counted: a login fits.
     private static final long FREE_BYTES = 1_024;
 
     /// The last reply to a stranger that has had enough.
@@ -26,10 +31,17 @@ final class Strangers {
 
     private static final class Stay {
         final long sinceSecond;
+        /// Size of the replies; above [#REPLY_BYTES_MAX] once there will be no more.
         long replyBytes;
+        /// Size of the input and the replies.
+        long exchangedBytes;
+        /// The connection's total of received bytes, as far as they are counted.
+        long receivedBytes;
+
         boolean wasRefused;
 
-        Stay(long sinceSecond) {
+        Stay(long sinceSecond, long receivedBytes) {
+            this.receivedBytes = receivedBytes;
             this.sinceSecond = sinceSecond;
         }
     }
@@ -42,6 +54,7 @@ final class Strangers {
     private final SequencedMap<ClientConnection, Long> holding = new LinkedHashMap<>();
 
     private long bytes;
+    private long creditBytes = CREDIT_BYTES_MAX;
 
     Strangers(Traffic traffic, Audit audit) {
         this.audit = audit;
@@ -53,7 +66,7 @@ final class Strangers {
     }
 
     void add(ClientConnection client, long nowSecond) {
-        all.putIfAbsent(client, new Stay(nowSecond));
+        all.putIfAbsent(client, new Stay(nowSecond, client.receivedBytes()));
     }
 
     /// Forgets a client that has logged in or disconnected.
@@ -65,7 +78,7 @@ final class Strangers {
 
     /// Counts a reply to a stranger. The first refusal goes to the audit log.
     ///
-    /// @return true if it is the reply that exceeds [#REPLY_BYTES_MAX]
+    /// @return true if it is the last one: it exceeds [#REPLY_BYTES_MAX], or the credit of all strangers
     boolean hasHadEnough(ClientConnection client, Reply reply) {
         Stay stay = all.get(client);
         if (stay == null || stay.replyBytes > REPLY_BYTES_MAX) return false;
@@ -78,8 +91,20 @@ final class Strangers {
                     client.state().origin(), Audit.Via.CLIENT, null, "no-login", command == null ? "" : command.name());
         }
         stay.replyBytes += sizeOf(reply);
+        if (!pays(stay, sizeOf(reply))) stay.replyBytes = Long.MAX_VALUE;
         if (stay.replyBytes > REPLY_BYTES_MAX) traffic.closed(Traffic.Closed.NO_LOGIN);
         return stay.replyBytes > REPLY_BYTES_MAX;
+    }
+
+    /// Counts bytes of a stranger.
+    ///
+    /// @return false if they are neither free nor covered by the credit
+    private boolean pays(Stay stay, long moreBytes) {
+        stay.exchangedBytes += moreBytes;
+        long due = Math.clamp(stay.exchangedBytes - FREE_BYTES, 0, moreBytes);
+        boolean isCovered = due <= creditBytes;
+        creditBytes = Math.max(0, creditBytes - due);
+        return isCovered;
     }
 
     /// Estimated memory of a reply to a stranger, which is nearly always an error.
@@ -88,9 +113,17 @@ final class Strangers {
                 + (reply instanceof Reply.Error error ? error.text().length() : 0);
     }
 
-    /// Notes the memory of a stranger. Above the bound, those that have held theirs longest are disconnected.
+    /// Notes the input and the memory of a stranger. Above the bound of memory, those that have held theirs longest are
+    /// disconnected.
     void holds(ClientConnection client, long heldBytes) {
-        if (!all.containsKey(client)) return;
+        Stay stay = all.get(client);
+        if (stay == null) return;
+        long moreBytes = client.receivedBytes() - stay.receivedBytes;
+        stay.receivedBytes += moreBytes;
+        if (!pays(stay, moreBytes)) {
+            dismiss(client);
+            return;
+        }
         long counted = heldBytes > FREE_BYTES ? heldBytes : 0;
         Long before = counted > 0 ? holding.put(client, counted) : holding.remove(client);
         bytes += counted - (before == null ? 0 : before);
@@ -110,6 +143,7 @@ final class Strangers {
     ///
     /// @param secondsMax 0 for no limit
     void sweep(long nowSecond, long secondsMax) {
+        creditBytes = Math.min(CREDIT_BYTES_MAX, creditBytes + CREDIT_BYTES_PER_SECOND);
         if (secondsMax == 0) return;
         for (var each : List.copyOf(all.entrySet())) {
             if (nowSecond - each.getValue().sinceSecond > secondsMax) dismiss(each.getKey());

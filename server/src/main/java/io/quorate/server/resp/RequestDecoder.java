@@ -235,8 +235,8 @@ public final class RequestDecoder {
     private void append(Input in, int count, int lengthMax) {
         int wanted = filledBytes + count;
         if (wanted > bulk.length) {
-            long roomMin = isTrusted ? BULK_BYTES_AT_FIRST : 0;
-            bulk = Arrays.copyOf(bulk, (int) Math.min(lengthMax, Math.max(roomMin, 2L * wanted)));
+            long room = isTrusted ? Math.max(BULK_BYTES_AT_FIRST, 2L * wanted) : Math.max(wanted, 2L * bulk.length);
+            bulk = Arrays.copyOf(bulk, (int) Math.min(lengthMax, room));
         }
         System.arraycopy(in.bytes, in.position, bulk, filledBytes, count);
         in.position += count;

@@ -192,6 +192,21 @@ class AbuseTest {
     }
 
     @Test
+    void aFloodOfStrangersLeavesEachOfThemFewRepliesAndStillALogin() throws IOException {
+        int replyCount;
+        do {
+            try (var stranger = new Wire(node.port(), 1)) {
+                stranger.send("PING\r\n".repeat(500));
+                replyCount = stranger.rest().size();
+            }
+        } while (replyCount > 100);
+
+        Wire user = connect(1);
+        user.send("PING\r\nAUTH app right\r\n" + "PING\r\n".repeat(2_000) + "QUIT\r\n");
+        assertThat(user.rest()).hasSize(2_003);
+    }
+
+    @Test
     void aThousandStrangersHoldLittleMemoryWhileOthersAreServed() throws IOException {
         List<String> kinds = List.of(
                 "",
