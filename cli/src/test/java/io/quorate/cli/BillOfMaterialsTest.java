@@ -33,7 +33,8 @@ class BillOfMaterialsTest {
     private record Run(int status, String output) {
         Config json() {
             assertThat(status).as(output).isZero();
-            return ConfigFactory.parseString(output, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));
+            return ConfigFactory.parseString(
+                    output, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));
         }
     }
 
@@ -52,11 +53,14 @@ class BillOfMaterialsTest {
         for (String module : PACKED_MODULES) {
             Matcher found = DEPENDENCY.matcher(Files.readString(ROOT.resolve(module + "/pom.xml")));
             while (found.find()) {
-                if (found.group(1).equals("io.quorate") || found.group(3).matches("(?s).*<scope>(test|provided).*")) continue;
+                if (found.group(1).equals("io.quorate") || found.group(3).matches("(?s).*<scope>(test|provided).*"))
+                    continue;
                 Path jar = onClassPath(found.group(2));
                 Files.writeString(jars.resolve(jar.getFileName()), found.group(2));
-                byte[] hash = MessageDigest.getInstance("SHA-256").digest(found.group(2).getBytes(UTF_8));
-                expected.add(found.group(1) + ":" + found.group(2) + " " + HexFormat.of().formatHex(hash));
+                byte[] hash = MessageDigest.getInstance("SHA-256")
+                        .digest(found.group(2).getBytes(UTF_8));
+                expected.add(found.group(1) + ":" + found.group(2) + " "
+                        + HexFormat.of().formatHex(hash));
             }
         }
 
@@ -82,8 +86,8 @@ class BillOfMaterialsTest {
 
     @Test
     void versionsAndClassifiersAreToldApart(@TempDir Path jars) throws Exception {
-        for (String name : List.of(
-                "lua51-platform-4.0.2-natives-desktop", "quorate-cli-0.1.0-SNAPSHOT", "zstd-jni-1.5.7-29")) {
+        for (String name :
+                List.of("lua51-platform-4.0.2-natives-desktop", "quorate-cli-0.1.0-SNAPSHOT", "zstd-jni-1.5.7-29")) {
             Files.createFile(jars.resolve(name + ".jar"));
         }
 

@@ -121,6 +121,9 @@ class ClusterStartTest {
                 .contains("\r\n+OK\r\n+PONG\r\n-LOADING ")
                 .contains("waits for [127.0.0.1:")
                 .endsWith("\r\n+OK\r\n");
+        assertThat(RunningNode.talk(node.port(), "AUTH other x\r\n".repeat(50) + "PING\r\n".repeat(300)))
+                .contains("\r\n-TRYAGAIN too many failed logins")
+                .endsWith("disconnected.\r\n");
         assertThat(RunningNode.talk(
                         node.port(), "HELLO 3 AUTH default 00123 SETNAME a\r\nCLIENT ID\r\nINFO\r\nSHUTDOWN\r\n"))
                 .startsWith("%8\r\n")

@@ -13,6 +13,7 @@ final class Exhibition {
 
     /// Shows what comes before a request that begins now.
     void before(Connection connection, Command command, byte[][] arguments, int database) {
+        connection.client().audit(command, arguments); // now, since the command may remove its own user
         if (command.is(Command.Flag.SKIP_MONITOR)) show(connection, command, arguments, database);
         if (transactionCommands.isExec(command)) showQueued(connection);
     }
@@ -26,13 +27,13 @@ final class Exhibition {
         Queue queue = connection.queue;
         if (queue == null || queue.isAborted() || connection.isWatchBroken) return;
         for (Queue.Entry entry : queue.entries()) {
+            connection.client().audit(entry.command(), entry.arguments());
             show(connection, entry.command(), entry.arguments(), entry.database());
         }
     }
 
     /// Commands for operators may contain passwords, and are not shown.
     private static void show(Connection connection, Command command, byte[][] arguments, int database) {
-        connection.client().audit(command, arguments);
         if (!command.is(Command.Flag.ADMIN)) connection.client().show(database, arguments);
     }
 }

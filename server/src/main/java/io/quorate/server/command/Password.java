@@ -17,15 +17,16 @@ final class Password {
 
     /// The user that a client logs in as.
     ///
-    /// @throws Refusal `WRONGPASS` if the user or the password is wrong, or the user is off; or the error of a limit
+    /// @throws Refusal `WRONGPASS` if the login is wrong or the user is off; another error for a limit
     static User check(Host host, String user, byte[] password, ClientConnection client) {
         Guard guard = host.facts().guard();
         Origin origin = client.state().origin();
         Guard.Verdict verdict = guard.check(host.users().accounts(), origin, Audit.Via.CLIENT, user, password);
         if (verdict instanceof Guard.Verdict.TooEarly early) throw new Refusal(early.error());
         if (verdict instanceof Guard.Verdict.Accepted(Account account)) {
-            String full =
-                    account.user().equals(client.user()) ? null : host.clients().userRefusal(origin, account.user());
+            String full = account.user().equals(client.user())
+                    ? null
+                    : host.clients().entrance().userRefusal(origin, account.user());
             if (full != null) throw new Refusal(full);
             guard.audit().login(origin, Audit.Via.CLIENT, user);
             return account.user();

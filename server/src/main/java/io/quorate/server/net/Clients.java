@@ -10,9 +10,7 @@ import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.OpenFiles;
-import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
-import io.quorate.server.guard.Origin;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.resp.Input;
 import io.quorate.server.stats.Traffic;
@@ -40,8 +38,6 @@ public final class Clients {
     /// Longest time that a client may stay in `WAIT` after it has closed its sending side: it has most likely
     /// disconnected, and a `WAIT` may last for ever.
     private static final long LINGER_SECONDS_MAX = 2;
-
-    static final String TOO_MANY = "ERR max number of clients reached";
 
     private final EventLoop loop;
     private Configuration configuration;
@@ -200,31 +196,9 @@ public final class Clients {
         for (ClientConnection client : all()) client.closeWhenTaken();
     }
 
-    /// Makes room for a new client.
-    ///
-    /// @return the error for a client that there is no room for; else null
-    @Nullable
-    String admit(Origin origin) {
-        if (!allowances.hasRoomForAddress(origin.network())) {
-            return refusal(origin, null, Traffic.Limited.ADDRESS_CONNECTIONS, AbuseKeys.ADDRESS_CONNECTIONS.name());
-        }
-        String refusal = isOpen() ? userRefusal(origin, User.DEFAULT) : null;
-        if (refusal != null || byId.size() < configuration.count(Keys.MAXCLIENTS) || strangers.makeRoom())
-            return refusal;
-        guard.audit().refused(origin, Audit.Via.CLIENT, null, Keys.MAXCLIENTS.name(), "");
-        return TOO_MANY;
-    }
-
-    /// The error for one more connection of a user; null if it is allowed.
-    public @Nullable String userRefusal(Origin origin, User user) {
-        if (allowances.hasRoomForUser(user.name())) return null;
-        return refusal(origin, user.name(), Traffic.Limited.USER_CONNECTIONS, AbuseKeys.USER_CONNECTIONS.name());
-    }
-
-    private String refusal(Origin origin, @Nullable String user, Traffic.Limited by, String key) {
-        traffic.limited(by);
-        guard.audit().refused(origin, Audit.Via.CLIENT, user, key, "");
-        return TOO_MANY + " for this " + (user == null ? "address" : "user") + ": see " + key;
+    /// The limits on the number of connections.
+    public Entrance entrance() {
+        return new Entrance(this);
     }
 
     /// Number of clients that have not logged in.

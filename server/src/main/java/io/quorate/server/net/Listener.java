@@ -152,13 +152,13 @@ public final class Listener {
                         .addLast(new EarlyClient(
                                 service, configuration, earlyInput, Origin.of(child.remoteAddress()), ++earlyCount));
             } else {
-                refuse(child, Clients.TOO_MANY);
+                refuse(child, Entrance.TOO_MANY);
             }
             return;
         }
         if (clients == null || shard == null)
             throw new IllegalStateException("a client connected before the node serves");
-        String refusal = clients.admit(Origin.of(child.remoteAddress()));
+        String refusal = clients.entrance().admit(Origin.of(child.remoteAddress()));
         if (refusal == null) {
             child.pipeline().addLast(new ClientConnection(clients, shard, port.kind()));
         } else {

@@ -188,6 +188,7 @@ class TracesTest {
                     "CONFIG SET timeout 1",
                     "QUIT")));
             assertThat(http(admin, "/metrics", "app:p")).startsWith("HTTP/1.1 403 ");
+            node.talk(lines(List.of("AUTH right", "ACL SETUSER app +acl", "AUTH app p", "ACL DELUSER app", "QUIT")));
         }
 
         List<Config> lines = Files.readAllLines(file).stream()
@@ -210,7 +211,11 @@ class TracesTest {
                         "refused app client key a \"b",
                         "refused app client command config|set",
                         "login app admin",
-                        "refused app admin command /metrics");
+                        "refused app admin command /metrics",
+                        "login default client",
+                        "command default client acl|setuser [app, +acl]",
+                        "login app client",
+                        "command app client acl|deluser [app]");
     }
 
     private static String told(Config line) {
