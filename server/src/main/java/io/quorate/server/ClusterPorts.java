@@ -104,8 +104,7 @@ final class ClusterPorts {
             }
             refuseDurability(configuration);
             OwnAddresses addresses = OwnAddresses.of(ports);
-            PeerConfig peers =
-                    PeerSettings.of(configuration, addresses.own().peer().port(), credentials);
+            PeerConfig peers = PeerSettings.of(configuration, addresses.own().peer(), credentials);
             Standing standing = known.orElseGet(
                             () -> Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE))))
                     .startedAgain();

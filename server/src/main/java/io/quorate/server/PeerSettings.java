@@ -1,11 +1,14 @@
 package io.quorate.server;
 
+import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.PeerKeys;
 import io.quorate.server.config.PeerKeys.TlsPeers;
+import io.quorate.server.config.UserKeys;
+import io.quorate.server.log.NodeLog;
 import io.quorate.server.peer.PeerConfig;
 import io.quorate.server.peer.PeerLimits;
 import io.quorate.server.peer.PeerSecrets;
@@ -18,12 +21,15 @@ import java.net.UnknownHostException;
 final class PeerSettings {
     private PeerSettings() {}
 
+    /// Also logs what is unsafe or will not work, but does not stop the node.
+    ///
+    /// @param own the address at which others reach this node
     /// @param configuration that of the node's start: a password that is changed later is not the nodes' secret
     /// @throws ConfigurationException if the settings contradict each other, or protected mode forbids them
-    static PeerConfig of(Configuration configuration, int port, Credentials credentials) {
+    static PeerConfig of(Configuration configuration, Endpoint own, Credentials credentials) {
         var config = new PeerConfig(
                 configuration.get(Keys.HOST),
-                port,
+                own.port(),
                 secrets(configuration),
                 tls(configuration, credentials),
                 PeerLimits.DEFAULT);
@@ -32,6 +38,14 @@ final class PeerSettings {
                     + " (must be loopback as long as anybody may connect as a node, and so read and write without a"
                     + " user; set cluster-secret-file or tls-peers=require, or start with --no-protected-mode)");
         }
+        if (config.isOpen() && !configuration.get(UserKeys.ACLFILE).isEmpty()) {
+            NodeLog.warn(
+                    "peer.open",
+                    "why",
+                    "users do not protect the peer port: anybody who reaches it may connect as a node (set"
+                            + " cluster-secret-file)");
+        }
+        config.tls().rehearse(own);
         return config;
     }
 

@@ -3,6 +3,7 @@ package io.quorate.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
@@ -23,7 +24,7 @@ class PeerSettingsTest {
     private static PeerConfig of(String... settings) {
         var configuration = Configuration.defaults();
         for (String setting : settings) configuration = Sources.set(configuration, setting);
-        return PeerSettings.of(configuration, 1, Credentials.of(configuration));
+        return PeerSettings.of(configuration, new Endpoint("localhost", 1), Credentials.of(configuration));
     }
 
     @ParameterizedTest

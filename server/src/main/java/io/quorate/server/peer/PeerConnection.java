@@ -480,7 +480,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         if (phase == Phase.OVER) return;
         over(Ending.refused(refusal, true));
         queue.dropUnbegun();
-        if (refusal.reason() == PeerRefusal.Reason.STRANGER) {
+        if (role == Role.ACCEPTOR && !hasInput && owner.config().tls().allowsTls()) {
+            closeSocket(); // words in plain text would tell a dialling node that this one has no TLS
+        } else if (refusal.reason() == PeerRefusal.Reason.STRANGER) {
             answerStranger(refusal);
         } else if (context != null) {
             begin(context);

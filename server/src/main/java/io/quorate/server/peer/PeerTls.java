@@ -1,7 +1,9 @@
 package io.quorate.server.peer;
 
+import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.PeerKeys.TlsPeers;
+import io.quorate.server.log.NodeLog;
 import io.quorate.server.tls.Credentials;
 
 /// The use of TLS between nodes.
@@ -19,6 +21,16 @@ public record PeerTls(TlsPeers mode, Credentials credentials) {
     /// Plain text only.
     public static PeerTls off() {
         return new PeerTls(TlsPeers.OFF, Credentials.of(Configuration.defaults()));
+    }
+
+    /// Warns if other nodes will refuse this node's certificate. Takes some tenths of a second in a new process.
+    ///
+    /// @param own the address at which others reach this node
+    public void rehearse(Endpoint own) {
+        if (!allowsTls()) return;
+        String effect = allowsPlainText() ? "other nodes go on in plain text" : "other nodes refuse this one";
+        Rehearsal.objection(credentials, own)
+                .ifPresent(why -> NodeLog.warn("peer.certificate", "why", why, "effect", effect));
     }
 
     boolean allowsTls() {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.Introduction;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
@@ -183,6 +184,29 @@ class PeerTlsTest {
         assertThat(line(good, "peer.refused")).contains("reason=tls", "why=\"" + fault + ":");
         assertThat(line(good, "peer.refused-by")).contains("reason=tls", "certificate");
         assertThat(good.introduced()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"expired", "not yet valid", "wrong host", "foreign authority", "not a node"})
+    void aNodeSaysAtItsStartWhatIsWrongWithItsCertificate(String fault) throws IOException {
+        var own = new Endpoint("127.0.0.1", 1);
+        tls(1, REQUIRE, authority.issue(NODE)).rehearse(own);
+        assertThat(log.of("peer.certificate")).isEmpty();
+        tls(1, REQUIRE, faulty(fault)).rehearse(own);
+        assertThat(log.of("peer.certificate"))
+                .singleElement()
+                .asString()
+                .contains(fault.equals("not a node") ? "TLS server authentication" : fault + ":");
+    }
+
+    @Test
+    void aNodeThatReconnectsSaysNothingInPlainTextBeforeTheHello() throws IOException {
+        PeerNode node = open(PeerNode.node(1).empty().tls(tls(1, ACCEPT, authority.issue(NODE))));
+        try (RawPeer early = RawPeer.dial(node)) {
+            node.awaitSockets(1);
+            node.state(new Introduction.State.Settled(PeerNode.CLUSTER));
+            assertThat(early.readAll()).isEmpty();
+        }
     }
 
     @Test

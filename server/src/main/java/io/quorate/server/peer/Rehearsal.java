@@ -1,0 +1,50 @@
+package io.quorate.server.peer;
+
+import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.server.tls.Credentials;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+/// A handshake of a node with itself, in memory, before its peer port opens.
+///
+/// An alert of TLS does not tell a refused node what is wrong with its certificate, and this does. It also loads the
+/// classes of TLS, which would otherwise hold up the shard's thread when the node already counts as ready.
+final class Rehearsal {
+    /// More than a flight with a long chain of certificates takes.
+    private static final int BUFFER_BYTES = 256 * 1024;
+    /// A step passes one record each way, and a handshake has about ten.
+    private static final int STEPS = 32;
+
+    private Rehearsal() {}
+
+    /// Why a node with the same authorities would refuse this one; empty if it would not.
+    ///
+    /// @param own the address at which others reach this node
+    static Optional<String> objection(Credentials credentials, Endpoint own) {
+        SSLEngine dialler = credentials.peerClientEngine(own.host(), own.port());
+        SSLEngine acceptor = credentials.peerServerEngine();
+        ByteBuffer there = ByteBuffer.allocate(BUFFER_BYTES);
+        ByteBuffer back = ByteBuffer.allocate(BUFFER_BYTES);
+        ByteBuffer unused = ByteBuffer.allocate(BUFFER_BYTES);
+        try {
+            for (int i = 0; i < STEPS; i++) {
+                step(dialler, back, there, unused);
+                step(acceptor, there, back, unused);
+            }
+            var certificate = (X509Certificate) acceptor.getSession().getPeerCertificates()[0];
+            return NodeCertificate.objection(certificate, own.host());
+        } catch (SSLException refused) {
+            return Optional.of(credentials.why(refused));
+        }
+    }
+
+    private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out, ByteBuffer unused) throws SSLException {
+        engine.wrap(ByteBuffer.allocate(0), out);
+        engine.unwrap(in.flip(), unused);
+        in.compact();
+        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) task.run();
+    }
+}
