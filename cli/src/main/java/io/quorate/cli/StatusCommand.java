@@ -64,6 +64,8 @@ final class StatusCommand implements Callable<Integer> {
                 return ClusterReport.ask(clients);
             } catch (ConnectException _) {
                 throw forbidden;
+            } catch (IOException refused) {
+                throw new IOException(forbidden.getMessage() + "; " + clients + ": " + refused.getMessage(), refused);
             }
         }
     }

@@ -130,7 +130,8 @@ class SecureClusterTest {
     @Test
     void theToolsLogInOverTls() {
         String access = " --port 7002 --tls" + TLS + ADMIN;
-        assertThat(quorate("status" + access).out()).contains("n1", "n2", "n3");
+        assertThat(quorate("status" + access).out()).contains("n1", "n2", "n3", moved("127.0.0.1:7003 (TLS)"));
+        assertThat(quorate("status --port 7002" + ADMIN).out()).contains("as n2 knows it"); // by the admin port
         assertThat(quorate("tables" + access).out()).contains("default");
         assertThat(quorate("clocks" + access).status()).isZero();
         assertThat(quorate("node add n9" + access).err()).contains("n9");
@@ -143,6 +144,9 @@ class SecureClusterTest {
                 .hasLineCount(1);
         assertThat(quorate("tables --port 7001 --tls" + ADMIN).err())
                 .contains("foreign authority")
+                .hasLineCount(1);
+        assertThat(quorate("status --port 7001 --user admin --password wrong").err())
+                .contains((base + 2_000) + ": ")
                 .hasLineCount(1);
         assertThat(quorate("tables --port 7001").err()).contains("TLS only").hasLineCount(1);
         assertThat(quorate("tables --port 7001 --user admin --password-file certs/app.password" + TLS)

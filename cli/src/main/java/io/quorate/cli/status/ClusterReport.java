@@ -30,7 +30,7 @@ public record ClusterReport(
 
     /// A member of the cluster.
     ///
-    /// @param plain address for plain clients
+    /// @param clients address for clients; that with TLS if the node has no other
     /// @param sight `itself`, `heard`, `relayed`, `suspect`, or `unknown`
     /// @param seenSoFor time since `sight` last changed
     /// @param phi how unlikely the member's silence is
@@ -39,7 +39,7 @@ public record ClusterReport(
             String name,
             String zone,
             String state,
-            String plain,
+            String clients,
             String sight,
             Duration seenSoFor,
             double phi,
@@ -107,7 +107,10 @@ public record ClusterReport(
                 said.getString("name"),
                 said.getString("zone"),
                 said.getString("state"),
-                text(said, "plain").orElse("?"),
+                text(said, "plain")
+                        .filter(address -> !address.isEmpty())
+                        .or(() -> text(said, "tls").map(address -> address + " (TLS)"))
+                        .orElse("?"),
                 text(said, "sight").orElse("unknown"),
                 Duration.ofMillis(said.hasPath("seen-so-for-millis") ? said.getLong("seen-so-for-millis") : 0),
                 said.hasPath("phi") ? said.getDouble("phi") : 0,

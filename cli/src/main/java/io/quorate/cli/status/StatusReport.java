@@ -25,7 +25,7 @@ public final class StatusReport {
             if (member.state().equals("removed")) continue;
             table.add(
                     member.name(),
-                    member.plain(),
+                    member.clients(),
                     member.zone(),
                     state(member.state()),
                     said.ledBy(member.name()),
