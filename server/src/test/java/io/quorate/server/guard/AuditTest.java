@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditTest {
-    private final StringBuffer written = new StringBuffer();
+    private final StringBuilder written = new StringBuilder();
 
     private static Config json(String line) {
         return ConfigFactory.parseString(line, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));

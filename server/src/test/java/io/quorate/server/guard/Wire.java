@@ -65,7 +65,7 @@ final class Wire implements AutoCloseable {
     long figure(String name) throws IOException {
         send("INFO\r\nECHO end\r\n");
         long figure = -1;
-        for (String line; !(line = line()).equals("end"); ) {
+        for (String line = line(); !line.equals("end"); line = line()) {
             if (line.startsWith(name + ":")) figure = Long.parseLong(line.substring(name.length() + 1));
         }
         if (figure < 0) throw new AssertionError("INFO has no " + name);
