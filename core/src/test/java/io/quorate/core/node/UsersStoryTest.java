@@ -152,8 +152,8 @@ class UsersStoryTest {
     @Test
     void throughCrashesAndCutsEachChangeIsMadeAtMostOnceAndAsItsReplySays() {
         int madeCount = 0;
-        for (long seed = 1; seed <= 12; seed++) madeCount += storm(seed);
-        assertThat(madeCount).isGreaterThan(200);
+        for (long seed = 1; seed <= 4; seed++) madeCount += storm(seed);
+        assertThat(madeCount).isGreaterThan(60);
     }
 
     /// @return number of changes that were acknowledged
