@@ -109,6 +109,23 @@ class ClusterStartTest {
     }
 
     @Test
+    void aFounderThatWaitsForOthersHoldsItsOwnUsersToTheirRights() throws Exception {
+        int own = freePort();
+        Node node = start(
+                "join=127.0.0.1:" + own + ",127.0.0.1:" + freePort(),
+                "peer-port=" + own,
+                "name=n1",
+                "user=default off",
+                "user=probe on >p +ping",
+                "user=admin on >a +@all");
+        assertThat(RunningNode.talk(node.port(), "PING\r\nAUTH probe p\r\nPING\r\nSHUTDOWN\r\nQUIT\r\n"))
+                .isEqualTo("-NOAUTH Authentication required.\r\n+OK\r\n+PONG\r\n"
+                        + "-NOPERM User probe has no permissions to run the 'shutdown' command\r\n+OK\r\n");
+        RunningNode.talk(node.port(), "AUTH admin a\r\nSHUTDOWN\r\n");
+        assertThat(node.awaitEnd()).isZero();
+    }
+
+    @Test
     void aNodeThatWaitsForOthersAnswersWhatNeedsNoData() throws Exception {
         int own = freePort();
         Node node = start(

@@ -92,7 +92,7 @@ public record UserList(
     UserList changed(Change.UsersChanged change) {
         unless(change.version() == version, "the users are at version " + version + ", not " + change.version());
         SortedMap<String, Entry> users = new TreeMap<>(byName);
-        change.removed().forEach(users::remove);
+        for (String name : change.removed()) users.remove(name);
         change.written()
                 .forEach((name, rules) -> users.merge(
                         name, new Entry(rules, version + 1), (former, _) -> new Entry(rules, former.since())));

@@ -46,9 +46,6 @@ final class ConfigCommands {
             Rewrite the configuration file with the current configuration.\
         """;
 
-    private static final List<String> PASSWORD_KEYS =
-            List.of(Keys.REQUIREPASS.name(), UserKeys.REQUIREPASS_FILE.name());
-
     private final Host host;
     /// Keys that `CONFIG SET` has changed since the node started.
     private final Set<Key<?>> changedKeys = new LinkedHashSet<>();
@@ -141,8 +138,7 @@ final class ConfigCommands {
             }
         }
         Configuration result = changed;
-        boolean setsPassword = PASSWORD_KEYS.stream()
-                .anyMatch(key -> values.containsKey(key) && !Secrets.HIDDEN.equals(values.get(key)));
+        boolean setsPassword = setsPassword(values);
         if (setsPassword && host.users().areShared()) return setSharedPassword(execution, result, values.keySet());
         Runnable useTls = readTls(result, values.keySet());
         execution.effect(() -> {
@@ -173,6 +169,15 @@ final class ConfigCommands {
                     .orElseThrow();
             throw failed(name, "Unable to update TLS configuration: " + wrong.getMessage());
         }
+    }
+
+    /// False also for what a tool writes back: the mask of a password, and no file where there is none.
+    private boolean setsPassword(Map<String, String> values) {
+        String password = values.get(Keys.REQUIREPASS.name());
+        if (password != null && !password.equals(Secrets.HIDDEN)) return true;
+        String file = values.get(UserKeys.REQUIREPASS_FILE.name());
+        String former = host.configuration().get(UserKeys.REQUIREPASS_FILE);
+        return file != null && !(file.isEmpty() && former.isEmpty());
     }
 
     /// Changes `default` in the whole cluster. The node's own key stays: the nodes may prove themselves with it.

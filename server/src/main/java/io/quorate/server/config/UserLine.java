@@ -125,7 +125,8 @@ public record UserLine(String place, List<String> words) {
                 continue;
             }
             line.append('"');
-            for (char letter : word.toCharArray()) {
+            for (int at = 0; at < word.length(); at++) {
+                char letter = word.charAt(at);
                 boolean isPlain = ' ' <= letter && letter <= '~' && letter != '"' && letter != '\\';
                 if (isPlain) line.append(letter);
                 else line.append("\\x").append(Integer.toHexString(0x100 | letter), 1, 3);

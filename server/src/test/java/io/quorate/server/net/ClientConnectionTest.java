@@ -22,12 +22,16 @@ import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.store.CacheBlocks;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.Sources;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.stats.Traffic;
 import io.quorate.server.users.Users;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +85,11 @@ class ClientConnectionTest {
     }
 
     private void connect(Configuration configuration) throws DamagedLogException {
-        channel = new EmbeddedChannel();
+        connect(configuration, new EmbeddedChannel());
+    }
+
+    private void connect(Configuration configuration, EmbeddedChannel fresh) throws DamagedLogException {
+        channel = fresh;
         Consumer<Throwable> bugs = bug -> {
             throw new AssertionError(bug);
         };
@@ -130,6 +138,28 @@ class ClientConnectionTest {
         buffers.add(buffer);
         channel.writeInbound(buffer);
         channel.runPendingTasks();
+    }
+
+    @Test
+    void protectedModeKeepsOtherMachinesOutWhileTheDefaultUserNeedsNoPassword() throws DamagedLogException {
+        Configuration everywhere = Sources.set(Configuration.defaults(), "host=0.0.0.0");
+        connect(everywhere, from("127.0.0.1"));
+        channel.runPendingTasks();
+        assertThat(channel.isOpen()).isTrue();
+        connect(everywhere, from("192.0.2.1"));
+        channel.runPendingTasks();
+        assertThat(received()).startsWith("-DENIED ");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    /// A channel in memory that names an address as its other end.
+    private static EmbeddedChannel from(String address) {
+        return new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(InetAddress.ofLiteral(address), 1);
+            }
+        };
     }
 
     private String received() {

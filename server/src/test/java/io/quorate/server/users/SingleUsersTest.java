@@ -56,6 +56,7 @@ class SingleUsersTest {
                 var admin = new Line(node.port())) {
             anna.ask("AUTH anna a");
             admin.ask("AUTH root");
+            assertThat(admin.ask("CONFIG SET requirepass-file ''")).isEqualTo("+OK");
             Files.writeString(file, "user bo on >b\nuser cy on >marked +nonsense\n");
             assertThat(admin.ask("ACL LOAD"))
                     .contains("users.acl, line 2, rule 3")
