@@ -23,10 +23,8 @@ class RightsTest {
 
     private static RunningNode node;
 
-    private final LineClient admin = new LineClient(node.port());
-    private final LineClient user = new LineClient(node.port());
-
-    RightsTest() throws IOException {}
+    private LineClient admin;
+    private LineClient user;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws StartException, IOException {
@@ -42,6 +40,8 @@ class RightsTest {
 
     @BeforeEach
     void logIn() throws IOException {
+        admin = new LineClient(node.port());
+        user = new LineClient(node.port());
         grant("-@all");
         assertThat(user.ask("AUTH u any", 1)).isEqualTo("+OK");
     }
