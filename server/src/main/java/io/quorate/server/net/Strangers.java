@@ -91,15 +91,17 @@ final class Strangers {
                     client.state().origin(), Audit.Via.CLIENT, null, "no-login", command == null ? "" : command.name());
         }
         stay.replyBytes += sizeOf(reply);
-        if (!pays(stay, sizeOf(reply))) stay.replyBytes = Long.MAX_VALUE;
+        if (!pays(client, stay, sizeOf(reply))) stay.replyBytes = Long.MAX_VALUE;
         if (stay.replyBytes > REPLY_BYTES_MAX) traffic.closed(Traffic.Closed.NO_LOGIN);
         return stay.replyBytes > REPLY_BYTES_MAX;
     }
 
-    /// Counts bytes of a stranger.
+    /// Counts a reply of a stranger, and its new input.
     ///
     /// @return false if they are neither free nor covered by the credit
-    private boolean pays(Stay stay, long moreBytes) {
+    private boolean pays(ClientConnection client, Stay stay, long replyBytes) {
+        long moreBytes = replyBytes + client.receivedBytes() - stay.receivedBytes;
+        stay.receivedBytes = client.receivedBytes();
         stay.exchangedBytes += moreBytes;
         long due = Math.clamp(stay.exchangedBytes - FREE_BYTES, 0, moreBytes);
         boolean isCovered = due <= creditBytes;
@@ -118,9 +120,7 @@ final class Strangers {
     void holds(ClientConnection client, long heldBytes) {
         Stay stay = all.get(client);
         if (stay == null) return;
-        long moreBytes = client.receivedBytes() - stay.receivedBytes;
-        stay.receivedBytes += moreBytes;
-        if (!pays(stay, moreBytes)) {
+        if (!pays(client, stay, 0)) {
             dismiss(client);
             return;
         }

@@ -202,8 +202,8 @@ class AbuseTest {
         } while (replyCount > 100);
 
         Wire user = connect(1);
-        user.send("PING\r\nAUTH app right\r\n" + "PING\r\n".repeat(2_000) + "QUIT\r\n");
-        assertThat(user.rest()).hasSize(2_003);
+        user.send("AUTH app right\r\n" + "PING\r\n".repeat(2_000) + "QUIT\r\n");
+        assertThat(user.rest()).hasSize(2_002);
     }
 
     @Test
