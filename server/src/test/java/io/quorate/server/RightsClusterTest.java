@@ -77,6 +77,17 @@ class RightsClusterTest {
     }
 
     @Test
+    void aWaitThatEndsWithoutDataNeedsNoFurtherRight() throws IOException {
+        grant("worker", "+blpop ~jobs");
+        for (int node = 0; node < NODES; node++) {
+            try (var user = logIn(node, "worker")) {
+                for (int i = 0; i < 3; i++)
+                    assertThat(user.ask("BLPOP jobs 0.02", 1)).isEqualTo("*-1");
+            }
+        }
+    }
+
+    @Test
     void aSubscriberOfAnotherNodeIsDisconnectedWhenItLosesItsChannel() throws IOException {
         grant("listener", "+subscribe &news");
         try (var user = logIn(2, "listener")) {

@@ -185,7 +185,10 @@ final class Runs {
             Reply known = outcomes.find(execution.transaction(), ticket);
             if (known != null) return known;
         }
-        if (request.blocked != null || ticket != null) rights.checkWoken(connection, request, execution);
+        // The end of a wait has a ticket, too, and is no command of the user.
+        if ((request.blocked != null || ticket != null) && !Waiting.isEnd(request.command)) {
+            rights.checkWoken(connection, request, execution);
+        }
         Reply reply = guarded.concerns(connection, request)
                 ? guarded.run(connection, request, execution, () -> runCommand(connection, request, execution))
                 : runCommand(connection, request, execution);

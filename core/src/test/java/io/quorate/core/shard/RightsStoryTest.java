@@ -95,6 +95,15 @@ class RightsStoryTest {
     }
 
     @Test
+    void theEndOfAWaitNeedsNoRight() {
+        grant("~list +blpop", 1, 2, 3);
+        assertThat(userAt(2, "BLPOP list 0.1", "BLPOP list 0.1").heard()).containsExactly("nil", "nil");
+        ClusterNode.Session client = userAt(2, "BLPOP list 3");
+        cluster.lead(2, 3).rest().rest();
+        assertThat(client.heard()).containsExactly("nil");
+    }
+
+    @Test
     void aRuleAboutATableHoldsAtEveryNode() {
         grant("%T~fast +@all", 1, 2, 3);
         assertThat(userAt(2, "SET fast:a 1", "SET slow:a 1", "SET fast 1").heard())

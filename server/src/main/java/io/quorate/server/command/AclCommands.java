@@ -24,7 +24,6 @@ import java.util.TreeSet;
 final class AclCommands {
     private static final String GROUP = "server";
     private static final String SINCE = "6.0.0";
-    private static final String[] FOR_ALL_NODES = {"request_policy:all_nodes", "response_policy:all_succeeded"};
 
     private static final String HELP = """
         CAT [<category>]
@@ -65,6 +64,7 @@ final class AclCommands {
         questions = new AclQuestions(host);
     }
 
+    /// `SETUSER` and `DELUSER` lack the tip of Redis to send them to all nodes: one node changes the whole cluster.
     Command command() {
         return Command.named("acl")
                 .arity(-2)
@@ -73,12 +73,10 @@ final class AclCommands {
                 .complexity("Depends on subcommand.")
                 .summary("A container for Access List Control commands.")
                 .subcommand(forOperators("setuser", -3, "Creates and modifies an ACL user and its rules.")
-                        .tips(FOR_ALL_NODES)
                         .complexity("O(N). Where N is the number of rules provided.")
                         .syntax("username [rule [rule ...]]")
                         .does(this::setUser))
                 .subcommand(forOperators("deluser", -3, "Deletes ACL users, and terminates their connections.")
-                        .tips(FOR_ALL_NODES)
                         .complexity("O(N). Where N is the number of configured users.")
                         .syntax("username [username ...]")
                         .does(this::deleteUsers))
@@ -101,7 +99,7 @@ final class AclCommands {
                         .syntax("[count | RESET]")
                         .does(questions::log))
                 .subcommand(forOperators("save", 2, "Saves the effective ACL rules in the configured ACL file.")
-                        .tips(FOR_ALL_NODES)
+                        .tips("request_policy:all_nodes", "response_policy:all_succeeded")
                         .complexity("O(N). Where N is the number of configured users.")
                         .does(changes::save))
                 .subcommand(forOperators("load", 2, "Reloads the rules from the configured ACL file.")

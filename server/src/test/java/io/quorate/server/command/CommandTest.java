@@ -30,23 +30,26 @@ class CommandTest {
     private static final Map<String, List<String>> DIFFERENT = Map.of(
             "cluster|shards", List.of("[stale]", "[loading, stale]"),
             "cluster|slots", List.of("[stale]", "[loading, stale]"),
+            "acl|deluser", List.of("[], []]", TO_ALL_NODES),
+            "acl|setuser", List.of("[], []]", TO_ALL_NODES),
             "client|setinfo", List.of("[], []]", TO_ALL_NODES),
             "client|setname", List.of("[], []]", TO_ALL_NODES),
             "config|resetstat", List.of("[], []]", TO_ALL_NODES),
             "config|rewrite", List.of("[], []]", TO_ALL_NODES));
 
     /// Differences of Redis 7.4 from Debian's 7.0.
-    private static final Map<String, String> NEWER = Map.of(
-            "sinterstore", "only writes its destination since then",
-            "latency|reset", "its replies are added since then",
-            "wait", "marked as blocking since 7.2",
-            "command|getkeys", "without arguments since 7.2",
-            "command|getkeysandflags", "without arguments since 7.2",
-            "msetnx", "no longer to be split by proxies since 7.2",
-            "randomkey", "a hint more since 7.2",
-            "scan", "a hint more since 7.2",
-            "zrank", "with a score since 7.2",
-            "zrevrank", "with a score since 7.2");
+    private static final Map<String, String> NEWER = Map.ofEntries(
+            Map.entry("sinterstore", "only writes its destination since then"),
+            Map.entry("latency|reset", "its replies are added since then"),
+            Map.entry("acl|save", "to be sent to all nodes since 7.2"),
+            Map.entry("wait", "marked as blocking since 7.2"),
+            Map.entry("command|getkeys", "without arguments since 7.2"),
+            Map.entry("command|getkeysandflags", "without arguments since 7.2"),
+            Map.entry("msetnx", "no longer to be split by proxies since 7.2"),
+            Map.entry("randomkey", "a hint more since 7.2"),
+            Map.entry("scan", "a hint more since 7.2"),
+            Map.entry("zrank", "with a score since 7.2"),
+            Map.entry("zrevrank", "with a score since 7.2"));
 
     /// Scripts may call these since 7.2, where they do not wait.
     private static final Set<String> SCRIPTED_SINCE =
