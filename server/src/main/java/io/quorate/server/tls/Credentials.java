@@ -14,7 +14,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
@@ -73,7 +72,7 @@ public final class Credentials {
     // ---- Connections ----
 
     /// An engine for a client's connection.
-    public SSLEngine serverEngine() {
+    private SSLEngine serverEngine() {
         Material material = material();
         return server(material, forClients(material));
     }
@@ -116,19 +115,17 @@ public final class Credentials {
 
     /// Netty's handler around an engine. The handshake has a time-out, and its long steps leave the event loop.
     public SslHandler handler(SSLEngine engine) {
-        var handler = new SslHandler(engine, thread);
+        return timed(new SslHandler(engine, thread));
+    }
+
+    /// The handler for a client's connection.
+    SslHandler clientHandler(SmallRecords.Scratch scratch) {
+        return timed(new SmallRecords(serverEngine(), thread, scratch));
+    }
+
+    private static SslHandler timed(SslHandler handler) {
         handler.setHandshakeTimeoutMillis(HANDSHAKE_TIME_MAX.toMillis());
         return handler;
-    }
-
-    /// A context that makes each engine from the files that are then in force.
-    public SSLContext context() {
-        return new CurrentContext(() -> material().context());
-    }
-
-    /// The current versions and ciphers, and whether clients must show a certificate.
-    public SSLParameters serverParameters() {
-        return forClients(material());
     }
 
     /// The cause of a failed handshake in one line, with the fault of this node's certificate if it has one.

@@ -43,6 +43,9 @@ final class Handshake extends ChannelDuplexHandler {
     private static final String USE_TLS =
             "-ERR this port speaks TLS only: connect with TLS, as redis-cli --tls does\r\n";
 
+    private static final String USE_HTTPS =
+            "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\nthis port speaks TLS only\n";
+
     private enum State {
         AWAITING_HELLO,
         RUNNING,
@@ -117,16 +120,16 @@ final class Handshake extends ChannelDuplexHandler {
         part = first;
         if (!mayBeHello(first)) {
             boolean isText = !TlsFailure.beginsHandshake(first);
+            boolean isHttp = first.toString(StandardCharsets.ISO_8859_1).contains(" HTTP/1.");
             fail(isText ? TlsFailure.PLAIN_TEXT : "no hello: the first record is not the hello of a client");
-            ctx.writeAndFlush(Unpooled.copiedBuffer(USE_TLS, StandardCharsets.US_ASCII));
+            ctx.writeAndFlush(Unpooled.copiedBuffer(isHttp ? USE_HTTPS : USE_TLS, StandardCharsets.US_ASCII));
             linger(ctx);
         } else if (first.readableBytes() > HEADER_BYTES
                 && first.readableBytes() >= HEADER_BYTES + first.getUnsignedShort(LENGTH_AT)) {
             first.retain();
             dropPart();
             state = State.RUNNING;
-            Credentials credentials = all.credentials();
-            ctx.pipeline().addLast(credentials.handler(credentials.serverEngine()), new Decrypted(this));
+            ctx.pipeline().addLast(all.newHandler(), new Decrypted(this));
             pass(ctx, first);
         } else {
             hold(first.capacity());

@@ -1,6 +1,7 @@
 package io.quorate.server.tls;
 
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -17,6 +18,7 @@ public final class Handshakes {
 
     private final Credentials credentials;
     private final HandshakeLog log = new HandshakeLog();
+    private final SmallRecords.Scratch scratch = new SmallRecords.Scratch();
     private final SequencedSet<Handshake> unfinished = new LinkedHashSet<>();
     /// The handshakes that hold some of that memory.
     private final SequencedSet<Handshake> holding = new LinkedHashSet<>();
@@ -60,6 +62,10 @@ public final class Handshakes {
 
     Credentials credentials() {
         return credentials;
+    }
+
+    SslHandler newHandler() {
+        return credentials.clientHandler(scratch);
     }
 
     HandshakeLog log() {

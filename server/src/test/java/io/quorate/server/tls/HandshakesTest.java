@@ -2,6 +2,7 @@ package io.quorate.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -9,6 +10,7 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,6 +59,17 @@ class HandshakesTest {
         assertThat(channel.isOpen()).isFalse();
         assertThat(handshakes.failedCount()).isOne();
         assertThat(channel.finishAndReleaseAll()).as("an error for the peer").isTrue();
+    }
+
+    @Test
+    void plainHttpIsAnsweredInHttp() {
+        EmbeddedChannel channel = connect();
+        channel.writeInbound(Unpooled.copiedBuffer("GET /healthz HTTP/1.1\r\n\r\n", StandardCharsets.US_ASCII));
+        ByteBuf answer = channel.readOutbound();
+        assertThat(answer.toString(StandardCharsets.US_ASCII))
+                .startsWith("HTTP/1.1 400 ")
+                .endsWith("TLS only\n");
+        answer.release();
     }
 
     @Test
