@@ -16,6 +16,7 @@ import io.quorate.core.script.ScriptCommands;
 import io.quorate.core.script.ScriptSpread;
 import io.quorate.core.script.Surroundings;
 import io.quorate.core.shard.LongScript;
+import io.quorate.core.shard.Rights;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardEnv;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,11 @@ public final class SimScripts implements Interpreter, Surroundings {
     @Override
     public boolean isWhole(int partition) {
         return shard().isWhole(partition);
+    }
+
+    @Override
+    public Rights rights() {
+        return shard().rights();
     }
 
     @Override
