@@ -1,5 +1,6 @@
 package io.quorate.server.tls;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
@@ -10,7 +11,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,11 +38,21 @@ public final class Credentials {
             1,
             THREAD_IDLE_SECONDS,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
+            new NewestFirst(),
             Thread.ofPlatform().name("tls-handshakes").daemon().factory());
 
     /// The alarms that were logged last. Their texts change once a day.
     private List<String> logged = List.of();
+
+    /// After a flood of hellos a new client would else wait for all of them, and run out of time.
+    private static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public boolean offer(Runnable task) {
+            return offerFirst(task);
+        }
+    }
 
     private Credentials(Optional<Material> first) {
         current = new AtomicReference<>(first);
@@ -118,9 +130,12 @@ public final class Credentials {
         return timed(new SslHandler(engine, thread));
     }
 
-    /// The handler for a client's connection.
-    SslHandler clientHandler(SmallRecords.Scratch scratch) {
-        return timed(new SmallRecords(serverEngine(), thread, scratch));
+    /// The handler for a client's connection. Nothing is signed for a client that has left.
+    SslHandler clientHandler(Channel channel, SmallRecords.Scratch scratch) {
+        Executor steps = step -> thread.execute(() -> {
+            if (channel.isOpen()) step.run();
+        });
+        return timed(new SmallRecords(serverEngine(), steps, scratch));
     }
 
     private static SslHandler timed(SslHandler handler) {

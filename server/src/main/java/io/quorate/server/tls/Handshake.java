@@ -129,7 +129,7 @@ final class Handshake extends ChannelDuplexHandler {
             first.retain();
             dropPart();
             state = State.RUNNING;
-            ctx.pipeline().addLast(all.newHandler(), new Decrypted(this));
+            ctx.pipeline().addLast(all.newHandler(channel), new Decrypted(this));
             pass(ctx, first);
         } else {
             hold(first.capacity());

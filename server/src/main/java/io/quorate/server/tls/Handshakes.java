@@ -64,8 +64,8 @@ public final class Handshakes {
         return credentials;
     }
 
-    SslHandler newHandler() {
-        return credentials.clientHandler(scratch);
+    SslHandler newHandler(Channel channel) {
+        return credentials.clientHandler(channel, scratch);
     }
 
     HandshakeLog log() {
