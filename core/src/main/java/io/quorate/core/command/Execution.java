@@ -31,6 +31,10 @@ public final class Execution {
     private PartObserver partObserver = PartObserver.NONE;
     private @Nullable List<Runnable> effects;
     private long randomState;
+    /// The run of which this one is a part; null if there is none.
+    private @Nullable Execution outer;
+
+    private @Nullable Object draft;
 
     /// @param arguments the name first
     /// @param seed of the random numbers: the same for every repetition
@@ -58,6 +62,7 @@ public final class Execution {
     /// @param partArguments the name first
     public Execution part(byte[][] partArguments) {
         var part = new Execution(partArguments, transaction, caller, random(), database, false);
+        part.outer = this;
         part.partition = partition;
         part.partObserver = partObserver;
         return part;
@@ -298,6 +303,18 @@ public final class Execution {
     public void effect(Runnable effect) {
         if (effects == null) effects = new ArrayList<>(1);
         effects.add(effect);
+    }
+
+    /// Notes the state that deferred effects will bring, for the later commands of the same run.
+    public void draft(Object state) {
+        if (outer == null) draft = state;
+        else outer.draft(state);
+    }
+
+    /// The state that a command of this run has [noted][#draft] last; null if there is none of that class.
+    public <T> @Nullable T drafted(Class<T> type) {
+        if (outer != null) return outer.drafted(type);
+        return type.isInstance(draft) ? type.cast(draft) : null;
     }
 
     /// Runs the deferred effects. The shard calls this once, for the run that counts.

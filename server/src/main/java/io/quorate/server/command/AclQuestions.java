@@ -34,24 +34,26 @@ final class AclQuestions {
         this.host = host;
     }
 
-    private Accounts accounts() {
-        return host.shard().rights().accounts();
+    private Accounts accounts(Execution execution) {
+        return UserChanges.seenBy(execution, host.shard().rights().accounts());
     }
 
     Reply user(Execution execution) {
-        return accounts()
+        return accounts(execution)
                 .find(Arguments.text(execution, 2))
                 .map(Account::details)
                 .orElse(Reply.NULL);
     }
 
-    Reply list() {
-        return Reply.bulks(accounts().all().stream().map(Account::describe).toList());
+    Reply list(Execution execution) {
+        return Reply.bulks(
+                accounts(execution).all().stream().map(Account::describe).toList());
     }
 
-    Reply names() {
-        return Reply.array(
-                accounts().all().stream().map(each -> Reply.bulk(each.name())).toList());
+    Reply names(Execution execution) {
+        return Reply.array(accounts(execution).all().stream()
+                .map(each -> Reply.bulk(each.name()))
+                .toList());
     }
 
     Reply whoAmI(Execution execution) {
@@ -89,7 +91,7 @@ final class AclQuestions {
     }
 
     Reply dryRun(Execution execution) {
-        Account account = accounts()
+        Account account = accounts(execution)
                 .find(Arguments.text(execution, 2))
                 .orElseThrow(() -> new Refusal("ERR User '" + Errors.quoted(execution.argument(2)) + "' not found"));
         CommandTable commands = host.shard().commands();

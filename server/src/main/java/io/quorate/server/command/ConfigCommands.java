@@ -141,6 +141,10 @@ final class ConfigCommands {
         boolean setsPassword = setsPassword(values);
         if (setsPassword && host.users().areShared()) return setSharedPassword(execution, result, values.keySet());
         Runnable useTls = readTls(result, values.keySet());
+        if (setsPassword) {
+            Accounts users = UserChanges.seenBy(execution, host.users().accounts());
+            execution.draft(users.with(users.defaultAccount().withOnlyPassword(UserFile.password(result))));
+        }
         execution.effect(() -> {
             useTls.run();
             Configuration before = host.configuration();

@@ -1,6 +1,5 @@
 package io.quorate.server.command;
 
-import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
@@ -15,8 +14,7 @@ import io.quorate.server.users.Users;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -46,13 +44,22 @@ final class UserChanges {
             execution.effect(() -> make(client, edit, reply, answer -> later.complete(answer)));
             return later;
         }
-        boolean removesSelf = users.tried(edit).find(client.user().name()).isEmpty();
+        Accounts before = seenBy(execution, users.accounts());
+        Accounts after = users.tried(_ -> edit.apply(before));
+        execution.draft(after);
+        String self = client.user().name();
+        boolean removesSelf = before.find(self).isPresent() && after.find(self).isEmpty();
         execution.effect(() -> make(client, edit, _ -> Reply.OK, answer -> {
-            // Only an earlier command of the same transaction can make the edit fail now.
+            // A guard: the same edit has just succeeded on the same users.
             if (answer instanceof Reply.Error error) NodeLog.warn("users.unchanged", "why", error.text());
         }));
-        Reply made = reply.apply(users.accounts());
+        Reply made = reply.apply(before);
         return removesSelf ? new Reply.Closing(made) : made;
+    }
+
+    /// The users with the changes of the earlier commands of a transaction, which take effect only at its end.
+    static Accounts seenBy(Execution execution, Accounts present) {
+        return Objects.requireNonNullElse(execution.drafted(Accounts.class), present);
     }
 
     private void make(
@@ -110,12 +117,7 @@ final class UserChanges {
     /// Reads the file; not on the shard's thread.
     private static UnaryOperator<Accounts> loading(Configuration configuration) {
         try {
-            List<Account> read = UserFile.read(configuration);
-            return present -> {
-                List<Account> all = new ArrayList<>(List.of(present.defaultAccount()));
-                all.addAll(read);
-                return Accounts.of(all);
-            };
+            return UserFile.loading(configuration);
         } catch (ConfigurationException wrong) {
             return _ -> {
                 throw new Refusal("ERR " + String.valueOf(wrong.getMessage()).replaceAll("\\s", " ")

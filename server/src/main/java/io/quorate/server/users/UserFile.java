@@ -28,28 +28,74 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /// Users as lines of an `aclfile` or of a settings file. Any thread may call; files are waited for.
 public final class UserFile {
+    /// The rule by which a line of `default` declines `requirepass`.
+    private static final String NO_PASSWORDS = "resetpass";
+
     private UserFile() {}
 
     /// The users that a configuration declares, in its `aclfile` or in its own lines. `requirepass` is the password of
-    /// a declared `default` that has none.
+    /// a declared `default` that has none, unless its line says `resetpass`.
     ///
     /// @return no `default` unless it is declared
     /// @throws ConfigurationException if the file cannot be read, or a line is wrong
     public static List<Account> read(Configuration configuration) {
-        String file = configuration.get(UserKeys.ACLFILE);
-        List<UserLine> lines = file.isEmpty() ? configuration.userLines() : UserLine.ofFile(file);
+        List<UserLine> lines = lines(configuration);
         byte[] password = password(configuration);
         return accounts(lines, AclKeys.hasAllChannels(configuration)).stream()
-                .map(account -> {
-                    boolean takesPassword = account.user().equals(User.DEFAULT)
-                            && account.passwordHashes().isEmpty()
-                            && password.length > 0;
-                    return takesPassword ? account.withOnlyPassword(password) : account;
-                })
+                .map(account -> takesPassword(account, lines, password) ? account.withOnlyPassword(password) : account)
                 .toList();
+    }
+
+    /// Reads the users as [#read] does, for `ACL LOAD`. A `default` that would take `requirepass` keeps its present
+    /// passwords, unless it is open: the value of that key may have been retired since the start.
+    ///
+    /// @return a pure function from the present users to the new ones
+    /// @throws ConfigurationException if the file cannot be read, or a line is wrong
+    public static UnaryOperator<Accounts> loading(Configuration configuration) {
+        List<UserLine> lines = lines(configuration);
+        byte[] password = password(configuration);
+        List<Account> read = accounts(lines, AclKeys.hasAllChannels(configuration));
+        return present -> {
+            Account former = present.defaultAccount();
+            List<Account> all = new ArrayList<>(List.of(former));
+            for (Account account : read) {
+                if (!takesPassword(account, lines, password)) all.add(account);
+                else if (former.needsNoPassword()) all.add(account.withOnlyPassword(password));
+                else all.add(withPasswordsOf(former, account));
+            }
+            return Accounts.of(all);
+        };
+    }
+
+    private static List<UserLine> lines(Configuration configuration) {
+        String file = configuration.get(UserKeys.ACLFILE);
+        return file.isEmpty() ? configuration.userLines() : UserLine.ofFile(file);
+    }
+
+    private static boolean takesPassword(Account account, List<UserLine> lines, byte[] password) {
+        if (password.length == 0 || !account.user().equals(User.DEFAULT)) return false;
+        if (!isLocked(account)) return account.needsNoPassword();
+        return lines.reversed().stream()
+                .filter(line -> line.words().getFirst().equals(account.name()))
+                .limit(1)
+                .flatMap(line -> line.words().stream())
+                .noneMatch(NO_PASSWORDS::equalsIgnoreCase);
+    }
+
+    /// True if no password lets the user in.
+    private static boolean isLocked(Account account) {
+        return account.passwordHashes().isEmpty() && !account.needsNoPassword();
+    }
+
+    private static Account withPasswordsOf(Account giver, Account account) {
+        List<byte[]> rules = new ArrayList<>();
+        rules.add(NO_PASSWORDS.getBytes(UTF_8));
+        for (String hash : giver.passwordHashes()) rules.add(("#" + hash).getBytes(UTF_8));
+        return account.apply(rules, false);
     }
 
     /// The users in the content of an `aclfile`.
@@ -119,6 +165,7 @@ public final class UserFile {
         List<String> words = new ArrayList<>();
         words.add(new String(account.name().getBytes(UTF_8), ISO_8859_1));
         words.addAll(List.of(StoredUsers.textOf(account).split(" ", -1)));
+        if (account.user().equals(User.DEFAULT) && isLocked(account)) words.add(2, NO_PASSWORDS);
         return words;
     }
 

@@ -12,6 +12,7 @@ import io.quorate.core.shard.ShardEnv;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.PeerKeys;
 import io.quorate.server.config.UserKeys;
 import io.quorate.server.log.NodeLog;
 import java.nio.file.Path;
@@ -81,7 +82,15 @@ public final class Users {
                     + " 'user default off', set requirepass, or start with --no-protected-mode)");
         }
         present = present.changedTo(own());
-        isKnown = !keepsOthersOut();
+        isKnown = !keepsOthersOut() && !reliesOnCluster();
+    }
+
+    /// True if the node joins with a secret, and has no password of its own to guard it until it has met its cluster.
+    private boolean reliesOnCluster() {
+        return !configuration.get(Keys.JOIN).isBlank()
+                && !configuration.get(PeerKeys.SECRET).isEmpty()
+                && !configuration.declaresUsers()
+                && UserFile.password(configuration).length == 0;
     }
 
     private Accounts read() {

@@ -7,6 +7,7 @@ import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,29 @@ class SingleUsersTest {
             assertThat(admin.ask("ACL SETUSER big ~" + "x".repeat(40_000))).isEqualTo("+OK");
             assertThat(admin.ask("ACL SETUSER big ~" + "y".repeat(40_000))).endsWith("(must be at most 65536)");
         }
+    }
+
+    @Test
+    void theChangesOfATransactionAreMadeInTurn() throws Exception {
+        try (var node = RunningNode.start(folder);
+                var admin = new Line(node.port())) {
+            assertThat(exec(admin, "ACL SETUSER u on >p >q", "ACL SETUSER u <p"))
+                    .isEqualTo("+OK,+OK");
+            assertThat(Line.ask(node.port(), "AUTH u p", "AUTH u q")).containsExactly(WRONG, "+OK");
+            assertThat(exec(admin, "ACL SETUSER u <q", "ACL SETUSER u <q off")).startsWith("+OK,-ERR ");
+            assertThat(exec(admin, "ACL SETUSER a", "ACL USERS", "ACL DELUSER a u", "ACL GETUSER a"))
+                    .isEqualTo("+OK,a,default,u,:2,$-1");
+            assertThat(admin.ask("ACL USERS")).isEqualTo("default");
+            assertThat(exec(admin, "CONFIG SET requirepass r", "ACL SETUSER default <r >s"))
+                    .isEqualTo("+OK,+OK");
+            assertThat(Line.ask(node.port(), "AUTH r", "AUTH s")).containsExactly(WRONG, "+OK");
+        }
+    }
+
+    private static String exec(Line line, String... requests) throws IOException {
+        line.ask("MULTI");
+        for (String request : requests) assertThat(line.ask(request)).isEqualTo("+QUEUED");
+        return line.ask("EXEC");
     }
 
     @Test

@@ -142,10 +142,54 @@ class UserFileTest {
 
     @Test
     void aNodeThatJoinsWithASecretNeedsNoPasswordOfItsOwnAndLetsNobodyInMeanwhile() throws IOException {
-        var users = new Users(
-                settings("host = \"0.0.0.0\"\njoin = a\ncluster-secret = s").checked());
+        for (String reach : List.of("host = \"0.0.0.0\"", "host = \"0.0.0.0\"\nprotected-mode = no", "")) {
+            assertThat(knownAtFirst("join = a\ncluster-secret = s\n" + reach))
+                    .as(reach)
+                    .isEmpty();
+        }
+        assertThat(knownAtFirst("join = a")).isPresent();
+        assertThat(knownAtFirst("cluster-secret = s")).isPresent();
+        assertThat(knownAtFirst("join = a\ncluster-secret = s\nrequirepass = p"))
+                .isPresent();
+        assertThat(knownAtFirst("join = a\ncluster-secret = s\nuser default off"))
+                .isPresent();
+    }
+
+    private Optional<Accounts> knownAtFirst(String text) throws IOException {
+        var users = new Users(settings(text).checked());
         users.begin(false);
-        assertThat(users.known()).isEmpty();
+        return users.known();
+    }
+
+    @Test
+    void aDefaultUserThatIsWrittenWithoutPasswordsDoesNotGetRequirepassBack() throws IOException {
+        Accounts locked = parse("user default on ~* +@all");
+        Path file = folder.resolve("users.acl");
+        UserFile.write(file, locked);
+        Configuration saved = Sources.set(settings("requirepass = old"), "aclfile=" + file);
+        assertThat(begun(saved)).isEqualTo(locked);
+        assertThat(UserFile.loading(saved).apply(parse("user default on >other")))
+                .isEqualTo(locked);
+
+        Configuration own = settings("requirepass = old\n");
+        own.rewrite(List.of(), Optional.of(UserFile.settings(locked, own)));
+        assertThat(begun(settings(Files.readString(folder.resolve("node.conf")))))
+                .isEqualTo(locked);
+        assertThat(begun(settings("requirepass = old\nuser default on resetpass nopass"))
+                        .isOpen())
+                .isFalse();
+    }
+
+    @Test
+    void aLoadKeepsThePresentPasswordsInPlaceOfRequirepassAndNeverOpensTheDefaultUser() throws IOException {
+        Path file = folder.resolve("users.acl");
+        for (String line : List.of("user default on +get", "user default on nopass +get")) {
+            Files.writeString(file, line);
+            var load = UserFile.loading(Sources.set(settings("requirepass = old"), "aclfile=" + file));
+            assertThat(load.apply(parse("user default on >a >b"))).isEqualTo(parse("user default on >a >b +get"));
+            assertThat(load.apply(parse("user default on"))).isEqualTo(parse("user default on +get"));
+            assertThat(load.apply(parse("user default off nopass"))).isEqualTo(parse("user default on >old +get"));
+        }
     }
 
     @Test
