@@ -72,7 +72,7 @@ final class Connector implements AutoCloseable {
         RedisURI.Builder uri = RedisURI.Builder.redis(parsed.host(), parsed.port())
                 .withSsl(settings.tls())
                 .withVerifyPeer(SslVerifyMode.FULL)
-                .withTimeout(isGiven(address) ? connectTimeout() : copyTimeout());
+                .withTimeout(greetingTimeout(address));
         String user = settings.user();
         String password = settings.password();
         if (password != null && user != null) uri.withAuthentication(user, password);
@@ -89,9 +89,12 @@ final class Connector implements AutoCloseable {
         }
     }
 
-    private Duration copyTimeout() {
+    private Duration greetingTimeout(String address) {
+        Duration plain = isGiven(address) ? connectTimeout() : COPY_TIMEOUT;
+        if (!settings.tls()) return plain;
         // The first handshake of a JVM loads many classes.
-        return settings.tls() ? COPY_TIMEOUT.multipliedBy(3) : COPY_TIMEOUT;
+        Duration longer = plain.multipliedBy(3);
+        return settings.timeout().compareTo(longer) < 0 ? settings.timeout() : longer;
     }
 
     private Duration connectTimeout() {
