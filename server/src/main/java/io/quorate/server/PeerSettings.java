@@ -45,8 +45,23 @@ final class PeerSettings {
                     "users do not protect the peer port: anybody who reaches it may connect as a node (set"
                             + " cluster-secret-file)");
         }
+        if (isPasswordGuessable(configuration)) {
+            NodeLog.warn(
+                    "peer.password",
+                    "why",
+                    "requirepass is also the nodes' secret, and the peer port does not delay guesses of it (set"
+                            + " cluster-secret-file or tls-peers=require)");
+        }
         config.tls().rehearse(own);
         return config;
+    }
+
+    /// True if other machines can try values of `requirepass` at the peer port.
+    static boolean isPasswordGuessable(Configuration configuration) {
+        return configuration.get(PeerKeys.SECRET).isEmpty()
+                && !configuration.get(Keys.REQUIREPASS).isEmpty()
+                && configuration.get(PeerKeys.TLS) != TlsPeers.REQUIRE
+                && !isLoopback(configuration.get(Keys.HOST));
     }
 
     private static PeerSecrets secrets(Configuration configuration) {

@@ -21,10 +21,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The settings of the peer port. No port is opened.
 class PeerSettingsTest {
-    private static PeerConfig of(String... settings) {
+    private static Configuration configuration(String... settings) {
         var configuration = Configuration.defaults();
         for (String setting : settings) configuration = Sources.set(configuration, setting);
+        return configuration;
+    }
+
+    private static PeerConfig of(String... settings) {
+        Configuration configuration = configuration(settings);
         return PeerSettings.of(configuration, new Endpoint("localhost", 1), Credentials.of(configuration));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "host=0.0.0.0 requirepass=p, true",
+        "host=0.0.0.0 requirepass=p tls-peers=accept, true",
+        "host=0.0.0.0 requirepass=p tls-peers=require, false",
+        "host=0.0.0.0 requirepass=p cluster-secret=s, false",
+        "host=127.0.0.1 requirepass=p, false",
+        "host=0.0.0.0, false"
+    })
+    void aPasswordThatOtherMachinesCanGuessIsNoticed(String settings, boolean isGuessable) {
+        assertThat(PeerSettings.isPasswordGuessable(configuration(settings.split(" ", -1))))
+                .isEqualTo(isGuessable);
     }
 
     @ParameterizedTest

@@ -52,8 +52,6 @@ final class AdminAccess {
     private record Login(String user, byte[] password) {}
 
     private static final String SCHEME = "basic ";
-    /// Longest wait of a login after failed ones. It is then refused unchecked.
-    private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     private final Guard guard;
     private final Supplier<Optional<Accounts>> accounts;
@@ -90,7 +88,7 @@ final class AdminAccess {
                 }
                 case Guard.Verdict.TooEarly(long nanos) -> {
                     waited += nanos;
-                    if (waited > WAIT_NANOS_MAX || !isConnected.getAsBoolean()) {
+                    if (waited > Guard.WAIT_NANOS_MAX || !isConnected.getAsBoolean()) {
                         audit(request, null, AbuseKeys.LOGIN_DELAY.name());
                         return refused(TOO_MANY_REQUESTS, "too many failed logins from this address: try again later");
                     }

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.acl.Accounts;
+import io.quorate.server.config.OpenFiles;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.net.Transport;
 import io.quorate.server.tls.Credentials;
@@ -56,7 +57,7 @@ public final class AdminServer implements AutoCloseable {
     public record FaultsAnswer(Optional<String> refusal) {}
 
     /// Open connections; a further one takes the place of an old one. Each may hold a request of some 80 KiB.
-    static final int CONNECTIONS_MAX = 128;
+    static final int CONNECTIONS_MAX = OpenFiles.ofThisProcess().strangersMax();
 
     private final Transport transport;
     private final EventLoopGroup group;
@@ -101,7 +102,7 @@ public final class AdminServer implements AutoCloseable {
     private void begin(Channel child, String key, boolean isTls) {
         if (isTls) {
             handshakes.begin(child, key, () -> welcome(child));
-            handshakes.limitTo(CONNECTIONS_MAX);
+            handshakes.limitTo(0);
         } else {
             handshakes.refuseTls(child, key);
             welcome(child);

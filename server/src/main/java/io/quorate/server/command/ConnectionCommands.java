@@ -13,6 +13,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.Secrets;
 import io.quorate.core.identity.User;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.resp.ReplyEncoder;
@@ -79,22 +80,29 @@ final class ConnectionCommands {
         return Command.named(name).group("connection").categories(Command.Category.CONNECTION);
     }
 
+    /// The error for a wrong option of `HELLO`. A word behind a login is not shown: it may be the rest of a password.
+    static String wrongOption(byte[] word, boolean followsLogin) {
+        return "ERR Syntax error in HELLO option '" + (followsLogin ? Secrets.HIDDEN : Errors.quoted(word)) + "'";
+    }
+
     private Reply hello(Execution execution) {
         ClientConnection client = ClientConnection.of(execution.caller());
         int protocol = execution.count() > 1 ? protocol(execution) : client.protocol();
         User proven = client.user();
+        boolean hasLogin = false;
         for (int i = 2; i < execution.count(); ) {
             int left = execution.count() - i;
             if (Arguments.is(execution, i, "AUTH") && left >= 3) {
                 String name = Arguments.text(execution, i + 1);
                 proven = logIn(execution, name, i + 2);
+                hasLogin = true;
                 i += 3;
             } else if (Arguments.is(execution, i, "SETNAME") && left >= 2) {
                 String name = ClientCommands.name(execution, i + 1);
                 execution.effect(() -> client.state().name(name));
                 i += 2;
             } else {
-                throw new Refusal("ERR Syntax error in HELLO option '" + Errors.quoted(execution.argument(i)) + "'");
+                throw new Refusal(wrongOption(execution.argument(i), hasLogin));
             }
         }
         if (proven.equals(User.ANONYMOUS)) {

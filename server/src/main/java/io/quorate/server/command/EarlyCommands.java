@@ -148,15 +148,17 @@ public final class EarlyCommands implements EarlyClient.Service {
     private Reply hello(EarlyClient client, byte[][] request) {
         String version = request.length > 1 ? text(request[1]) : Integer.toString(client.protocol());
         if (!version.equals("2") && !version.equals("3")) return Reply.error("NOPROTO unsupported protocol version");
+        boolean hasLogin = false;
         for (int i = 2; i < request.length; ) {
             if (word(request, i).equals("AUTH") && i + 2 < request.length) {
                 if (authenticate(client, text(request[i + 1]), request[i + 2]) instanceof Reply.Error error)
                     return error;
+                hasLogin = true;
                 i += 3;
             } else if (word(request, i).equals("SETNAME") && i + 1 < request.length) {
                 i += 2;
             } else {
-                return Reply.error("ERR Syntax error in HELLO option '" + Errors.quoted(request[i]) + "'");
+                return Reply.error(ConnectionCommands.wrongOption(request[i], hasLogin));
             }
         }
         if (!client.isAuthenticated()) return NOAUTH;

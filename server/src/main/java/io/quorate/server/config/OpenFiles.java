@@ -15,6 +15,9 @@ public record OpenFiles(long max) {
     /// A node does not start with a lower limit.
     private static final long LEAST = 256;
 
+    private static final int STRANGERS_LEAST = 4;
+    private static final int STRANGERS_MOST = 128;
+
     private static final OpenFiles OF_THIS_PROCESS = new OpenFiles(limit());
 
     /// The limit that the operating system sets for this process.
@@ -65,6 +68,12 @@ public record OpenFiles(long max) {
     /// Maximum number of files for replies that clients have not read.
     public int overflowMax() {
         return (int) Math.min(rest() / 8, Integer.MAX_VALUE);
+    }
+
+    /// Maximum number of strangers at each of four places that `maxclients` does not count: the admin port, its
+    /// handshakes, those of clients, and the peer port. Together they leave the data its files.
+    public int strangersMax() {
+        return Math.clamp(overflowMax() / 4, STRANGERS_LEAST, STRANGERS_MOST);
     }
 
     private long rest() {

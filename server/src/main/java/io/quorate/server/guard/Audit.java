@@ -67,7 +67,7 @@ public final class Audit implements AutoCloseable {
     }
 
     public void login(Origin origin, Via via, String user) {
-        if (writer != null) writer.add(line("login", origin, via, user), false);
+        if (writer != null && writer.takesLogin()) writer.add(line("login", origin, via, user), true);
     }
 
     /// @param user null if no user has the name that was given

@@ -19,12 +19,35 @@ final class AuditWriter implements AutoCloseable {
         void append(byte[] lines) throws IOException;
     }
 
-    /// Memory of waiting lines. Refusals get half of it, so that strangers cannot crowd out an operator's command.
+    /// The lines that one kind of event may still have. The number grows back with time.
+    private static final class Budget {
+        private final int max;
+        private double left;
+        private long nanos = System.nanoTime();
+
+        Budget(int max) {
+            this.max = max;
+            left = max;
+        }
+
+        boolean takeOne() {
+            long now = System.nanoTime();
+            left = Math.min(max, left + (now - nanos) * LINES_PER_NANO);
+            nanos = now;
+            if (left < 1) return false;
+            left--;
+            return true;
+        }
+    }
+
+    /// Memory of waiting lines. Refusals and logins get half of it, so that they cannot crowd out a command.
     static final int WAITING_BYTES_MAX = 4 << 20;
     /// Refusals cost their sender nothing. Without a bound, a flood would rotate all other lines away in seconds.
     static final int REFUSALS_AT_ONCE = 2_000;
+    /// Logins need no right, and so have a bound, too. All clients of a node may log in at once.
+    static final int LOGINS_AT_ONCE = 20_000;
 
-    private static final double REFUSALS_PER_NANO = 100 / 1e9;
+    private static final double LINES_PER_NANO = 100 / 1e9;
     /// Size of one write, but for its last line. Half of the smallest file.
     private static final int WRITE_BYTES = 32 * 1024;
     /// Time after which dropped lines are reported, if no other line is written.
@@ -35,9 +58,9 @@ final class AuditWriter implements AutoCloseable {
     private final Sink sink;
     private final Thread thread;
     private final Deque<byte[]> waiting = new ArrayDeque<>();
+    private final Budget refusals = new Budget(REFUSALS_AT_ONCE);
+    private final Budget logins = new Budget(LOGINS_AT_ONCE);
     private long waitingBytes;
-    private double refusalsLeft = REFUSALS_AT_ONCE;
-    private long refusalsNanos = System.nanoTime();
     private long writtenCount;
     private long droppedCount;
     /// The part of [#droppedCount] that the file tells of.
@@ -59,21 +82,25 @@ final class AuditWriter implements AutoCloseable {
 
     /// True if a refusal may have a line now. If not, the line counts as dropped.
     synchronized boolean takesRefusal() {
-        long now = System.nanoTime();
-        refusalsLeft = Math.min(REFUSALS_AT_ONCE, refusalsLeft + (now - refusalsNanos) * REFUSALS_PER_NANO);
-        refusalsNanos = now;
-        if (refusalsLeft < 1) {
-            droppedCount++;
-            return false;
-        }
-        refusalsLeft--;
-        return true;
+        return takes(refusals);
     }
 
-    void add(JsonLine line, boolean isRefusal) {
+    /// True if a successful login may have a line now. If not, the line counts as dropped.
+    synchronized boolean takesLogin() {
+        return takes(logins);
+    }
+
+    private boolean takes(Budget budget) {
+        if (budget.takeOne()) return true;
+        droppedCount++;
+        return false;
+    }
+
+    /// @param isCheap whether the line is of a kind that any client can cause
+    void add(JsonLine line, boolean isCheap) {
         byte[] bytes = line.bytes();
         synchronized (this) {
-            if (waitingBytes + bytes.length > (isRefusal ? WAITING_BYTES_MAX / 2 : WAITING_BYTES_MAX)) {
+            if (waitingBytes + bytes.length > (isCheap ? WAITING_BYTES_MAX / 2 : WAITING_BYTES_MAX)) {
                 droppedCount++;
                 return;
             }

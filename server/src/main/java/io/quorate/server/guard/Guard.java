@@ -26,6 +26,9 @@ public final class Guard {
         }
     }
 
+    /// Longest wait of one login after failed ones. It is then refused unchecked, so that logins do not pile up.
+    public static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
     private final LoginDelays delays = new LoginDelays();
     private final Audit audit;
     private volatile Configuration configuration;

@@ -16,6 +16,7 @@ import io.quorate.core.shard.Client;
 import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
 import io.quorate.server.config.Keys;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.stats.Traffic;
@@ -108,7 +109,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         clients.added(this);
         throttle.connected(state.origin().network());
         authenticate(state.user);
-        if (clients.keepsOut(ctx.channel().remoteAddress())) closeWith(DENIED);
+        if (clients.keepsOut(ctx.channel().remoteAddress())) {
+            clients.guard().audit().refused(state.origin(), Audit.Via.CLIENT, null, Keys.PROTECTED_MODE.name(), "");
+            closeWith(DENIED);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.server.net;
 
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.Connection;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.stats.Traffic;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,8 @@ final class HeldLogin {
 
     private byte @Nullable [][] held;
     private boolean isTimed;
+    /// Sum of the delays of the current login.
+    private long waitedNanos;
 
     HeldLogin(Clients clients, ClientConnection client, Connection connection) {
         this.clients = clients;
@@ -26,6 +29,7 @@ final class HeldLogin {
     ///
     /// @return whether it is kept
     boolean keeps(byte[][] request) {
+        waitedNanos = 0;
         if (!mustWait(request)) return false;
         held = request;
         if (isTimed) clients.traffic().limited(Traffic.Limited.LOGIN_DELAYED);
@@ -58,6 +62,9 @@ final class HeldLogin {
         if (connection.isBehind()) return true;
         long nanos = clients.guard().waitNanos(client.state().origin(), user);
         if (nanos > 0 && !isTimed) {
+            waitedNanos += nanos;
+            // The guard refuses such a login unchecked.
+            if (waitedNanos > Guard.WAIT_NANOS_MAX) return false;
             isTimed = true;
             clients.afterMillis(TimeUnit.NANOSECONDS.toMillis(nanos) + 1, () -> {
                 isTimed = false;

@@ -127,8 +127,9 @@ final class Intake {
     boolean resume() {
         boolean wasHeld = isHeld();
         if (wasHeld && !isStopped) {
-            byte[][] request = paused.isThere() ? paused.release() : login.release();
-            if (request != null && !login.keeps(request)) carryOut(request);
+            boolean wasLogin = !paused.isThere();
+            byte[][] request = wasLogin ? login.release() : paused.release();
+            if (request != null && (wasLogin || !login.keeps(request))) carryOut(request);
         }
         return wasHeld || !unread.isEmpty();
     }

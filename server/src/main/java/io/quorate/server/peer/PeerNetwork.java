@@ -5,6 +5,7 @@ import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Introduction;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.server.config.OpenFiles;
 import io.quorate.server.net.Transport;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -36,7 +37,7 @@ public final class PeerNetwork implements PeerSender {
 
     /// Maximum number of accepted connections whose other ends have not proven the password. One more ends the oldest
     /// of them: strangers can delay nodes by this, but not keep them out.
-    static final int UNPROVEN_MAX = 128;
+    static final int UNPROVEN_MAX = OpenFiles.ofThisProcess().strangersMax();
 
     private final EventLoop loop;
     private final Transport transport;

@@ -2,6 +2,7 @@ package io.quorate.server.tls;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import io.quorate.server.config.OpenFiles;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -11,7 +12,7 @@ import java.util.SequencedSet;
 /// only milliseconds.
 public final class Handshakes {
     /// Handshakes that may run while the node has no room for a client: such a client is told so over TLS.
-    private static final int SPARE = 32;
+    private static final int SPARE = Math.min(32, OpenFiles.ofThisProcess().strangersMax());
     /// Memory for first records that have arrived in part, and for handshakes that are larger than usual. A real hello
     /// has 2 KiB, and nearly always arrives whole.
     static final long PARTS_BYTES_MAX = 4 << 20;

@@ -21,6 +21,15 @@ class OpenFilesTest {
                 .isGreaterThanOrEqualTo(NEEDED);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {256, 300, 400, 1024, 4096, 65_536, Long.MAX_VALUE})
+    void strangersAtAllPortsLeaveRoomForTheData(long max) {
+        var files = new OpenFiles(max);
+        assertThat(files.strangersMax()).isBetween(4, 128);
+        assertThat(max - files.clientsMax() - files.storeMax() - 4L * files.strangersMax())
+                .isGreaterThanOrEqualTo(NEEDED);
+    }
+
     @Test
     void maxclientsIsLoweredToWhatThereIsRoomFor() {
         Configuration fitted = new OpenFiles(400).fit(Configuration.defaults());

@@ -142,6 +142,25 @@ class AbuseTest {
         assertThat(since(began)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
     }
 
+    /// A user with 100 failures has the longest wait at each address that has failed.
+    @Test
+    void aLoginThatWouldWaitLongIsRefusedUnchecked() throws IOException {
+        ok("CONFIG SET limits.login-delay 30s");
+        for (int from = 10; from < 130; from++) {
+            assertThat(connect(from).ask("AUTH app guess")).startsWith("-WRONGPASS");
+        }
+
+        assertThat(connect(129).ask("AUTH app right")).startsWith("-TRYAGAIN too many failed logins");
+        assertThat(operator.figure("failed_logins")).isEqualTo(120);
+        app();
+    }
+
+    @Test
+    void helloDoesNotQuoteAWordBehindAPassword() throws IOException {
+        assertThat(connect(1).ask("HELLO 2 AUTH app right rest"))
+                .isEqualTo("-ERR Syntax error in HELLO option '(redacted)'");
+    }
+
     @Test
     void neitherATransactionNorABlockedRequestAvoidsTheDelay() throws IOException {
         Wire client = app();
@@ -208,6 +227,7 @@ class AbuseTest {
 
     @Test
     void aThousandStrangersHoldLittleMemoryWhileOthersAreServed() throws IOException {
+        ok("CONFIG SET limits.login-timeout 0");
         List<String> kinds = List.of(
                 "",
                 "x".repeat(30_000),

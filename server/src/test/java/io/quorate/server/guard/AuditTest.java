@@ -126,6 +126,19 @@ class AuditTest {
     }
 
     @Test
+    void aFloodOfLoginsIsCountedAndLeavesRefusalsTheirLines() {
+        var writer = AuditWriter.start(this::keep);
+        int taken = 0;
+        int asked = 10 * AuditWriter.LOGINS_AT_ONCE;
+        for (int i = 0; i < asked; i++) if (writer.takesLogin()) taken++;
+        assertThat(writer.takesRefusal()).isTrue();
+        writer.close();
+
+        assertThat(taken).isBetween(AuditWriter.LOGINS_AT_ONCE, asked / 2);
+        assertThat(reportedAsDropped()).isEqualTo(asked - taken);
+    }
+
+    @Test
     void filesAreRotatedAndOnlyTheirOwnerReadsThem(@TempDir Path folder) throws IOException {
         Path path = folder.resolve("audit.log");
         var file = new AuditFile(path, 4, 2);

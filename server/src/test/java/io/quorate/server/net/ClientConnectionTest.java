@@ -32,6 +32,8 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A connection without a socket, and with a shard that stores nothing: checks its output, and that buffers are
 /// released.
@@ -78,6 +81,7 @@ class ClientConnectionTest {
     private final List<ByteBuf> buffers = new ArrayList<>();
     private final List<Reply.Later> unanswered = new ArrayList<>();
     private EmbeddedChannel channel = new EmbeddedChannel();
+    private Audit audit = Audit.OFF;
 
     @BeforeEach
     void connect() throws DamagedLogException {
@@ -96,7 +100,7 @@ class ClientConnectionTest {
         var users = new Users(configuration);
         users.begin(false);
         var clients = new Clients(
-                channel.eventLoop(), configuration, users, new Guard(configuration, Audit.OFF), new Traffic(), bugs);
+                channel.eventLoop(), configuration, users, new Guard(configuration, audit), new Traffic(), bugs);
         var disk = new NoDisk();
         Recovered recovered = Recovery.run(disk, 0, Rules.ALL);
         Aside noScripts = (_, _, _) -> {
@@ -150,6 +154,17 @@ class ClientConnectionTest {
         channel.runPendingTasks();
         assertThat(received()).startsWith("-DENIED ");
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aRefusalOfProtectedModeIsAudited(@TempDir Path folder) throws DamagedLogException, IOException {
+        Path file = folder.resolve("audit.log");
+        Configuration everywhere = Sources.set(Configuration.defaults(), "host=0.0.0.0");
+        audit = Audit.open(Sources.set(everywhere, "audit-log=" + file));
+        connect(everywhere, from("192.0.2.1"));
+        audit.close();
+
+        assertThat(Files.readString(file)).contains("\"refused\"", "192.0.2.1", "\"protected-mode\"");
     }
 
     /// A channel in memory that names an address as its other end.
