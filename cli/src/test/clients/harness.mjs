@@ -7,6 +7,9 @@
 //   in:  <number> GET|SET|INCR <key> [value]        out:  <number> is <reply> | <number> is-not | <number> failed <why>
 //
 // `LEADER <slot>` answers the port of the node that the library's own map of the cluster names.
+//
+// With the variables CLIENT_USER, CLIENT_PASSWORD, CLIENT_AUTHORITY, CLIENT_CERTIFICATE and CLIENT_KEY, ioredis and
+// redis-py speak TLS and log in.
 
 import { createInterface } from 'node:readline';
 

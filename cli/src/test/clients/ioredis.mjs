@@ -1,12 +1,19 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { Cluster, Redis } from 'ioredis';
 import { run } from './harness.mjs';
 import { checkCollections } from './ioredis-collections.mjs';
 
+function login({ CLIENT_USER, CLIENT_PASSWORD, CLIENT_AUTHORITY, CLIENT_CERTIFICATE, CLIENT_KEY }) {
+  if (!CLIENT_USER) return {};
+  const [ca, cert, key] = [CLIENT_AUTHORITY, CLIENT_CERTIFICATE, CLIENT_KEY].map((file) => readFileSync(file));
+  return { username: CLIENT_USER, password: CLIENT_PASSWORD, tls: { ca, cert, key } };
+}
+
 function connect({ isCluster, protocol, isAdvised, ports }) {
   // What was sent and not answered when a connection breaks fails, instead of being sent again. Then a client for
   // clusters does not look for new leaders either, unless it does so regularly.
-  const options = { protocol, ...(isAdvised && { autoResendUnfulfilledCommands: false }) };
+  const options = { protocol, ...login(process.env), ...(isAdvised && { autoResendUnfulfilledCommands: false }) };
   const client = isCluster
     ? new Cluster(
         ports.map((port) => ({ host: '127.0.0.1', port })),

@@ -13,14 +13,28 @@ from redis_py_collections import check_collections
 logging.disable()  # the client for clusters logs the stack of every retry
 
 
+def login():
+    if "CLIENT_USER" not in os.environ:
+        return {}
+    return dict(
+        username=os.environ["CLIENT_USER"],
+        password=os.environ["CLIENT_PASSWORD"],
+        ssl=True,
+        ssl_ca_certs=os.environ["CLIENT_AUTHORITY"],
+        ssl_certfile=os.environ["CLIENT_CERTIFICATE"],
+        ssl_keyfile=os.environ["CLIENT_KEY"],
+    )
+
+
 def connect(is_cluster, is_advised, ports):
+    options = dict(decode_responses=True, **login())
     if is_advised:
         # Before 4.4.0 it cannot connect to nodes that it asks for its map once it is made, so they are connected here.
-        nodes = [ClusterNode("127.0.0.1", port, redis_connection=redis.Redis(port=port)) for port in ports]
-        return RedisCluster(startup_nodes=nodes, dynamic_startup_nodes=False, decode_responses=True)
+        nodes = [ClusterNode("127.0.0.1", port, redis_connection=redis.Redis(port=port, **login())) for port in ports]
+        return RedisCluster(startup_nodes=nodes, dynamic_startup_nodes=False, **options)
     if is_cluster:
-        return RedisCluster(startup_nodes=[ClusterNode("127.0.0.1", port) for port in ports], decode_responses=True)
-    return redis.Redis(port=ports[0], decode_responses=True)
+        return RedisCluster(startup_nodes=[ClusterNode("127.0.0.1", port) for port in ports], **options)
+    return redis.Redis(port=ports[0], **options)
 
 
 def check(client, key, is_cluster):

@@ -102,6 +102,14 @@ public final class ClusterProcesses implements AutoCloseable {
         return start(local(count, folder), folder, BRIEF, List.of("--partition=one"), classPath);
     }
 
+    /// Starts a short-lived cluster on loopback without plain ports, and waits until it serves. [#port] and
+    /// [#directPort] speak TLS.
+    ///
+    /// @param options further options of `quorate start`, with `--tls-cert-file=...`
+    public static ClusterProcesses startWithTls(int count, Path folder, List<String> options) throws IOException {
+        return start(local(count, folder), folder, BRIEF, options, System.getProperty("java.class.path"));
+    }
+
     private static List<Site> local(int count, Path folder) {
         return IntStream.range(0, count)
                 .mapToObj(node -> Site.local(folder.resolve(name(node))))
@@ -202,16 +210,18 @@ public final class ClusterProcesses implements AutoCloseable {
     public void launch(int node) throws IOException {
         Site site = sites.get(node);
         Ports its = ports.get(node);
+        boolean hasTls = options.stream().anyMatch(option -> option.startsWith("--tls-cert-file="));
         List<String> words = new ArrayList<>(List.of(
                 "--name=" + name(node),
                 "--zone=z" + (node + 1),
                 "--join=" + joined(),
                 "--host=" + site.address(),
-                "--port=" + its.plain(),
-                "--direct-port=" + its.direct(),
+                (hasTls ? "--tls-port=" : "--port=") + its.plain(),
+                (hasTls ? "--tls-direct-port=" : "--direct-port=") + its.direct(),
                 "--peer-port=" + its.peer(),
                 "--admin-port=" + its.admin(),
                 "--data=" + site.data()));
+        if (hasTls) words.add("--port=-1");
         // Only this machine reaches a network namespace of our own.
         if (!site.before().isEmpty()) words.add("--no-protected-mode");
         words.addAll(options);

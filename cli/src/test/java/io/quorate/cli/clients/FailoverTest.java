@@ -60,7 +60,9 @@ class FailoverTest {
                 List<String> report = workload.awaitServed(killed);
                 System.out.println("Served again after kill -9 of " + ClusterProcesses.name(victim) + ":\n"
                         + String.join("\n", report));
-                workload.awaitMaps(nodes.port(witness));
+                try (var asked = new RespClient(nodes.port(witness))) {
+                    workload.awaitMaps(asked);
+                }
                 if (victim != first) nodes.launch(victim);
                 nodes.awaitReady(victim);
             }

@@ -3,6 +3,7 @@ package io.quorate.cli.clients;
 import io.quorate.cli.clients.LiveClient.Settings;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /// A client library with its settings.
 ///
@@ -38,7 +39,12 @@ record Library(String name, Maker maker, boolean isCluster, boolean isAdvised, b
 
     /// @param ports ports on 127.0.0.1; a client for a single server takes the first one
     LiveClient connect(List<Integer> ports) throws IOException {
-        return maker.make(new Settings(isCluster, isAdvised, ports));
+        return maker.make(new Settings(isCluster, isAdvised, ports, Optional.empty()));
+    }
+
+    /// As above, over TLS and as a user. Not for node-redis.
+    LiveClient connect(List<Integer> ports, Login login) throws IOException {
+        return maker.make(new Settings(isCluster, isAdvised, ports, Optional.of(login)));
     }
 
     @Override

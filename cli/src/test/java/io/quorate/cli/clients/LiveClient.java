@@ -1,6 +1,7 @@
 package io.quorate.cli.clients;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A client library that applications keep using while nodes die. Thread-safe.
@@ -11,7 +12,8 @@ interface LiveClient extends AutoCloseable {
     /// @param isAdvised whether it is set as docs/clients.md advises: requests that may have been
     ///     executed are never repeated, and a dead node is soon abandoned
     /// @param ports ports on 127.0.0.1; a client for a single server takes the first one
-    record Settings(boolean isCluster, boolean isAdvised, List<Integer> ports) {}
+    /// @param login empty for plain text and the default user
+    record Settings(boolean isCluster, boolean isAdvised, List<Integer> ports, Optional<Login> login) {}
 
     /// Sends a request like an application: `GET`, `SET` or `INCR` by the library's own method.
     ///

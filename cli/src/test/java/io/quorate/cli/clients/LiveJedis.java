@@ -2,9 +2,12 @@ package io.quorate.cli.clients;
 
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.UnifiedJedis;
 
 final class LiveJedis implements LiveClient {
@@ -17,10 +20,31 @@ final class LiveJedis implements LiveClient {
                             .map(port -> new HostAndPort("127.0.0.1", port))
                             .collect(Collectors.toSet()));
             if (settings.isAdvised()) builder.maxAttempts(1);
+            if (settings.login().isPresent())
+                builder.clientConfig(configuration(settings.login().get()));
             jedis = builder.build();
+        } else if (settings.login().isPresent()) {
+            jedis = RedisClient.builder()
+                    .hostAndPort("127.0.0.1", settings.ports().getFirst())
+                    .clientConfig(configuration(settings.login().get()))
+                    .build();
         } else {
             jedis = RedisClient.create("127.0.0.1", settings.ports().getFirst());
         }
+    }
+
+    private static JedisClientConfig configuration(Login login) {
+        char[] password = Login.STORE_PASSWORD.toCharArray();
+        return DefaultJedisClientConfig.builder()
+                .user(login.user())
+                .password(login.password())
+                // The first handshakes of a JVM are slow on a busy machine.
+                .timeoutMillis(30_000)
+                .sslOptions(SslOptions.builder()
+                        .truststore(login.store().toFile(), password)
+                        .keystore(login.store().toFile(), password)
+                        .build())
+                .build();
     }
 
     @Override

@@ -5,11 +5,13 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.SslOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -29,34 +31,42 @@ final class LiveLettuce implements LiveClient {
     LiveLettuce(Settings settings) {
         // A request for a dead node waits until its timeout, even if another node leads by then.
         var uris = settings.ports().stream()
-                .map(port -> RedisURI.builder()
-                        .withHost("127.0.0.1")
-                        .withPort(port)
-                        .withTimeout(Duration.ofSeconds(5))
-                        .build())
+                .map(port -> uri(port, settings.login()))
                 .toList();
+        SslOptions tls = settings.login().map(LiveLettuce::tls).orElseGet(SslOptions::create);
         if (settings.isCluster()) {
             var cluster = RedisClusterClient.create(uris);
+            var options = ClusterClientOptions.builder().sslOptions(tls);
             if (settings.isAdvised()) {
                 var refresh = ClusterTopologyRefreshOptions.builder()
                         .adaptiveRefreshTriggersTimeout(Duration.ofMillis(500))
                         .build();
-                var options = ClusterClientOptions.builder().topologyRefreshOptions(refresh);
-                cluster.setOptions(options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-                        .build());
+                options.topologyRefreshOptions(refresh).disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
             }
+            cluster.setOptions(options.build());
             client = cluster;
             commands = cluster.connect().sync();
         } else {
             var single = RedisClient.create(uris.getFirst());
-            if (settings.isAdvised()) {
-                single.setOptions(ClientOptions.builder()
-                        .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-                        .build());
-            }
+            var options = ClientOptions.builder().sslOptions(tls);
+            if (settings.isAdvised()) options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
+            single.setOptions(options.build());
             client = single;
             commands = single.connect().sync();
         }
+    }
+
+    private static RedisURI uri(int port, Optional<Login> login) {
+        var uri = RedisURI.builder().withHost("127.0.0.1").withPort(port).withTimeout(Duration.ofSeconds(5));
+        login.ifPresent(its -> uri.withSsl(true).withAuthentication(its.user(), its.password()));
+        return uri.build();
+    }
+
+    private static SslOptions tls(Login login) {
+        return SslOptions.builder()
+                .trustManager(login.authority().toFile())
+                .keyManager(login.certificate().toFile(), login.key().toFile(), null)
+                .build();
     }
 
     @Override

@@ -49,7 +49,8 @@ final class LiveScript implements LiveClient {
                 settings.isAdvised() ? "advised" : "default"));
         for (int port : settings.ports()) arguments.add(Integer.toString(port));
         name = script;
-        process = Scripts.start(script, arguments);
+        process = Scripts.start(
+                script, arguments, settings.login().map(Login::environment).orElse(Map.of()));
         in = process.outputWriter();
         Thread.ofPlatform().daemon().name(script).start(() -> read(process.inputReader()));
         Thread.ofPlatform().daemon().name(script + " errors").start(() -> readErrors(process.errorReader()));

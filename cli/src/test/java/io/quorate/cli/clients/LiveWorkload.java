@@ -1,6 +1,7 @@
 package io.quorate.cli.clients;
 
 import io.quorate.core.partition.HashSlot;
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -220,11 +221,11 @@ final class LiveWorkload implements AutoCloseable {
 
     /// Waits until the libraries' own maps have the leaders that a node reports.
     ///
-    /// @param port port of that node
-    void awaitMaps(int port) throws IOException {
+    /// @param witness a connection to that node
+    void awaitMaps(RespClient witness) throws IOException {
         long deadline = System.nanoTime() + WITHIN_NANOS;
         while (true) {
-            SlotMap map = SlotMap.of(port);
+            SlotMap map = SlotMap.of(witness);
             List<String> behind = applications.stream()
                     .filter(each -> each.isCluster && !each.knows(map))
                     .map(each -> each.name)

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -26,8 +27,9 @@ final class Scripts {
     /// Starts a script. The caller reads its standard output and standard error.
     ///
     /// @param name file name; its extension decides how it is run
-    static Process start(String name, List<String> arguments) throws IOException {
-        return start(Packages.installed(FOLDER), words(name, arguments), false);
+    /// @param variables added to its environment
+    static Process start(String name, List<String> arguments, Map<String, String> variables) throws IOException {
+        return start(Packages.installed(FOLDER), words(name, arguments), false, variables);
     }
 
     /// Runs a script and returns its output.
@@ -67,11 +69,15 @@ final class Scripts {
     ///
     /// @param isMerged whether its standard error goes to its standard output
     static Process start(Path folder, List<String> words, boolean isMerged) throws IOException {
+        return start(folder, words, isMerged, Map.of());
+    }
+
+    private static Process start(Path folder, List<String> words, boolean isMerged, Map<String, String> variables)
+            throws IOException {
         try {
-            return new ProcessBuilder(words)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(isMerged)
-                    .start();
+            var builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(isMerged);
+            builder.environment().putAll(variables);
+            return builder.start();
         } catch (IOException missing) {
             throw new IOException(words.getFirst() + " does not start; .ci/run installs what tests need", missing);
         }

@@ -14,16 +14,20 @@ import java.util.List;
 record SlotMap(List<Integer> leaders) {
     /// @param port port of the node that is asked
     static SlotMap of(int port) throws IOException {
+        try (var client = new RespClient(port)) {
+            return of(client);
+        }
+    }
+
+    static SlotMap of(RespClient client) throws IOException {
         Integer[] leaders = new Integer[HashSlot.COUNT];
         Arrays.fill(leaders, 0);
-        try (var client = new RespClient(port)) {
-            if (!(client.ask("CLUSTER", "SLOTS") instanceof List<?> runs)) throw new IOException("no map");
-            for (Object each : runs) {
-                List<?> run = (List<?>) each;
-                List<?> leader = (List<?>) run.get(2);
-                int last = number(run.get(1));
-                for (int slot = number(run.get(0)); slot <= last; slot++) leaders[slot] = number(leader.get(1));
-            }
+        if (!(client.ask("CLUSTER", "SLOTS") instanceof List<?> runs)) throw new IOException("no map");
+        for (Object each : runs) {
+            List<?> run = (List<?>) each;
+            List<?> leader = (List<?>) run.get(2);
+            int last = number(run.get(1));
+            for (int slot = number(run.get(0)); slot <= last; slot++) leaders[slot] = number(leader.get(1));
         }
         return new SlotMap(List.of(leaders));
     }
