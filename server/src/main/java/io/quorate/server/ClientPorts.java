@@ -56,6 +56,14 @@ final class ClientPorts {
     void openDirect() throws StartException {
         open(Keys.DIRECT_PORT, numbers.direct(), Connection.Kind.DIRECT);
         open(TlsKeys.DIRECT_PORT, numbers.tlsDirect(), Connection.Kind.DIRECT);
+        if (numbers.plain() == Ports.NONE && numbers.direct() != Ports.NONE) {
+            NodeLog.warn(
+                    "port.plain",
+                    "port",
+                    numbers.direct(),
+                    "why",
+                    "direct-port is set, and serves without TLS although port=-1; direct-port=-1 switches it off");
+        }
     }
 
     /// @return the port's number, also if any free port was asked for

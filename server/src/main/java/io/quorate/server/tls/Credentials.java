@@ -33,13 +33,10 @@ public final class Credentials {
     private final AtomicReference<Optional<Material>> current;
     /// Signs and checks signatures, which takes milliseconds, so that an event loop serves others meanwhile. A
     /// connection has one task at a time in the queue.
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
-            THREAD_IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new NewestFirst(),
-            Thread.ofPlatform().name("tls-handshakes").daemon().factory());
+    private final Executor clientThread = thread("tls-handshakes");
+
+    /// The same for other nodes, so that a flood of clients does not cut this node off.
+    private final Executor peerThread = thread("tls-peer-handshakes");
 
     /// The alarms that were logged last. Their texts change once a day.
     private List<String> logged = List.of();
@@ -56,7 +53,19 @@ public final class Credentials {
 
     private Credentials(Optional<Material> first) {
         current = new AtomicReference<>(first);
+    }
+
+    /// A thread that exists only while it has work.
+    private static Executor thread(String name) {
+        var thread = new ThreadPoolExecutor(
+                1,
+                1,
+                THREAD_IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new NewestFirst(),
+                Thread.ofPlatform().name(name).daemon().factory());
         thread.allowCoreThreadTimeOut(true);
+        return thread;
     }
 
     /// Reads the files that a configuration names, if it names any. A certificate that is out of date raises an alarm.
@@ -125,14 +134,14 @@ public final class Credentials {
         return parameters;
     }
 
-    /// Netty's handler around an engine. The handshake has a time-out, and its long steps leave the event loop.
+    /// The handler for a connection between nodes. The handshake has a time-out, and its long steps leave the loop.
     public SslHandler handler(SSLEngine engine) {
-        return timed(new SslHandler(engine, thread));
+        return timed(new SslHandler(engine, peerThread));
     }
 
     /// The handler for a client's connection. Nothing is signed for a client that has left.
     SslHandler clientHandler(Channel channel, SmallRecords.Scratch scratch) {
-        Executor steps = step -> thread.execute(() -> {
+        Executor steps = step -> clientThread.execute(() -> {
             if (channel.isOpen()) step.run();
         });
         return timed(new SmallRecords(serverEngine(), steps, scratch));
