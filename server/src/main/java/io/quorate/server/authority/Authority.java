@@ -146,7 +146,8 @@ public final class Authority {
                 return (X509Certificate)
                         CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
             } catch (GeneralSecurityException failure) {
-                throw new IllegalArgumentException("the certificate cannot be signed: " + failure.getMessage(), failure);
+                throw new IllegalArgumentException(
+                        "the certificate cannot be signed: " + failure.getMessage(), failure);
             }
         }
     }

@@ -21,7 +21,8 @@ public record Subject(String name, Purpose purpose, List<String> hosts) {
     private static final int NAME_CHARS_MAX = 64;
     private static final int HOST_CHARS_MAX = 253;
     /// The last label has a letter, so that a mistyped IP address is refused.
-    private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?([\\p{Alnum}-]{1,63}\\.)*(?=.*\\p{Alpha})[\\p{Alnum}-]{1,63}");
+    private static final Pattern HOST_NAME =
+            Pattern.compile("(\\*\\.)?([\\p{Alnum}-]{1,63}\\.)*(?=.*\\p{Alpha})[\\p{Alnum}-]{1,63}");
     /// The JDK also reads `7` and `10.1` as addresses.
     private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}|.*:.*");
 
