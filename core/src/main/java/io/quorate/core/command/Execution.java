@@ -311,10 +311,9 @@ public final class Execution {
         else outer.draft(state);
     }
 
-    /// The state that a command of this run has [noted][#draft] last; null if there is none of that class.
-    public <T> @Nullable T drafted(Class<T> type) {
-        if (outer != null) return outer.drafted(type);
-        return type.isInstance(draft) ? type.cast(draft) : null;
+    /// The state that a command of this run has [noted][#draft] last; null if there is none.
+    public @Nullable Object drafted() {
+        return outer == null ? draft : outer.drafted();
     }
 
     /// Runs the deferred effects. The shard calls this once, for the run that counts.

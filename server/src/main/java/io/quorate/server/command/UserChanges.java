@@ -14,7 +14,6 @@ import io.quorate.server.users.Users;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -59,7 +58,7 @@ final class UserChanges {
 
     /// The users with the changes of the earlier commands of a transaction, which take effect only at its end.
     static Accounts seenBy(Execution execution, Accounts present) {
-        return Objects.requireNonNullElse(execution.drafted(Accounts.class), present);
+        return execution.drafted() instanceof Accounts drafted ? drafted : present;
     }
 
     private void make(
