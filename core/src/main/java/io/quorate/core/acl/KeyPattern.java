@@ -2,7 +2,7 @@ package io.quorate.core.acl;
 
 import io.quorate.core.command.Glob;
 import io.quorate.core.table.TableName;
-import java.io.ByteArrayOutputStream;
+import io.quorate.core.wire.ByteSink;
 import java.util.Arrays;
 
 /// One rule about keys: a pattern of keys, or of the names of tables, and the access that it gives.
@@ -29,7 +29,7 @@ final class KeyPattern {
         this.access = access;
         this.bytes = bytes;
         glob = new Glob(bytes);
-        var literal = new ByteArrayOutputStream();
+        var literal = new ByteSink(bytes.length + 1);
         int end = copyBeginning(bytes, literal);
         beginning = literal.toByteArray();
         isPrefix = end == bytes.length - 1 && bytes[end] == '*';
@@ -52,17 +52,17 @@ final class KeyPattern {
 
     /// The bytes with which every match of a pattern begins.
     static byte[] beginningOf(byte[] pattern) {
-        var literal = new ByteArrayOutputStream();
+        var literal = new ByteSink(pattern.length + 1);
         copyBeginning(pattern, literal);
         return literal.toByteArray();
     }
 
     /// @return index of the first wildcard; the pattern's length if there is none
-    private static int copyBeginning(byte[] pattern, ByteArrayOutputStream literal) {
+    private static int copyBeginning(byte[] pattern, ByteSink literal) {
         int at = 0;
         while (at < pattern.length && pattern[at] != '*' && pattern[at] != '?' && pattern[at] != '[') {
             if (pattern[at] == '\\' && at + 1 < pattern.length) at++;
-            literal.write(pattern[at++]);
+            literal.putByte(pattern[at++]);
         }
         return at;
     }
