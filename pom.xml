@@ -318,9 +318,7 @@
         <version>3.16.0</version>
         <configuration>
           <!-- javac runs inside Maven's JVM: a separate javac for the sources and the tests of each module
-               takes twice the time. .mvn/jvm.config gives Error Prone access to the compiler's internals. It
-               also restricts Maven's JVM to the quick compiler (TieredStopAtLevel=1), because Maven never runs
-               long enough for the other to pay off. -->
+               takes twice the time. .mvn/jvm.config gives Error Prone access to the compiler's internals. -->
           <fork>false</fork>
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
