@@ -42,11 +42,15 @@ public final class Credentials {
     private List<String> logged = List.of();
 
     /// After a flood of hellos a new client would else wait for all of them, and run out of time.
-    private static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
+    static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
+        /// Most tasks that wait. Above it the oldest is dropped, and its connection ends by its time-out.
+        static final int TASKS_MAX = 10_000;
+
         private static final long serialVersionUID = 1;
 
         @Override
         public boolean offer(Runnable task) {
+            if (size() >= TASKS_MAX) pollLast();
             return offerFirst(task);
         }
     }
