@@ -85,7 +85,7 @@ public final class Account {
         return new AccountDraft(named(name, false), false, true).apply(rules);
     }
 
-    /// This account after some rules, in their order.
+    /// A copy with the rules applied in their order.
     ///
     /// @param rules as the arguments of `ACL SETUSER`; a selector may be one of them or several
     /// @param hasAllChannels as `acl-pubsub-default` says
@@ -94,7 +94,7 @@ public final class Account {
         return new AccountDraft(this, hasAllChannels, false).apply(rules);
     }
 
-    /// This account with one password in place of all others, as `requirepass` asks.
+    /// A copy with one password in place of all others, as `requirepass` asks.
     ///
     /// @param password empty for `nopass`
     public Account withOnlyPassword(byte[] password) {
@@ -228,7 +228,7 @@ public final class Account {
     }
 
     /// Rules that lead from a new user to exactly this one, also if they are joined by spaces and split there again.
-    /// They differ from those of [#describe] only where Redis cannot read its own line.
+    /// The rules differ from those of [#describe] only where Redis cannot read its own line.
     public List<byte[]> rules() {
         return bytesOf(words(true));
     }

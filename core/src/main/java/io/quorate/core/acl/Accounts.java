@@ -41,14 +41,14 @@ public final class Accounts {
         return Objects.requireNonNull(byName.get(User.DEFAULT.name()));
     }
 
-    /// These accounts and one more, which replaces that of the same name.
+    /// A copy with one more account, which replaces that of the same name.
     public Accounts with(Account account) {
         SortedMap<String, Account> next = new TreeMap<>(byName);
         next.put(account.name(), account);
         return new Accounts(next);
     }
 
-    /// These accounts but one.
+    /// A copy without the named account.
     ///
     /// @throws IllegalArgumentException for `default`
     public Accounts without(String name) {
