@@ -1,11 +1,10 @@
 package io.quorate.server;
 
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster inside this process, for tests of applications: real nodes on free loopback ports, with all their
@@ -75,7 +74,9 @@ public final class QuorateCluster implements AutoCloseable {
     public static QuorateCluster start(int count, Path folder, IntFunction<List<String>> settings)
             throws StartException {
         if (count < 1) throw new IllegalArgumentException("count: " + count + " (must be at least 1)");
-        var cluster = new QuorateCluster(folder, freePorts(count), settings);
+        List<Ports> ports =
+                Stream.generate(QuorateCluster::freePorts).limit(count).toList();
+        var cluster = new QuorateCluster(folder, ports, settings);
         try {
             for (int node = 0; node < count; node++) cluster.open(node);
             for (int node = 0; node < count; node++) cluster.awaitReady(node);
@@ -114,7 +115,7 @@ public final class QuorateCluster implements AutoCloseable {
     /// @return the new node's number; its name is `n` and that number plus one
     /// @throws StartException if it cannot
     public int join() throws StartException {
-        ports.addAll(freePorts(1));
+        ports.add(freePorts());
         nodes.add(null);
         start(ports.size() - 1);
         return ports.size() - 1;
@@ -198,29 +199,9 @@ public final class QuorateCluster implements AutoCloseable {
         }
     }
 
-    /// Ports that are free now, all different.
-    private static List<Ports> freePorts(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
+    private static Ports freePorts() {
         try {
-            for (int i = 0; i < 3 * count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return IntStream.range(0, count)
-                    .mapToObj(node -> new Ports(
-                            sockets.get(3 * node).getLocalPort(),
-                            sockets.get(3 * node + 1).getLocalPort(),
-                            sockets.get(3 * node + 2).getLocalPort()))
-                    .toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException("no free port", failure);
-        } finally {
-            for (ServerSocket socket : sockets) close(socket);
-        }
-    }
-
-    private static void close(ServerSocket socket) {
-        try {
-            socket.close();
+            return new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

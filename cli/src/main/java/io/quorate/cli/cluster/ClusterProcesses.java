@@ -1,10 +1,9 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.status.AdminPort;
+import io.quorate.server.config.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -342,18 +341,10 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     private static List<Ports> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < 4 * count; i++) sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            return IntStream.range(0, count)
-                    .mapToObj(node -> new Ports(
-                            sockets.get(4 * node).getLocalPort(),
-                            sockets.get(4 * node + 1).getLocalPort(),
-                            sockets.get(4 * node + 2).getLocalPort(),
-                            sockets.get(4 * node + 3).getLocalPort()))
-                    .toList();
-        } finally {
-            for (ServerSocket socket : sockets) socket.close();
+        List<Ports> free = new ArrayList<>();
+        for (int node = 0; node < count; node++) {
+            free.add(new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next()));
         }
+        return List.copyOf(free);
     }
 }
