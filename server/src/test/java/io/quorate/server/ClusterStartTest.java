@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,15 +20,13 @@ class ClusterStartTest {
     @TempDir
     private Path folder;
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     private Node start(String... assignments) throws IOException, StartException {
         List<String> all = new ArrayList<>(List.of(
-                "data=" + folder, "port=0", "admin-port=-1", "peer-port=" + freePort(), "direct-port=" + freePort()));
+                "data=" + folder,
+                "port=0",
+                "admin-port=-1",
+                "peer-port=" + FreePorts.next(),
+                "direct-port=" + FreePorts.next()));
         all.addAll(List.of(assignments));
         Configuration configuration = Configuration.defaults();
         for (String assignment : all) configuration = Sources.set(configuration, assignment);
@@ -85,8 +84,8 @@ class ClusterStartTest {
         RunningNode.talk(alone.port(), "SET k v\r\nQUIT\r\n");
         alone.stop();
         assertThat(alone.awaitEnd()).isZero();
-        int own = freePort();
-        Node waiting = start("join=127.0.0.1:" + own + ",127.0.0.1:" + freePort(), "peer-port=" + own, "name=n1");
+        int own = FreePorts.next();
+        Node waiting = start("join=127.0.0.1:" + own + ",127.0.0.1:" + FreePorts.next(), "peer-port=" + own, "name=n1");
         while (!waiting.whyNotReady().orElseThrow().contains("waits for")) {}
         waiting.stop();
         assertThat(waiting.awaitEnd()).isZero();
@@ -99,8 +98,8 @@ class ClusterStartTest {
 
     @Test
     void aNodeThatWaitsForOthersSaysForWhomAndStopsWhenToldTo() throws Exception {
-        int own = freePort();
-        int other = freePort();
+        int own = FreePorts.next();
+        int other = FreePorts.next();
         Node node = start("join=127.0.0.1:" + own + ",127.0.0.1:" + other, "peer-port=" + own, "name=n1");
         String waits = "waits for [127.0.0.1:" + other + "]";
         while (!node.whyNotReady().orElseThrow().contains(waits)) {}
@@ -110,9 +109,9 @@ class ClusterStartTest {
 
     @Test
     void aFounderThatWaitsForOthersHoldsItsOwnUsersToTheirRights() throws Exception {
-        int own = freePort();
+        int own = FreePorts.next();
         Node node = start(
-                "join=127.0.0.1:" + own + ",127.0.0.1:" + freePort(),
+                "join=127.0.0.1:" + own + ",127.0.0.1:" + FreePorts.next(),
                 "peer-port=" + own,
                 "name=n1",
                 "user=default off",
@@ -127,9 +126,9 @@ class ClusterStartTest {
 
     @Test
     void aNodeThatWaitsForOthersAnswersWhatNeedsNoData() throws Exception {
-        int own = freePort();
+        int own = FreePorts.next();
         Node node = start(
-                "join=127.0.0.1:" + own + ",127.0.0.1:" + freePort(),
+                "join=127.0.0.1:" + own + ",127.0.0.1:" + FreePorts.next(),
                 "peer-port=" + own,
                 "name=n1",
                 "requirepass=00123");

@@ -59,6 +59,13 @@ final class LineClient implements AutoCloseable {
         return read(count);
     }
 
+    /// The first line of the reply. The request is repeated while a cluster cannot carry it out for the moment.
+    String served(String request) throws IOException {
+        String reply = ask(request, 1);
+        while (reply.matches("-(TRYAGAIN|CLUSTERDOWN|NOQUORUM) .*")) reply = ask(request, 1);
+        return reply;
+    }
+
     /// Asks until the reply is as expected: the nodes learn of each other's subscribers a moment later.
     void askUntil(String request, int count, String expected) throws IOException {
         while (!ask(request, count).equals(expected)) Thread.onSpinWait();

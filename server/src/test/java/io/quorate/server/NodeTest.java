@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.server.config.FreePorts;
 import io.quorate.storage.Restore;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -110,7 +110,7 @@ class NodeTest {
 
     @Test
     void operatorsReadFiguresAndHealth() throws Exception {
-        int port = freePort();
+        int port = FreePorts.next();
         RunningNode node = start("admin-port=" + port);
         node.talk("SET k v\r\nGET k\r\nNOSUCH\r\nINCR k\r\nQUIT\r\n");
         String metrics = get(port, "/metrics", 200);
@@ -133,14 +133,12 @@ class NodeTest {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                     .build();
             var response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            // The port waits only 2 s for the shard's thread.
+            while (response.body().startsWith("the shard has not answered")) {
+                response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            }
             assertThat(response.statusCode()).isEqualTo(status);
             return response.body();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -21,7 +21,7 @@ class QuorateClusterTest {
         while (true) {
             for (int node : nodes) {
                 String reply = RunningNode.talk(cluster.port(node), request + "\r\nQUIT\r\n");
-                if (!reply.startsWith("-TRYAGAIN") && !reply.startsWith("-CLUSTERDOWN")) {
+                if (!reply.matches("(?s)-(TRYAGAIN|CLUSTERDOWN|NOQUORUM) .*")) {
                     return reply.substring(0, reply.length() - "+OK\r\n".length());
                 }
             }

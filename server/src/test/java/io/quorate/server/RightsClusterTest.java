@@ -21,6 +21,7 @@ class RightsClusterTest {
         cluster = QuorateCluster.start(NODES, folder);
         try (var admin = new LineClient(cluster.port(0))) {
             admin.askUntil("ACL SETUSER admin on nopass ~* &* +@all", 1, "+OK");
+            assertThat(admin.ask("AUTH admin any", 1)).isEqualTo("+OK");
             assertThat(admin.ask("TABLE CREATE ledger", 1)).isEqualTo("+OK");
             assertThat(admin.ask("TABLE CREATE carts replication=quorum", 1)).isEqualTo("+OK");
             // Nothing that nodes do for each other may depend on the rights of `default`.
@@ -52,8 +53,8 @@ class RightsClusterTest {
         String script = "EVAL \"return redis.call('incr', ARGV[1])\" 1 {s}mine ";
         for (int node = 0; node < NODES; node++) {
             try (var user = logIn(node, "scripts")) {
-                assertThat(user.ask(script + "{s}mine", 1)).isEqualTo(":" + (node + 1));
-                assertThat(user.ask(script + "{s}foreign", 1)).startsWith("-ERR ACL failure in script");
+                assertThat(user.served(script + "{s}mine")).isEqualTo(":" + (node + 1));
+                assertThat(user.served(script + "{s}foreign")).startsWith("-ERR ACL failure in script");
             }
         }
     }
@@ -63,7 +64,8 @@ class RightsClusterTest {
         grant("tables", "+get +set +watermark +lateness +bulk|plan %T~carts %RT~ledger");
         for (int node = 0; node < NODES; node++) {
             try (var user = logIn(node, "tables")) {
-                assertThat(user.ask("SET carts:1 a\r\nGET ledger:1", 2)).isEqualTo("+OK $-1");
+                assertThat(user.served("SET carts:1 a")).isEqualTo("+OK");
+                assertThat(user.served("GET ledger:1")).isEqualTo("$-1");
                 assertThat(user.ask("SET ledger:1 a", 1)).startsWith("-NOPERM");
                 assertThat(user.ask("DEL carts:1", 1)).startsWith("-NOPERM");
                 assertThat(user.ask("BULK PLAN", 1)).startsWith("-NOPERM");
@@ -71,7 +73,7 @@ class RightsClusterTest {
         }
         for (String split : new String[] {"WATERMARK ledger", "LATENESS ledger", "BULK PLAN TABLE ledger"}) {
             try (var user = logIn(1, "tables")) {
-                assertThat(user.ask(split, 1)).as(split).startsWith("*");
+                assertThat(user.served(split)).as(split).startsWith("*");
             }
         }
     }
@@ -82,7 +84,7 @@ class RightsClusterTest {
         for (int node = 0; node < NODES; node++) {
             try (var user = logIn(node, "worker")) {
                 for (int i = 0; i < 3; i++)
-                    assertThat(user.ask("BLPOP jobs 0.02", 1)).isEqualTo("*-1");
+                    assertThat(user.served("BLPOP jobs 0.02")).isEqualTo("*-1");
             }
         }
     }

@@ -3,14 +3,9 @@ package io.quorate.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +32,8 @@ class SessionClusterTest {
 
     @BeforeEach
     void start() throws Exception {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < 4 * NODES; i++) sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        List<Integer> free = sockets.stream().map(ServerSocket::getLocalPort).toList();
-        for (ServerSocket socket : sockets) socket.close();
+        List<Integer> free = new ArrayList<>();
+        for (int i = 0; i < 4 * NODES; i++) free.add(FreePorts.next());
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             ports.add(free.subList(4 * i, 4 * i + 4));
@@ -118,14 +111,7 @@ class SessionClusterTest {
     }
 
     private void setFaults(int node, String lines) throws Exception {
-        URI faults = URI.create("http://127.0.0.1:" + ports.get(node - 1).get(3) + "/faults");
-        try (var client = HttpClient.newHttpClient()) {
-            var post = HttpRequest.newBuilder(faults)
-                    .POST(HttpRequest.BodyPublishers.ofString(lines))
-                    .build();
-            assertThat(client.send(post, HttpResponse.BodyHandlers.ofString()).body())
-                    .isEqualTo("ok\n");
-        }
+        AdminAnswers.setFaults(ports.get(node - 1).get(3), lines);
     }
 
     @Test

@@ -3,14 +3,15 @@ package io.quorate.server.admin;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.AdminAnswers;
 import io.quorate.server.RunningNode;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,17 +25,13 @@ class AdminServerTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final String HEALTH = "GET /healthz HTTP/1.1\r\n\r\n";
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, LOOPBACK)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private static String talk(SSLContext tls, int port, String request) throws IOException {
-        try (Socket socket = tls.getSocketFactory().createSocket(LOOPBACK, port)) {
-            socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-        }
+        return AdminAnswers.inTime(() -> {
+            try (Socket socket = tls.getSocketFactory().createSocket(LOOPBACK, port)) {
+                socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+                return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            }
+        });
     }
 
     @Test
@@ -42,7 +39,7 @@ class AdminServerTest {
         var authority = Authority.create("test");
         Path trusted = authority.own().write(folder, "ca").certificate();
         Issued.Written own = authority.issue(Subject.node("n1", "127.0.0.1")).write(folder, "n1");
-        int port = freePort();
+        int port = FreePorts.next();
         try (var _ = RunningNode.start(
                 folder.resolve("data"),
                 "requirepass=right",
@@ -68,7 +65,7 @@ class AdminServerTest {
 
     @Test
     void silentSlowAndWrongClientsKeepNobodyOut(@TempDir Path folder) throws Exception {
-        int port = freePort();
+        int port = FreePorts.next();
         List<Socket> idle = new ArrayList<>();
         try (var _ = RunningNode.start(folder, "admin-port=" + port)) {
             List<String> beginnings = List.of("", "GET /met", "POST /faults HTTP/1.1\r\nContent-Length: 100\r\n\r\nx");
@@ -77,9 +74,9 @@ class AdminServerTest {
                 idle.getLast().getOutputStream().write(beginnings.get(i % 3).getBytes(ISO_8859_1));
             }
 
-            assertThat(RunningNode.talk(port, HEALTH)).endsWith("\r\n\r\nok\n");
+            assertThat(AdminAnswers.of(port, HEALTH)).endsWith("\r\n\r\nok\n");
             assertThat(idle.getFirst().getInputStream().read()).isEqualTo(-1);
-            assertThat(RunningNode.talk(port, "HEAD /healthz HTTP/1.0\r\n\r\n"))
+            assertThat(AdminAnswers.of(port, "HEAD /healthz HTTP/1.0\r\n\r\n"))
                     .startsWith("HTTP/1.1 200 ")
                     .endsWith("\r\n\r\n");
             assertThat(RunningNode.talk(port, "PING\r\n")).startsWith("HTTP/1.1 400 ");

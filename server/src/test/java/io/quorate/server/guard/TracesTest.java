@@ -9,11 +9,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
+import io.quorate.server.AdminAnswers;
 import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.Manual;
@@ -83,7 +85,7 @@ class TracesTest {
 
     private static String http(int port, String path, String login) throws IOException {
         String header = "Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
-        return RunningNode.talk(port, "GET " + path + " HTTP/1.1\r\n" + header + "\r\n\r\n");
+        return AdminAnswers.of(port, "GET " + path + " HTTP/1.1\r\n" + header + "\r\n\r\n");
     }
 
     @Test
@@ -91,7 +93,7 @@ class TracesTest {
         Issued own = Authority.create("test").issue(Subject.node("n1", "127.0.0.1"));
         Issued.Written files = own.write(folder, "n1");
         Path data = folder.resolve("data");
-        int admin = Wire.freePort();
+        int admin = FreePorts.next();
         var logged = new ByteArrayOutputStream();
         var log = new StreamHandler(logged, new SimpleFormatter());
         Logger.getLogger("").addHandler(log);
@@ -166,7 +168,7 @@ class TracesTest {
     @Test
     void theAuditLogSaysWhoDidWhatFromWhere(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("audit.log");
-        int admin = Wire.freePort();
+        int admin = FreePorts.next();
         try (var node = RunningNode.start(
                 folder.resolve("data"), "requirepass=right", "audit-log=" + file, "admin-port=" + admin)) {
             node.talk(lines(List.of(

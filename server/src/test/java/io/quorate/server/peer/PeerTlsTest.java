@@ -14,6 +14,7 @@ import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.PeerKeys.TlsPeers;
 import io.quorate.server.config.Sources;
 import io.quorate.server.net.Transport;
@@ -253,10 +254,7 @@ class PeerTlsTest {
     @Test
     void heartbeatsOnTheirOwnConnectionCheckTheNameThatWasDialled() throws IOException {
         Issued named = authority.issue(Subject.node("node", "localhost"));
-        int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         var address = new Endpoint("localhost", port);
         PeerNode other = open(PeerNode.node(2).port(port).advertised(address).tls(tls(2, REQUIRE, named)));
         PeerNode one = open(1, REQUIRE).knows(other).awaitLinks(other);

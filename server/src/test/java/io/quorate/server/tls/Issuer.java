@@ -7,7 +7,6 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,11 +74,5 @@ final class Issuer {
     static void pause() throws InterruptedException {
         LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         if (Thread.interrupted()) throw new InterruptedException();
-    }
-
-    static int freePort() throws IOException {
-        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
-        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.config.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,8 +61,8 @@ class TlsClusterTest {
 
     /// @return the node's direct port with TLS
     private static int addTls(List<String> settings) throws IOException {
-        int port = Issuer.freePort();
-        settings.addAll(List.of("tls-port=" + Issuer.freePort(), "tls-direct-port=" + port));
+        int port = FreePorts.next();
+        settings.addAll(List.of("tls-port=" + FreePorts.next(), "tls-direct-port=" + port));
         return port;
     }
 

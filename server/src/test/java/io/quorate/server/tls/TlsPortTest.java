@@ -4,15 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.server.AdminAnswers;
 import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
 import io.quorate.server.authority.Issued.Written;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.config.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -235,18 +236,14 @@ class TlsPortTest {
     @Test
     void aCertificateRaisesAnAlarmInItsLastThirtyDays() throws Exception {
         own = authority.issue("ending", -1, 29);
-        int adminPort = Issuer.freePort();
+        int adminPort = FreePorts.next();
         try (var log = new TlsLog("tls.expiring");
                 var node = start("admin-port=" + adminPort);
                 var operator = connect(node, trusted)) {
             assertThat(log.next()).contains("the TLS certificate 'CN=ending", "in 28 days");
             assertThat(operator.text("INFO")).contains("alarms:1\r\nalarm0:the TLS certificate 'CN=ending");
-            try (var metrics = URI.create("http://127.0.0.1:" + adminPort + "/metrics")
-                    .toURL()
-                    .openStream()) {
-                assertThat(new String(metrics.readAllBytes(), ISO_8859_1))
-                        .contains("quorate_alarms 1", "quorate_tls_certificate_expiry_time_seconds ");
-            }
+            assertThat(AdminAnswers.of(adminPort, "GET /metrics HTTP/1.1\r\n\r\n"))
+                    .contains("quorate_alarms 1", "quorate_tls_certificate_expiry_time_seconds ");
             use(operator, authority.issue("lasting", -1, 31));
             assertThat(operator.text("INFO")).contains("alarms:0\r\n");
         }

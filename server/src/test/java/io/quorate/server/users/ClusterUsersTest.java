@@ -54,7 +54,10 @@ class ClusterUsersTest {
             one.send("ACL SETUSER bo on >b +@all");
             other.send("ACL SETUSER bo ~* &*");
             assertThat(List.of(one.read(), other.read())).containsOnly("+OK");
-            assertThat(Line.ask(cluster.port(1), "AUTH bo b", "SET k v")).containsOnly("+OK");
+            List<String> replies;
+            do replies = Line.ask(cluster.port(1), "AUTH bo b", "SET k v");
+            while (replies.getLast().matches("-(TRYAGAIN|CLUSTERDOWN|NOQUORUM|UNCERTAIN) .*"));
+            assertThat(replies).containsOnly("+OK");
             one.ask("MULTI");
             one.ask("ACL DELUSER bo");
             assertThat(one.ask("EXEC")).endsWith("is not allowed inside a transaction");
