@@ -52,10 +52,10 @@ class LocksTest {
         Nodes.applied(() -> client.transaction(next, List.of(increment, script)));
 
         assertThat(List.of(
-                        client.write(increment.fenced(late)),
-                        client.write(script.fenced(late)),
-                        client.transaction(late, List.of(increment)),
-                        client.transaction(List.of(increment, increment.fenced(late)))))
+                        Nodes.served(() -> client.write(increment.fenced(late))),
+                        Nodes.served(() -> client.write(script.fenced(late))),
+                        Nodes.served(() -> client.transaction(late, List.of(increment))),
+                        Nodes.served(() -> client.transaction(List.of(increment, increment.fenced(late))))))
                 .allMatch(outcome -> outcome instanceof Outcome.NotApplied refused
                         && refused.reason().startsWith("FENCED"));
         assertThat(locks.renew(late, LONG)).isFalse();

@@ -64,10 +64,15 @@ final class Nodes implements AutoCloseable {
 
     /// The reply to a write, which is repeated while a change of leaders refuses it.
     static Reply applied(Supplier<Outcome> write) {
+        return served(write).orThrow();
+    }
+
+    /// As [#applied], for a write that may have any other outcome.
+    static Outcome served(Supplier<Outcome> write) {
         var deadline = Deadline.after(Duration.ofMinutes(1));
         Outcome outcome = write.get();
         for (int attempt = 0; Write.blamesNode(outcome) && deadline.pause(attempt); attempt++) outcome = write.get();
-        return outcome.orThrow();
+        return outcome;
     }
 
     /// Writes, and repeats what a change of leaders has refused.

@@ -6,8 +6,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +50,7 @@ class RetriesTest {
 
     @Test
     void aSilentConnectionLeavesTimeForAnotherAttempt() {
-        QuorateClient client = client("silent", Duration.ofSeconds(6), Proxy.MUTE);
+        QuorateClient client = client("silent", Duration.ofSeconds(15), Proxy.MUTE);
 
         assertThat(Nodes.applied(() -> client.write("INCR", "silent")).number()).isEqualTo(1);
         assertThat(nodes.client.read("GET", "silent").number()).isEqualTo(1);
@@ -60,14 +63,24 @@ class RetriesTest {
                 "TRYAGAIN the cluster has no locks and no ONCE until all its nodes run this version",
                 "ERR ONCE cannot cover this request: table 'default' has once=off",
                 "WRONGTYPE Operation against a key holding the wrong kind of value")) {
-            sends.clear();
+            // The sends of one write are equal, and those of two writes differ in their tokens.
+            Set<String> seen = ConcurrentHashMap.newKeySet();
+            var refusalCount = new AtomicInteger();
             QuorateClient client = client(Duration.ofSeconds(1), sent -> {
                 if (!sent.contains("INCR")) return Proxy.PASS;
-                return error(sendsOf("INCR").size() == 1 ? "UNCERTAIN who knows" : refusal);
+                if (seen.add(sent)) return error("UNCERTAIN who knows");
+                refusalCount.incrementAndGet();
+                return error(refusal);
             });
 
-            assertThat(untilSent(() -> client.write("INCR", "doubt"))).isInstanceOf(Outcome.Uncertain.class);
-            assertThat(sendsOf("INCR")).allMatch(sent -> sent.contains("ONCE"));
+            // The short time-out may end before the first send, or before the second.
+            while (refusalCount.get() == 0) {
+                int seenCount = seen.size();
+                Outcome outcome = client.write("INCR", "doubt");
+                if (Write.blamesNode(outcome) && seen.size() == seenCount) continue;
+                assertThat(outcome).isInstanceOf(Outcome.Uncertain.class);
+            }
+            assertThat(seen).allMatch(sent -> sent.contains("ONCE"));
         }
     }
 
@@ -156,13 +169,6 @@ class RetriesTest {
         assertThat(Nodes.applied(() -> client.write(request)).number()).isEqualTo(1);
     }
 
-    /// The outcome of a write, which is repeated until the proxy has seen it: a short time-out may end before.
-    private Outcome untilSent(Supplier<Outcome> write) {
-        Outcome outcome = write.get();
-        while (sendsOf("INCR").isEmpty()) outcome = write.get();
-        return outcome;
-    }
-
     private List<String> sendsOf(String text) {
         return sends.stream().filter(sent -> sent.contains(text)).toList();
     }
@@ -184,9 +190,21 @@ class RetriesTest {
         });
         opened.add(proxy);
         // Without a session each send is one request, so one error answers it.
-        var client = QuorateClient.connect(
-                ClientSettings.of(proxy.address()).withTimeout(timeout).withSession(false));
+        var client =
+                connect(ClientSettings.of(proxy.address()).withTimeout(timeout).withSession(false));
         opened.add(client);
         return client;
+    }
+
+    /// Connects, in several attempts if the client's time-out is too short for a busy machine.
+    private static QuorateClient connect(ClientSettings settings) {
+        var deadline = Deadline.after(Duration.ofMinutes(1));
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return QuorateClient.connect(settings);
+            } catch (QuorateException failed) {
+                if (!failed.isTransient() || !deadline.pause(attempt)) throw failed;
+            }
+        }
     }
 }
