@@ -30,6 +30,8 @@ class SecureClusterTest {
     private static final Path MANUAL = Path.of("../docs/secure-cluster.md");
     private static final String TLS = " --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key";
     private static final String ADMIN = " --user admin --password-file certs/admin.password";
+    /// The errors of a cluster whose leaders are still taking over.
+    private static final String PASSING = "(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*";
     /// Below the ports that the system hands out, and away from those of `dev`.
     private static final int FIRST_BASE = 11_001;
 
@@ -107,7 +109,7 @@ class SecureClusterTest {
     private String answer(String line) throws IOException {
         while (true) {
             String said = shell(line);
-            if (!said.matches("(TRYAGAIN|CLUSTERDOWN|LOADING|UNCERTAIN) .*") || Thread.interrupted()) return said;
+            if (!said.matches(PASSING) || Thread.interrupted()) return said;
         }
     }
 
@@ -163,7 +165,10 @@ class SecureClusterTest {
                         1, folder.resolve("old"), _ -> List.of("partition=one", "requirepass-file=" + password));
                 var client = new RespClient(old.port(0))) {
             client.call("AUTH", new String("pässword".getBytes(UTF_8), ISO_8859_1));
-            client.call("SET", "imported", "value");
+            Object reply;
+            do reply = client.ask("SET", "imported", "value");
+            while (reply instanceof RespClient.Refused(String why) && why.matches(PASSING));
+            assertThat(reply).isEqualTo("OK");
             Run copied = quorate("import --from 127.0.0.1:" + old.port(0) + " --from-password-file " + password
                     + " --to rediss://127.0.0.1:7001 --state data/state" + TLS + ADMIN);
             assertThat(copied.status()).as("%s", copied).isZero();

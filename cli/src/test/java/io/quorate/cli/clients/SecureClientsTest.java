@@ -1,7 +1,7 @@
 package io.quorate.cli.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.server.Node;
@@ -30,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class SecureClientsTest {
     private static final int NODES = 3;
+    private static final int NO_NODE = -1;
 
     /// The rules that docs/clients.md names.
     private static final String RULES =
@@ -97,7 +98,7 @@ class SecureClientsTest {
         try (var nodes = ClusterProcesses.startWithTls(NODES, folder, options);
                 var workload = new LiveWorkload(new SplittableRandom(seed));
                 RespClient first = login.connect(nodes.port(0))) {
-            SlotMap formed = SlotMap.of(first);
+            SlotMap formed = awaitLeadersOtherThan(NO_NODE, first);
             List<Integer> direct =
                     IntStream.range(0, NODES).mapToObj(nodes::directPort).toList();
             // The plain clients use the node that dies, so they log in again while it starts.
@@ -117,7 +118,7 @@ class SecureClientsTest {
             long killed = System.nanoTime();
             nodes.kill(victim);
             try (RespClient reader = login.connect(nodes.port(witness))) {
-                awaitLeaderOtherThan(direct.get(victim), reader);
+                awaitLeadersOtherThan(direct.get(victim), reader);
                 nodes.launch(victim);
                 workload.awaitServed(killed);
                 workload.awaitMaps(reader);
@@ -134,22 +135,44 @@ class SecureClientsTest {
         }
     }
 
-    private static void awaitLeaderOtherThan(int directPort, RespClient witness) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-        while (!SlotMap.of(witness).isWholeWithout(directPort)) {
-            assertThat(deadline - System.nanoTime())
-                    .as("time left for the failover")
-                    .isPositive();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    /// The first map in which each slot has a leader, and this node leads none.
+    private static SlotMap awaitLeadersOtherThan(int directPort, RespClient witness) throws IOException {
+        long began = System.nanoTime();
+        while (true) {
+            SlotMap map = SlotMap.of(witness);
+            if (map.isWholeWithout(directPort)) return map;
+            pause(began, "slots without a leader");
         }
     }
 
-    private static void assertRefusesOtherKeys(Library library, LiveClient client) {
-        assertThatThrownBy(() -> client.ask("SET", "other", "v"), library.name())
-                .hasMessageContaining("No permissions to access a key");
+    /// Pauses between two attempts, and fails if they have taken far too long.
+    private static void pause(long beganNanos, String obstacle) {
+        assertThat(System.nanoTime() - beganNanos).as("%s", obstacle).isLessThan(TimeUnit.MINUTES.toNanos(3));
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
 
+    /// Other failures may come first: a library may still have a connection to the process that was killed.
+    private static void assertRefusesOtherKeys(Library library, LiveClient client) {
+        long began = System.nanoTime();
+        while (true) {
+            Throwable failure = catchThrowable(() -> client.ask("SET", "other", "v"));
+            assertThat(failure).as(library.name()).isNotNull();
+            if (failure.toString().contains("No permissions to access a key")) return;
+            pause(began, library.name() + ": " + failure);
+        }
+    }
+
+    /// The first output that does not ask to try again: leaders move back to a node that has returned.
     private String redisCli(int port, String... words) throws IOException {
+        long began = System.nanoTime();
+        while (true) {
+            String said = redisCliOnce(port, words);
+            if (!said.matches("(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*")) return said;
+            pause(began, said);
+        }
+    }
+
+    private String redisCliOnce(int port, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of("redis-cli", "--tls", "--user", login.user(), "-p", "" + port));
         all.addAll(List.of("--cacert", login.authority().toString()));
         all.addAll(List.of(

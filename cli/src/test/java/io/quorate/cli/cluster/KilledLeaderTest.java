@@ -29,7 +29,7 @@ class KilledLeaderTest {
     private static final int ADDITIONS = 100;
 
     private static final String KEY = "sum";
-    private static final Set<String> REPEATED = Set.of("UNCERTAIN", "TRYAGAIN", "CLUSTERDOWN", "LOADING");
+    private static final Set<String> REPEATED = Set.of("UNCERTAIN", "TRYAGAIN", "CLUSTERDOWN", "NOQUORUM", "LOADING");
 
     /// The requests of one addition for its token: a command, a script, a transaction.
     private static final List<Function<String, List<String>>> WAYS = List.of(
@@ -60,7 +60,9 @@ class KilledLeaderTest {
             }
             for (Future<?> client : clients) client.get();
             try (var client = new RespClient(cluster.port(0))) {
-                assertThat(client.call("GET", KEY)).isEqualTo(tokens.toString());
+                Object sum = client.ask("GET", KEY);
+                while (isRepeated(sum)) sum = client.ask("GET", KEY);
+                assertThat(sum).isEqualTo(tokens.toString());
             }
         }
         assertThat(sums).as("different replies").hasSize(tokens.get());
@@ -104,16 +106,18 @@ class KilledLeaderTest {
         }
     }
 
+    private static boolean isRepeated(@Nullable Object reply) {
+        return reply instanceof RespClient.Refused(String message) && REPEATED.contains(message.split(" ", 2)[0]);
+    }
+
     /// The new sum; null if the addition has to be sent again.
     private static @Nullable Long attempt(int port, List<String> requests) {
         try (var client = new RespClient(port)) {
             Object reply = null;
             for (String request : requests) {
                 reply = client.ask(request.split(" ", -1));
-                if (reply instanceof RespClient.Refused(String message)) {
-                    assertThat(message.split(" ", 2)[0]).as(message).isIn(REPEATED);
-                    return null;
-                }
+                if (isRepeated(reply)) return null;
+                if (reply instanceof RespClient.Refused(String message)) throw new AssertionError(message);
             }
             return (Long) (reply instanceof List<?> replies ? replies.getLast() : reply);
         } catch (IOException _) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.tutorial.Tutorial.Step;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,10 @@ class TutorialTest {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private static final Pattern PORT = Pattern.compile("\\b[789]00[1-9]\\b");
+    private static final Pattern EVENTUAL_READ = Pattern.compile("(redis-cli -p 700(\\d)) (at eventual .*)");
+    /// The first line of a failure that may pass. With `--raw`, an error has no prefix.
+    private static final Pattern REFUSAL =
+            Pattern.compile("(\\(error\\)|Could not connect|TRYAGAIN|CLUSTERDOWN|NOQUORUM|UNCERTAIN) .*");
     private static final int STARTS_MAX = 5;
     /// A line of `dev`'s table for a node that leads nothing.
     private static final Predicate<String> LEADS_NOTHING =
@@ -55,14 +61,32 @@ class TutorialTest {
             return;
         }
         boolean isTable = step.command().matches("\\./quorate ((dev )?status|clocks).*");
-        boolean mayLag = isTable || step.command().contains(" at eventual ");
+        boolean mayLag = isTable || EVENTUAL_READ.matcher(step.command()).matches();
         var shown = new Shown(step.shown().stream().map(this::here).toList(), isTable);
         long deadline = System.nanoTime() + PATIENCE_NANOS;
+        awaitOwnCopy(step, terminal, deadline);
         List<String> printed = terminal.type(here(step.command()));
         while (!shown.matches(printed) && (mayLag || isRefusal(printed)) && System.nanoTime() < deadline) {
             printed = terminal.type(here(step.command()));
         }
         compare(step, printed, shown);
+    }
+
+    /// Waits until the node of an eventual read answers it from its own copy. A new copy forwards reads for some
+    /// seconds,
+    /// and cannot answer at all if it is cut off in that time.
+    private void awaitOwnCopy(Step step, Terminal terminal, long deadline) throws IOException, InterruptedException {
+        Matcher read = EVENTUAL_READ.matcher(step.command());
+        if (!read.matches()) return;
+        String command = here(read.replaceFirst("$1 --raw withreceipt $3"));
+        List<String> own = List.of("answered-by", "n" + read.group(2));
+        List<String> printed = terminal.type(command);
+        while (Collections.indexOfSubList(printed, own) < 0) {
+            assertThat(deadline - System.nanoTime())
+                    .as("%s: %s", command, printed)
+                    .isPositive();
+            printed = terminal.type(command);
+        }
     }
 
     /// Starts a healthy cluster, like the tutorial's. On a busy machine a node may pause while the cluster forms; it
@@ -84,8 +108,7 @@ class TutorialTest {
     }
 
     private static boolean isRefusal(List<String> printed) {
-        String first = printed.isEmpty() ? "" : printed.getFirst();
-        return first.startsWith("(error) ") || first.startsWith("Could not connect");
+        return !printed.isEmpty() && REFUSAL.matcher(printed.getFirst()).matches();
     }
 
     private void learnPorts(List<String> shown, List<String> printed) {
