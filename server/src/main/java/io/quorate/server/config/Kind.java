@@ -197,23 +197,26 @@ sealed interface Kind<T> {
         }
     }
 
-    /// Any text.
-    record Text(String what) implements Kind<String> {
+    /// Text that is kept and printed as it was given.
+    sealed interface Verbatim extends Kind<String> {
         @Override
-        public String parse(String text) {
+        default String parse(String text) {
             return text;
         }
 
         @Override
-        public String print(String value) {
+        default String print(String value) {
             return value;
         }
 
         @Override
-        public String show(String value) {
+        default String show(String value) {
             return value.isEmpty() ? "(empty)" : value;
         }
+    }
 
+    /// Any text.
+    record Text(String what) implements Verbatim {
         @Override
         public String describe() {
             return what;
@@ -223,21 +226,11 @@ sealed interface Kind<T> {
     /// Text with a form of its own.
     ///
     /// @param check throws as [#parse] does
-    record Checked(String what, Consumer<String> check) implements Kind<String> {
+    record Checked(String what, Consumer<String> check) implements Verbatim {
         @Override
         public String parse(String text) {
             check.accept(text);
             return text;
-        }
-
-        @Override
-        public String print(String value) {
-            return value;
-        }
-
-        @Override
-        public String show(String value) {
-            return value.isEmpty() ? "(empty)" : value;
         }
 
         @Override
@@ -247,22 +240,7 @@ sealed interface Kind<T> {
     }
 
     /// The name of a file that contains the value of a secret key.
-    record SecretFile(Key<String> secret) implements Kind<String> {
-        @Override
-        public String parse(String text) {
-            return text;
-        }
-
-        @Override
-        public String print(String value) {
-            return value;
-        }
-
-        @Override
-        public String show(String value) {
-            return value.isEmpty() ? "(empty)" : value;
-        }
-
+    record SecretFile(Key<String> secret) implements Verbatim {
         @Override
         public String describe() {
             return "a file";
