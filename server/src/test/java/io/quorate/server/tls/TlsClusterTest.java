@@ -59,6 +59,21 @@ class TlsClusterTest {
         }
     }
 
+    @Test
+    void aPlainDirectPortBesideTlsIsPointedOut() throws Exception {
+        var authority = new Issuer(folder, "ours");
+        List<String> settings = new ArrayList<>(authority.settings(authority.issue("node")));
+        addTls(settings);
+        settings.add("port=-1");
+        try (var log = new TlsLog("port.plain");
+                var cluster = QuorateCluster.start(1, folder, _ -> settings)) {
+            assertThat(log.rest())
+                    .singleElement()
+                    .asString()
+                    .contains("port=" + cluster.directPort(0), "direct-port=-1 switches it off");
+        }
+    }
+
     /// @return the node's direct port with TLS
     private static int addTls(List<String> settings) throws IOException {
         int port = FreePorts.next();
