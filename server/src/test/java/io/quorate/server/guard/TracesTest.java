@@ -193,10 +193,7 @@ class TracesTest {
             node.talk(lines(List.of("AUTH right", "ACL SETUSER app +acl", "AUTH app p", "ACL DELUSER app", "QUIT")));
         }
 
-        List<Config> lines = Files.readAllLines(file).stream()
-                .map(line -> ConfigFactory.parseString(
-                        line, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON)))
-                .toList();
+        List<Config> lines = read(file);
         assertThat(lines).allSatisfy(line -> {
             assertThat(line.getString("time")).matches("\\d{4}-\\d\\d-\\d\\dT[\\d:.]{12}Z");
             assertThat(line.getString("address")).startsWith("127.0.0.1:");
@@ -218,6 +215,40 @@ class TracesTest {
                         "command default client acl|setuser [app, +acl]",
                         "login app client",
                         "command app client acl|deluser [app]");
+    }
+
+    @Test
+    void aCommandThatAScriptIsRefusedIsAudited(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("audit.log");
+        try (var node = RunningNode.start(folder.resolve("data"), "audit-log=" + file)) {
+            node.talk(String.join(
+                    "\r\n",
+                    "FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', function() redis.call('get', 'c') end)\"",
+                    "ACL SETUSER app on nopass ~app:* +@all -del",
+                    "AUTH app any",
+                    "EVAL \"redis.call('set', 'app:1', 1) redis.call('del', 'app:1')\" 0",
+                    "EVAL \"redis.pcall('get', 'a') return 1\" 0",
+                    "EVAL_RO \"redis.call('get', 'b')\" 0",
+                    "FCALL f 0",
+                    "MULTI",
+                    "EVAL \"redis.call('publish', 'news', 1)\" 0",
+                    "EXEC",
+                    "QUIT\r\n"));
+        }
+        assertThat(read(file).stream().map(TracesTest::told).filter(line -> line.startsWith("refused")))
+                .containsExactly(
+                        "refused app client command del",
+                        "refused app client key a",
+                        "refused app client key b",
+                        "refused app client key c",
+                        "refused app client channel news");
+    }
+
+    private static List<Config> read(Path file) throws IOException {
+        return Files.readAllLines(file).stream()
+                .map(line -> ConfigFactory.parseString(
+                        line, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON)))
+                .toList();
     }
 
     private static String told(Config line) {
