@@ -20,6 +20,7 @@ import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.Ports;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.Transport;
 import io.quorate.server.peer.PeerBridge;
@@ -91,6 +92,7 @@ final class ClusterPorts {
             Transport transport,
             Ports ports,
             Credentials credentials,
+            Audit audit,
             Storage storage,
             Consumer<Throwable> bugs)
             throws StartException {
@@ -104,7 +106,7 @@ final class ClusterPorts {
             }
             refuseDurability(configuration);
             OwnAddresses addresses = OwnAddresses.of(ports);
-            PeerConfig peers = PeerSettings.of(configuration, addresses.own().peer(), credentials);
+            PeerConfig peers = PeerSettings.of(configuration, addresses.own().peer(), credentials, audit);
             Standing standing = known.orElseGet(
                             () -> Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE))))
                     .startedAgain();

@@ -158,8 +158,9 @@ public final class Node {
         credentials.logAlarms();
         watching.also(credentials::logAlarms);
         Guard guard = openGuard(configuration);
+        handshakes.auditTo(audit, Audit.Via.CLIENT);
         var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes, guard);
-        cluster = ClusterPorts.open(loop, transport, numbers, credentials, data, this::bug)
+        cluster = ClusterPorts.open(loop, transport, numbers, credentials, audit, data, this::bug)
                 .orElse(null);
         readUsers();
         if (cluster != null) listening.openDirect();

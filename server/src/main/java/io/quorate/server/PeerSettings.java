@@ -8,6 +8,7 @@ import io.quorate.server.config.Keys;
 import io.quorate.server.config.PeerKeys;
 import io.quorate.server.config.PeerKeys.TlsPeers;
 import io.quorate.server.config.UserKeys;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.peer.PeerConfig;
 import io.quorate.server.peer.PeerLimits;
@@ -26,13 +27,14 @@ final class PeerSettings {
     /// @param own the address at which others reach this node
     /// @param configuration that of the node's start: a password that is changed later is not the nodes' secret
     /// @throws ConfigurationException if the settings contradict each other, or protected mode forbids them
-    static PeerConfig of(Configuration configuration, Endpoint own, Credentials credentials) {
+    static PeerConfig of(Configuration configuration, Endpoint own, Credentials credentials, Audit audit) {
         var config = new PeerConfig(
                 configuration.get(Keys.HOST),
                 own.port(),
                 secrets(configuration),
                 tls(configuration, credentials),
-                PeerLimits.DEFAULT);
+                PeerLimits.DEFAULT,
+                audit);
         if (config.isOpen() && configuration.get(Keys.PROTECTED_MODE) && !isLoopback(config.host())) {
             throw new ConfigurationException("host: " + config.host()
                     + " (must be loopback as long as anybody may connect as a node, and so read and write without a"

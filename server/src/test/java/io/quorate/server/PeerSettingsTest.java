@@ -10,6 +10,7 @@ import io.quorate.server.authority.Subject;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Sources;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.peer.PeerConfig;
 import io.quorate.server.tls.Credentials;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class PeerSettingsTest {
 
     private static PeerConfig of(String... settings) {
         Configuration configuration = configuration(settings);
-        return PeerSettings.of(configuration, new Endpoint("localhost", 1), Credentials.of(configuration));
+        return PeerSettings.of(configuration, new Endpoint("localhost", 1), Credentials.of(configuration), Audit.OFF);
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.acl.Accounts;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.net.Transport;
 import io.quorate.server.tls.Credentials;
@@ -73,6 +74,7 @@ public final class AdminServer implements AutoCloseable {
         this.transport = transport;
         group = transport.newGroup("admin");
         handshakes = new Handshakes(credentials);
+        handshakes.auditTo(guard.audit(), Audit.Via.ADMIN);
         access = new AdminAccess(guard, source::accounts);
         pages = new AdminPages(source, guard.audit());
     }

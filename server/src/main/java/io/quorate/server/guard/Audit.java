@@ -19,6 +19,8 @@ public final class Audit implements AutoCloseable {
     public enum Via {
         CLIENT,
         ADMIN,
+        /// The peer port, before the other end has proven to be a node.
+        PEER,
         /// Another node has forwarded the request; the address is that node's.
         NODE
     }
@@ -83,6 +85,17 @@ public final class Audit implements AutoCloseable {
     public void refused(Origin origin, Via via, @Nullable String user, String reason, String object) {
         if (writer == null || !writer.takesRefusal()) return;
         writer.add(line("refused", origin, via, user).text("reason", reason).text("object", object), true);
+    }
+
+    /// Notes a connection that has failed in the handshake of TLS, or in that of the peer port.
+    ///
+    /// @param reason `tls` or `secret`
+    /// @param port the key of the port
+    /// @param why the cause, as in the node's log
+    public void handshakeFailed(Origin origin, Via via, String reason, String port, String why) {
+        if (writer == null || !(via == Via.PEER ? writer.takesPeer() : writer.takesHandshake())) return;
+        JsonLine line = line("refused", origin, via, null);
+        writer.add(line.text("reason", reason).text("object", port).text("why", why), true);
     }
 
     /// Notes a request that begins, if its command is an administrative one.

@@ -22,17 +22,19 @@ final class AuditWriter implements AutoCloseable {
     /// The lines that one kind of event may still have. The number grows back with time.
     private static final class Budget {
         private final int max;
+        private final double perNano;
         private double left;
         private long nanos = System.nanoTime();
 
-        Budget(int max) {
+        Budget(int max, int perSecond) {
             this.max = max;
+            perNano = perSecond / 1e9;
             left = max;
         }
 
         boolean takeOne() {
             long now = System.nanoTime();
-            left = Math.min(max, left + (now - nanos) * LINES_PER_NANO);
+            left = Math.min(max, left + (now - nanos) * perNano);
             nanos = now;
             if (left < 1) return false;
             left--;
@@ -46,8 +48,11 @@ final class AuditWriter implements AutoCloseable {
     static final int REFUSALS_AT_ONCE = 2_000;
     /// Logins need no right, and so have a bound, too. All clients of a node may log in at once.
     static final int LOGINS_AT_ONCE = 20_000;
+    /// Failed handshakes need not even a certificate. They have small bounds apart, so that they hide no failed login.
+    static final int HANDSHAKES_AT_ONCE = 200;
 
-    private static final double LINES_PER_NANO = 100 / 1e9;
+    private static final int LINES_PER_SECOND = 100;
+    private static final int HANDSHAKES_PER_SECOND = 10;
     /// Size of one write, but for its last line. Half of the smallest file.
     private static final int WRITE_BYTES = 32 * 1024;
     /// Time after which dropped lines are reported, if no other line is written.
@@ -58,8 +63,10 @@ final class AuditWriter implements AutoCloseable {
     private final Sink sink;
     private final Thread thread;
     private final Deque<byte[]> waiting = new ArrayDeque<>();
-    private final Budget refusals = new Budget(REFUSALS_AT_ONCE);
-    private final Budget logins = new Budget(LOGINS_AT_ONCE);
+    private final Budget refusals = new Budget(REFUSALS_AT_ONCE, LINES_PER_SECOND);
+    private final Budget logins = new Budget(LOGINS_AT_ONCE, LINES_PER_SECOND);
+    private final Budget handshakes = new Budget(HANDSHAKES_AT_ONCE, HANDSHAKES_PER_SECOND);
+    private final Budget peers = new Budget(HANDSHAKES_AT_ONCE, HANDSHAKES_PER_SECOND);
     private long waitingBytes;
     private long writtenCount;
     private long droppedCount;
@@ -88,6 +95,16 @@ final class AuditWriter implements AutoCloseable {
     /// True if a successful login may have a line now. If not, the line counts as dropped.
     synchronized boolean takesLogin() {
         return takes(logins);
+    }
+
+    /// As [#takesRefusal], for a failed TLS handshake of a client.
+    synchronized boolean takesHandshake() {
+        return takes(handshakes);
+    }
+
+    /// As [#takesRefusal], for a wrong secret or certificate at the peer port.
+    synchronized boolean takesPeer() {
+        return takes(peers);
     }
 
     private boolean takes(Budget budget) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// The allowances of all addresses and users, and the turns of the connections that wait for them.
 ///
@@ -20,6 +21,23 @@ final class Allowances {
     private static final long WAIT_MILLIS_MIN = 2;
     /// Longest wait before the next look, so that a raised limit takes effect.
     private static final long WAIT_MILLIS_MAX = 250;
+
+    /// The place of an unfinished handshake among the connections of its address.
+    final class Reservation {
+        private final String network;
+        private @Nullable Allowance allowance;
+
+        private Reservation(String network) {
+            this.network = network;
+            allowance = joinAddress(network);
+        }
+
+        /// Frees the place. Further calls do nothing.
+        void release() {
+            if (allowance != null) leaveAddress(network, allowance);
+            allowance = null;
+        }
+    }
 
     private final LongSupplier clock;
     private final BiConsumer<Long, Runnable> afterMillis;
@@ -66,6 +84,10 @@ final class Allowances {
 
     Allowance joinAddress(String network) {
         return join(addresses, network, ofAddress);
+    }
+
+    Reservation reserve(String network) {
+        return new Reservation(network);
     }
 
     Allowance joinUser(String name) {

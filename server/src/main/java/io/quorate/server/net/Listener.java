@@ -128,7 +128,7 @@ public final class Listener {
     /// A connection with TLS becomes a client only after its handshake.
     private void begin(Channel child) {
         if (port.isTls()) {
-            handshakes.begin(child, port.key(), () -> welcome(child));
+            beginHandshake(child);
         } else {
             handshakes.refuseTls(child, port.key());
             welcome(child);
@@ -137,6 +137,23 @@ public final class Listener {
                 clients == null
                         ? configuration.get(Keys.MAXCLIENTS) - earlyClients.size()
                         : clients.configuration().get(Keys.MAXCLIENTS) - clients.count());
+    }
+
+    /// A handshake counts for its address, until the client does. Early clients have no limit of an address.
+    private void beginHandshake(Channel child) {
+        String network = Origin.of(child.remoteAddress()).network();
+        if (clients == null) {
+            handshakes.begin(child, port.key(), () -> welcome(child));
+        } else if (clients.allowances().hasRoomForAddress(network)) {
+            Allowances.Reservation reservation = clients.allowances().reserve(network);
+            child.closeFuture().addListener(_ -> reservation.release());
+            handshakes.begin(child, port.key(), () -> {
+                reservation.release();
+                welcome(child);
+            });
+        } else {
+            handshakes.beginAboveLimit(child, port.key(), () -> welcome(child));
+        }
     }
 
     private void welcome(Channel child) {

@@ -1,11 +1,14 @@
 package io.quorate.server.peer;
 
+import io.quorate.server.guard.Audit;
+
 /// The settings of a node's peer port.
 ///
 /// @param host address to listen on
 /// @param port port to listen on; 0 for any free port
 /// @param limits limits of the connections
-public record PeerConfig(String host, int port, PeerSecrets secrets, PeerTls tls, PeerLimits limits) {
+/// @param audit gets a line for each wrong secret or certificate
+public record PeerConfig(String host, int port, PeerSecrets secrets, PeerTls tls, PeerLimits limits, Audit audit) {
     /// True if anybody who reaches the port may connect as a node.
     public boolean isOpen() {
         return !secrets.isRequired() && tls.allowsPlainText();

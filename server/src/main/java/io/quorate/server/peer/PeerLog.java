@@ -2,6 +2,8 @@ package io.quorate.server.peer;
 
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.log.NodeLog;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -50,6 +52,15 @@ final class PeerLog {
         } else if (connection.role() == PeerConnection.Role.DIALLER) {
             unreachable(connection.address(), ending.why());
         }
+    }
+
+    /// Audits the end of a connection to the peer port, if this node has refused its secret or its TLS.
+    static void audit(Audit audit, PeerConnection connection, Ending ending) {
+        if (connection.role() != PeerConnection.Role.ACCEPTOR || !ending.isOurs()) return;
+        boolean isSecret = ending.is(PeerRefusal.Reason.PASSWORD);
+        if (!isSecret && !ending.is(PeerRefusal.Reason.TLS)) return;
+        var origin = new Origin(connection.address(), "", false);
+        audit.handshakeFailed(origin, Audit.Via.PEER, isSecret ? "secret" : "tls", "peer-port", ending.why());
     }
 
     private static void lost(Hello other, PeerConnection.Role role, String why) {

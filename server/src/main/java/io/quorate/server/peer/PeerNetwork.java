@@ -356,6 +356,7 @@ public final class PeerNetwork implements PeerSender {
         @Override
         public void over(PeerConnection connection, Ending ending) {
             if (ending.isOurs() && !ending.isQuiet()) refusedCount++;
+            PeerLog.audit(config.audit(), connection, ending);
             running().peers.over(connection, ending);
         }
 

@@ -39,7 +39,7 @@
 /// All these bytes may run inside mutual TLS: [PeerTls] says when, [Encryption] how, and [NodeCertificate] tells a
 /// node's certificate from a client's. [PeerSecrets] has the secrets behind the proofs.
 ///
-/// May use `config`, `core`, `log`, `net` and `tls`. Used by the node.
+/// May use `config`, `core`, `guard`, `log`, `net` and `tls`. Used by the node.
 ///
 /// Holds: everything behind the bridge runs on the event loop of
 /// the connections, and nothing blocks; the frames of one process arrive in order, but for heartbeats, and none

@@ -1,5 +1,7 @@
 package io.quorate.server.tls;
 
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Origin;
 import io.quorate.server.log.NodeLog;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -10,7 +12,7 @@ import java.util.function.LongSupplier;
 
 /// Logs failed handshakes, a few a second of each kind: strangers can neither fill the disk nor hide other causes.
 ///
-/// Any thread may call.
+/// The audit log has a bound of its own. Any thread may call.
 public final class HandshakeLog {
     /// Lines of one kind that may follow each other at once. After them there is one a second.
     static final int BURST = 5;
@@ -22,6 +24,8 @@ public final class HandshakeLog {
     private final LongSupplier nanos;
     private final Map<String, Allowance> byKind = new HashMap<>();
     private long count;
+    private Audit audit = Audit.OFF;
+    private Audit.Via via = Audit.Via.CLIENT;
 
     private static final class Allowance {
         /// When a whole burst is allowed again.
@@ -38,10 +42,16 @@ public final class HandshakeLog {
         this.nanos = nanos;
     }
 
+    synchronized void auditTo(Audit newAudit, Audit.Via itsVia) {
+        audit = newAudit;
+        via = itsVia;
+    }
+
     /// @param port the key of the port, such as `tls-port`
     /// @param why a line of [TlsFailure]
     public synchronized void failed(String port, SocketAddress peer, String why) {
         count++;
+        if (audit.isOn()) audit.handshakeFailed(Origin.of(peer), via, "tls", port, why);
         long now = nanos.getAsLong();
         Allowance its = byKind.computeIfAbsent(why.substring(0, Math.min(why.length(), KIND_CHARS)), _ -> {
             var first = new Allowance();

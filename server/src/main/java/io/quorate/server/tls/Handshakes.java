@@ -3,6 +3,7 @@ package io.quorate.server.tls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.guard.Audit;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -11,7 +12,7 @@ import java.util.SequencedSet;
 /// Their number and their memory are bounded. At a bound the oldest connection is closed, because a real client needs
 /// only milliseconds.
 public final class Handshakes {
-    /// Handshakes that may run while the node has no room for a client: such a client is told so over TLS.
+    /// Handshakes that may run for clients that the node, or their address, has no room for: they are told so over TLS.
     private static final int SPARE = Math.min(32, OpenFiles.ofThisProcess().strangersMax());
     /// Memory for first records that have arrived in part, and for handshakes that are larger than usual. A real hello
     /// has 2 KiB, and nearly always arrives whole.
@@ -23,6 +24,8 @@ public final class Handshakes {
     private final SequencedSet<Handshake> unfinished = new LinkedHashSet<>();
     /// The handshakes that hold some of that memory.
     private final SequencedSet<Handshake> holding = new LinkedHashSet<>();
+    /// The handshakes whose addresses had reached their limits of connections.
+    private final SequencedSet<Handshake> aboveLimit = new LinkedHashSet<>();
 
     private long partsBytes;
 
@@ -30,12 +33,30 @@ public final class Handshakes {
         this.credentials = credentials;
     }
 
+    /// Gives each failed handshake a line in the audit log, too. Before the first connection.
+    public void auditTo(Audit audit, Audit.Via via) {
+        log.auditTo(audit, via);
+    }
+
     /// Begins with a new connection to a TLS port.
     ///
     /// @param port the key of the port, for the log
     /// @param then runs after the handshake, and adds the handlers that see the decrypted bytes
     public void begin(Channel channel, String port, Runnable then) {
+        add(channel, new Handshake(this, channel, port, then));
+    }
+
+    /// As [#begin], for a connection whose address has reached its limit. Only a few of these run, of all addresses.
+    public void beginAboveLimit(Channel channel, String port, Runnable then) {
+        if (aboveLimit.size() >= SPARE) {
+            aboveLimit.removeFirst().abort("crowded: the address has reached limits.address-connections");
+        }
         var handshake = new Handshake(this, channel, port, then);
+        aboveLimit.add(handshake);
+        add(channel, handshake);
+    }
+
+    private void add(Channel channel, Handshake handshake) {
         unfinished.add(handshake);
         channel.pipeline().addLast(handshake);
     }
@@ -88,5 +109,6 @@ public final class Handshakes {
 
     void ended(Handshake handshake) {
         unfinished.remove(handshake);
+        aboveLimit.remove(handshake);
     }
 }

@@ -139,6 +139,22 @@ class AuditTest {
     }
 
     @Test
+    void aFloodOfHandshakesIsCountedAndLeavesOthersTheirLines() {
+        var writer = AuditWriter.start(this::keep);
+        int ofClients = 0;
+        int ofPeers = 0;
+        int asked = 10 * AuditWriter.REFUSALS_AT_ONCE;
+        for (int i = 0; i < asked; i++) if (writer.takesHandshake()) ofClients++;
+        for (int i = 0; i < asked; i++) if (writer.takesPeer()) ofPeers++;
+        assertThat(writer.takesRefusal()).isTrue();
+        writer.close();
+
+        assertThat(ofClients).isBetween(AuditWriter.HANDSHAKES_AT_ONCE, AuditWriter.REFUSALS_AT_ONCE);
+        assertThat(ofPeers).isBetween(AuditWriter.HANDSHAKES_AT_ONCE, AuditWriter.REFUSALS_AT_ONCE);
+        assertThat(reportedAsDropped()).isEqualTo(2L * asked - ofClients - ofPeers);
+    }
+
+    @Test
     void filesAreRotatedAndOnlyTheirOwnerReadsThem(@TempDir Path folder) throws IOException {
         Path path = folder.resolve("audit.log");
         var file = new AuditFile(path, 4, 2);

@@ -17,6 +17,7 @@ import io.quorate.core.membership.Row;
 import io.quorate.core.membership.Row.Opinion;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.node.Pulse;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.net.Transport;
 import java.io.IOException;
 import java.util.List;
@@ -45,7 +46,8 @@ class PeerBridgeTest {
             group = transport.newGroup("shard" + number);
             shard = group.next();
             id = new NodeId(number);
-            var config = new PeerConfig("127.0.0.1", 0, PeerSecrets.of(""), PeerTls.off(), PeerLimits.DEFAULT);
+            var config =
+                    new PeerConfig("127.0.0.1", 0, PeerSecrets.of(""), PeerTls.off(), PeerLimits.DEFAULT, Audit.OFF);
             bridge = PeerBridge.open(shard, transport, config, isShared, thrown -> {
                 throw new AssertionError(thrown);
             });

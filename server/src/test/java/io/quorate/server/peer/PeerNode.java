@@ -11,6 +11,7 @@ import io.quorate.core.control.Introduction;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.net.Transport;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
         Transport transport = Transport.best();
         group = transport.newGroup("n" + setup.node);
         loop = group.next();
-        var config = new PeerConfig("127.0.0.1", setup.port, setup.secrets, setup.tls, setup.limits);
+        var config = new PeerConfig("127.0.0.1", setup.port, setup.secrets, setup.tls, setup.limits, Audit.OFF);
         network = PeerNetwork.open(loop, transport, config, thrown -> bug = thrown);
         faults = setup.isFaulty ? network.allowFaults() : null;
         id = new NodeId(setup.node);

@@ -118,6 +118,20 @@ class HandshakesTest {
     }
 
     @Test
+    void handshakesAboveTheLimitOfAnAddressPushOnlyEachOtherOut() {
+        EmbeddedChannel within = connect();
+        List<EmbeddedChannel> above =
+                Stream.generate(EmbeddedChannel::new).limit(50).toList();
+        for (EmbeddedChannel channel : above) {
+            channel.freezeTime();
+            handshakes.beginAboveLimit(channel, "tls-port", () -> {});
+        }
+        assertThat(above.subList(0, 18)).noneMatch(EmbeddedChannel::isOpen);
+        assertThat(above.subList(18, 50)).allMatch(EmbeddedChannel::isOpen);
+        assertThat(within.isOpen()).isTrue();
+    }
+
+    @Test
     void aFloodOfOneCauseHidesNoOther() {
         var now = new AtomicLong();
         var limited = new HandshakeLog(now::get);
