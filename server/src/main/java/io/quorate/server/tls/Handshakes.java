@@ -12,7 +12,7 @@ import java.util.SequencedSet;
 /// Their number and their memory are bounded. At a bound the oldest connection is closed, because a real client needs
 /// only milliseconds.
 public final class Handshakes {
-    /// Handshakes that may run for clients that the node, or their address, has no room for: they are told so over TLS.
+    /// Handshakes that may run for clients above the limit of the node or of their address: they are told so over TLS.
     private static final int SPARE = Math.min(32, OpenFiles.ofThisProcess().strangersMax());
     /// Memory for first records that have arrived in part, and for handshakes that are larger than usual. A real hello
     /// has 2 KiB, and nearly always arrives whole.
