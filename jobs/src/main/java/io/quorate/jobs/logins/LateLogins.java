@@ -114,10 +114,20 @@ final class LateLogins {
     private static void awaitCopy(QuorateClient reader) throws InterruptedException {
         long all = reader.read("XLEN", STREAM).number();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (reader.read(Request.of("XLEN", STREAM).at(Level.EVENTUAL)).number() < all) {
+        while (lengthInOwnCopy(reader) < all) {
             if (System.nanoTime() - deadline > 0) throw new Refusal("n3 does not copy the logins");
             Thread.sleep(20);
         }
+    }
+
+    /// The number of logins in the copy of n3; 0 while that copy is too new to answer, so that n3 asks the leader.
+    private static long lengthInOwnCopy(QuorateClient reader) {
+        List<Reply> answer = reader.read(
+                        Request.of("WITHRECEIPT", "XLEN", STREAM).at(Level.EVENTUAL))
+                .list();
+        return answer.get(1).get("answered-by").text().equals("n3")
+                ? answer.get(0).number()
+                : 0;
     }
 
     /// The mistake: a count over whatever a replica has at this moment.
