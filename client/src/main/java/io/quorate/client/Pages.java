@@ -16,9 +16,6 @@ final class Pages {
     /// The cursor with which the leader confirms that the tables are unchanged. It is sent when all else is read.
     private static final byte[] END = {'e', 'n', 'd'};
 
-    /// Keys of a page while the node is busy: its other clients wait for one page at most.
-    private static final int BUSY_PAGE_KEYS = 20;
-
     private record Ahead(Connection connection, CompletableFuture<Reply> reply) {}
 
     private final Failover failover;
@@ -30,7 +27,6 @@ final class Pages {
     private byte @Nullable [] cursor = ZERO;
 
     private @Nullable Ahead ahead;
-    private boolean isBusy;
     private long resumeNanos = System.nanoTime();
 
     /// @param hasValues false if rows are only counted
@@ -61,9 +57,8 @@ final class Pages {
         byte[] next = page.get(0).bytes();
         long pauseMicros = page.get(2).number();
         cursor = Arrays.equals(next, ZERO) ? null : next;
-        isBusy = pauseMicros > 0;
         resumeNanos = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(pauseMicros);
-        if (cursor != null && !isBusy && !Arrays.equals(next, END)) sendAhead(next);
+        if (cursor != null && pauseMicros == 0 && !Arrays.equals(next, END)) sendAhead(next);
         return page.get(1).bytes();
     }
 
@@ -90,8 +85,7 @@ final class Pages {
     }
 
     private Request request(byte[] from) {
-        int count = isBusy ? Math.min(pageKeys, BUSY_PAGE_KEYS) : pageKeys;
-        List<Object> arguments = new ArrayList<>(List.of("READ", split.token(), from, "COUNT", count));
+        List<Object> arguments = new ArrayList<>(List.of("READ", split.token(), from, "COUNT", pageKeys));
         arguments.addAll(options);
         return Request.of("BULK", arguments);
     }

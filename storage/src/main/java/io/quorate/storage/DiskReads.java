@@ -23,6 +23,9 @@ final class DiskReads implements AutoCloseable {
     /// Longest key or value that a scan reads through its own buffer.
     private static final int COPIED_BYTES_MAX = 1_024;
 
+    /// Rows that a scan reads before it gives way: some ten microseconds.
+    private static final int ROWS_PER_YIELD = 8;
+
     private final RocksDB db;
     private final ReadOptions ordinary = new ReadOptions();
 
@@ -69,11 +72,13 @@ final class DiskReads implements AutoCloseable {
     /// @throws RocksDBException if the iterator fails
     private static Page page(RocksIterator iterator, Run run, Scan scan) throws RocksDBException {
         List<Page.Row> rows = new ArrayList<>();
+        giveWay(scan);
         iterator.seek(run.keyOf(scan.from()));
         long bytes = 0;
         // An array that native code allocates costs more than a copy from this one.
         byte[] room = new byte[COPIED_BYTES_MAX];
         for (int seen = 0; iterator.isValid() && seen < scan.rowCountMax() && !scan.isFull(bytes); seen++) {
+            if (seen % ROWS_PER_YIELD == 0) giveWay(scan);
             int keyLength = iterator.key(room);
             byte[] key = keyLength <= room.length ? Arrays.copyOf(room, keyLength) : iterator.key();
             int valueLength = iterator.value(room);
@@ -83,6 +88,14 @@ final class DiskReads implements AutoCloseable {
             iterator.next();
         }
         return pageUpTo(iterator, run, rows);
+    }
+
+    /// Lets a thread run that waits for this processor, if the scan asks for that. Linux lets a running thread finish
+    /// its time slice, which is several times as long as a request. A low priority would be worse: a starved thread
+    /// may hold a lock of RocksDB, or keep a garbage collection waiting.
+    @SuppressWarnings("ThreadPriorityCheck") // a matter of latency alone
+    private static void giveWay(Scan scan) {
+        if (scan.filter().givesWay()) Thread.yield();
     }
 
     /// Rows of a view, as many as fit, and at least one if there is one.

@@ -22,8 +22,8 @@ public final class HeadPages {
 
     /// Selects the rows on the reader's thread, so that no others reach the shard.
     ///
-    /// Equality leaves the request out: the pages that a request has fetched serve no other request.
-    private record Wanted(KeyMatcher matcher, PageRequest request) implements Scan.Filter {
+    /// Equality is that of the matcher: the pages that a request has fetched serve no other request.
+    private record Wanted(KeyMatcher matcher, PageRequest request, boolean givesWay) implements Scan.Filter {
         @Override
         public Scan.Keep keep(byte[] key, byte[] value) {
             if (!matcher.matches(key, Key.HEAD_PREFIX)) return Scan.Keep.NOTHING;
@@ -63,9 +63,10 @@ public final class HeadPages {
         if (request.isEnd()) return PageWriter.confirmed();
         RowKey end = Key.headsOfSlot(0, request.lastSlot() + 1);
         RowKey from = request.from(Key.headsOfSlot(0, request.firstSlot()), end);
-        var wanted = new Wanted(new KeyMatcher(request, tables.tables()), request);
+        var wanted = new Wanted(new KeyMatcher(request, tables.tables()), request, pace.isThrottling());
+        int keyCount = pace.keysOfPage(request.count());
         Transaction transaction = execution.transaction();
-        Page page = transaction.scan(new Scan(from, end, request.count(), wanted));
+        Page page = transaction.scan(new Scan(from, end, keyCount, wanted));
         var writer = new PageWriter(request, bytesOf(page, request));
         Optional<RowKey> next = page.next();
         for (Page.Row row : page.rows()) {
@@ -76,8 +77,7 @@ public final class HeadPages {
             add(row, request, transaction, writer);
         }
         return writer.reply(
-                next,
-                pace.afterPage(next.isPresent() ? request.count() : page.rows().size()));
+                next, pace.afterPage(next.isPresent() ? keyCount : page.rows().size()));
     }
 
     /// About the size of a page's reply.

@@ -5,11 +5,15 @@ import java.util.function.LongSupplier;
 /// Slows bulk reads down while a node serves other clients. One pace holds for all readers of the node together.
 ///
 /// Each page books time in proportion to its keys, and its reader is told to pause until all booked time has passed.
+/// Pages are short meanwhile, because a request of another client may have to wait for one.
 public final class Pace {
     /// A node is busy if other clients have sent [#BUSY_REQUESTS] within this time: probes and monitors send fewer.
     private static final long WINDOW_NANOS = 100_000_000;
 
     private static final long BUSY_REQUESTS = 10;
+
+    /// Most keys of a page on a busy node. Shorter pages cost more in all, because each has a fixed cost.
+    private static final int BUSY_PAGE_KEYS = 100;
 
     /// Longest pause: well below the time after which idle connections are closed.
     private static final long PAUSE_NANOS_MAX = 500_000_000;
@@ -46,10 +50,8 @@ public final class Pace {
         requestCount++;
     }
 
-    /// Books a page.
-    ///
-    /// @return the time that its reader should wait before the next page, in microseconds
-    public long afterPage(int keyCount) {
+    /// True while bulk reads are slowed down.
+    public boolean isThrottling() {
         long now = nanos.getAsLong();
         long passed = now - windowNanos;
         if (passed >= WINDOW_NANOS) {
@@ -57,7 +59,20 @@ public final class Pace {
             windowNanos = now;
             requestCount = 0;
         }
-        if (!isBusy || keysPerSecond == 0) return 0;
+        return isBusy && keysPerSecond > 0;
+    }
+
+    /// The number of keys that the next page may look at, of those that its reader asks for.
+    public int keysOfPage(int askedCount) {
+        return isThrottling() ? Math.min(askedCount, BUSY_PAGE_KEYS) : askedCount;
+    }
+
+    /// Books a page.
+    ///
+    /// @return the time that its reader should wait before the next page, in microseconds
+    public long afterPage(int keyCount) {
+        if (!isThrottling()) return 0;
+        long now = nanos.getAsLong();
         long pause = Math.max(0, bookedNanos - now) + keyCount * NANOS_PER_SECOND / keysPerSecond;
         bookedNanos = now + Math.min(pause, PAUSE_NANOS_MAX);
         return (bookedNanos - now) / NANOS_PER_MICRO;

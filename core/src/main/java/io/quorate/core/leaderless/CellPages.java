@@ -31,6 +31,7 @@ final class CellPages {
     private final KeyMatcher matcher;
     private final PageWriter writer;
     private final RowKey end;
+    private final int keyCountMax;
 
     /// Null where values merge by type, and a key has many rows.
     private final @Nullable OneCell strings;
@@ -54,6 +55,7 @@ final class CellPages {
         matcher = new KeyMatcher(asked, List.of());
         writer = new PageWriter(asked, USUAL_BYTES);
         end = CellRow.startOf(asked.lastSlot() + 1);
+        keyCountMax = request.at.keysOfPage(asked.count());
     }
 
     /// @param strings null where values merge by type
@@ -68,7 +70,8 @@ final class CellPages {
     }
 
     private void readFrom(RowKey from) {
-        request.read(new Range(from, end, ROWS_MAX), this::take);
+        int rowCountMax = strings == null ? ROWS_MAX : Math.min(ROWS_MAX, keyCountMax);
+        request.read(new Range(from, end, rowCountMax), this::take);
     }
 
     private void take(Found page) {
@@ -76,7 +79,7 @@ final class CellPages {
             KeyRows its = key;
             if (its == null || !its.has(row.getKey())) {
                 endKey();
-                if (writer.isFull() || keyCount == asked.count()) {
+                if (writer.isFull() || keyCount == keyCountMax) {
                     answer(Optional.of(row.getKey()));
                     return;
                 }

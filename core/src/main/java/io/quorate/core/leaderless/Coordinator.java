@@ -49,6 +49,11 @@ public interface Coordinator {
     /// Runs a task in a later turn. A request with much work does it in several turns.
     void later(Runnable task);
 
+    /// The number of keys that a page of a bulk read may have now, of those that its reader asks for.
+    default int keysOfPage(int askedCount) {
+        return askedCount;
+    }
+
     /// Books a page of a bulk read.
     ///
     /// @return the time that its reader should wait, in microseconds

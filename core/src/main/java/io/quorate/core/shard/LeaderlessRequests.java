@@ -274,6 +274,11 @@ final class LeaderlessRequests {
         }
 
         @Override
+        public int keysOfPage(int askedCount) {
+            return bulkPace.keysOfPage(askedCount);
+        }
+
+        @Override
         public long pauseAfterPage(int keyCount) {
             return bulkPace.afterPage(keyCount);
         }

@@ -33,6 +33,11 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
         default boolean isBulk() {
             return false;
         }
+
+        /// True if the reader's thread should offer its processor to other threads every few rows.
+        default boolean givesWay() {
+            return false;
+        }
     }
 
     /// The part of a row that a scan keeps.

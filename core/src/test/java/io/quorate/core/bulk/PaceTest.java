@@ -26,6 +26,17 @@ class PaceTest {
     }
 
     @Test
+    void pagesAreShortFromTheFirstOneWhileOthersAreServed() {
+        pace.limitTo(100_000);
+        serve(50, 100);
+        assertThat(pace.keysOfPage(2_000)).isEqualTo(100);
+        assertThat(pace.keysOfPage(7)).isEqualTo(7);
+
+        serve(0, 100);
+        assertThat(pace.keysOfPage(2_000)).isEqualTo(2_000);
+    }
+
+    @Test
     void aMonitorDoesNotMakeANodeBusy() {
         pace.limitTo(100_000);
         serve(60, 60_000);
@@ -36,6 +47,7 @@ class PaceTest {
     void aRateOfZeroIsNoLimit() {
         pace.limitTo(0);
         serve(50, 100);
+        assertThat(pace.keysOfPage(1_000)).isEqualTo(1_000);
         assertThat(pace.afterPage(1_000)).isZero();
     }
 }
