@@ -9,6 +9,7 @@ import io.quorate.server.RunningNode;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued.Written;
 import io.quorate.server.authority.Subject;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,21 +33,15 @@ class PeerAuditTest {
                 .issue(Subject.node("n2", "127.0.0.1"))
                 .write(folder, "foreign");
         Path file = folder.resolve("audit.log");
-        int port;
-        int plain;
-        try (var one = listen();
-                var other = listen()) {
-            port = one.getLocalPort();
-            plain = other.getLocalPort();
-        }
+        int port = FreePorts.next();
         // The node waits for a second one, which never answers.
-        try (var absent = listen();
+        try (var absent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var _ = RunningNode.start(
                         folder.resolve("data"),
                         "name=n1",
                         "join=127.0.0.1:" + port + ",127.0.0.1:" + absent.getLocalPort(),
                         "peer-port=" + port,
-                        "port=" + plain,
+                        "port=" + FreePorts.next(),
                         "direct-port=-1",
                         "audit-log=" + file,
                         "cluster-secret=marked",
@@ -69,9 +64,5 @@ class PeerAuditTest {
                 .noneMatch(line -> line.contains("marked"))
                 .anyMatch(line -> line.contains("\"reason\":\"secret\""))
                 .anyMatch(line -> line.contains("\"reason\":\"tls\"") && line.contains("foreign authority"));
-    }
-
-    private static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.server.RunningNode;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.config.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -119,7 +120,7 @@ class TlsStrangersTest {
     @Test
     void aFailedHandshakeIsAudited() throws Exception {
         Path file = folder.resolve("audit.log");
-        int admin = Issuer.freePort();
+        int admin = FreePorts.next();
         try (var node = start("audit-log=" + file, "tls-admin-port=" + admin);
                 var log = new TlsLog("tls.refused")) {
             SSLContext foreign = authority.client(new Issuer(folder, "theirs").issue("stranger"));
