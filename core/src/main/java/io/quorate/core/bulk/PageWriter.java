@@ -29,11 +29,13 @@ public final class PageWriter {
     private static final byte[] NO_BYTES = {};
 
     private final PageRequest request;
+    private final ChosenFields chosen;
     private final ByteSink sink;
 
     /// @param bytes about the size of the rows
     public PageWriter(PageRequest request, int bytes) {
         this.request = request;
+        chosen = new ChosenFields(request.fields().orElse(List.of()));
         sink = new ByteSink(bytes);
     }
 
@@ -65,11 +67,7 @@ public final class PageWriter {
             return;
         }
         begin(CHOSEN, key, from);
-        for (byte[] field : request.fields().get()) {
-            int at = pairs.find(field);
-            sink.putByte(at < 0 ? 0 : 1);
-            if (at >= 0) sink.putBytes(pairs.bytes(), at, pairs.behind(at) - at);
-        }
+        chosen.copy(pairs, sink);
     }
 
     /// Adds a key without its value.

@@ -51,6 +51,7 @@ public record Pairs(byte[] bytes, int from, int count) {
 
     /// Index behind the sized bytes at an index.
     int behind(int at) {
+        if (bytes[at] >= 0) return at + 1 + bytes[at];
         int length = lengthAt(at);
         return at + ByteSink.varintBytes(length) + length;
     }
