@@ -392,6 +392,15 @@ public final class Node {
         };
     }
 
+    /// The node's figures of its cluster; empty if it has none. Waits for the shard's thread.
+    Optional<ClusterFigures> clusterFigures() {
+        ClusterPorts ports = cluster;
+        if (ports == null) return Optional.empty();
+        return loop.submit(() -> ports.served().map(ClusterFigures::of))
+                .syncUninterruptibly()
+                .getNow();
+    }
+
     /// The commands that the node knows. Any thread may call.
     public CommandTable commands() {
         ShardHost shardHost = host;

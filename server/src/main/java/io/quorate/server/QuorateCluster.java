@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.server.cluster.ClusterFigures;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
@@ -8,9 +9,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +62,7 @@ public final class QuorateCluster implements AutoCloseable {
         for (int node = 0; node < ports.size(); node++) nodes.add(null);
     }
 
-    /// Starts a cluster and waits until it serves.
+    /// Starts a cluster and waits until the leaders of all partitions serve.
     ///
     /// @param count number of nodes, at least 1
     /// @param folder for the nodes' data; must be empty, because older data names other ports
@@ -80,6 +83,7 @@ public final class QuorateCluster implements AutoCloseable {
         try {
             for (int node = 0; node < count; node++) cluster.open(node);
             for (int node = 0; node < count; node++) cluster.awaitReady(node);
+            await("the cluster", cluster::whyNotLed);
             return cluster;
         } catch (StartException | RuntimeException failure) {
             cluster.close();
@@ -189,11 +193,29 @@ public final class QuorateCluster implements AutoCloseable {
     private void awaitReady(int node) throws StartException {
         Node started = nodes.get(node);
         if (started == null) throw new IllegalStateException("node " + node + " was not started");
+        await("node n" + (node + 1), started::whyNotReady);
+    }
+
+    /// Nodes are ready once the leaders are assigned, but each leader must first take over. On a busy machine that
+    /// lasts
+    /// longer than a request waits.
+    private Optional<String> whyNotLed() {
+        int led = 0;
+        int all = 1;
+        for (Node node : nodes) {
+            ClusterFigures figures = node == null ? null : node.clusterFigures().orElse(null);
+            if (figures == null) continue;
+            led += figures.servedHere();
+            all = Math.max(all, figures.partitions());
+        }
+        return led < all ? Optional.of((all - led) + " partitions have no leader that serves") : Optional.empty();
+    }
+
+    private static void await(String who, Supplier<Optional<String>> whyNotReady) throws StartException {
         long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);
-        while (started.whyNotReady().isPresent()) {
+        for (Optional<String> why = whyNotReady.get(); why.isPresent(); why = whyNotReady.get()) {
             if (System.nanoTime() - untilNanos > 0) {
-                throw new StartException("node n" + (node + 1) + " is not ready after " + READY_SECONDS_MAX + " s: "
-                        + started.whyNotReady().orElse(""));
+                throw new StartException(who + " is not ready after " + READY_SECONDS_MAX + " s: " + why.get());
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
