@@ -59,7 +59,7 @@ final class ClusterPorts {
     /// Division of the table `default`, if this node forms the cluster.
     private final Division division;
 
-    private @Nullable ClusterNode served;
+    private volatile @Nullable ClusterNode served;
     private @Nullable Gathering gathering;
     private @Nullable ScheduledFuture<?> ticks;
     private volatile String waitsFor = "";
@@ -287,7 +287,7 @@ final class ClusterPorts {
         }
     }
 
-    /// The cluster's node; empty while this node does not belong to a cluster yet. On the shard's thread.
+    /// The cluster's node; empty while this node does not belong to a cluster yet. Any thread may call.
     Optional<ClusterNode> served() {
         return Optional.ofNullable(served);
     }

@@ -565,7 +565,12 @@ public final class Node {
 
         @Override
         public Optional<String> whyNotReady() {
-            return Node.this.whyNotReady();
+            return Node.this
+                    .whyNotReady()
+                    .or(() -> Optional.ofNullable(cluster)
+                            .flatMap(ClusterPorts::served)
+                            .flatMap(ClusterNode::whyNotCaughtUp)
+                            .map(why -> AdminServer.CATCHING_UP + why));
         }
 
         @Override

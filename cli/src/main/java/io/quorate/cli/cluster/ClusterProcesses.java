@@ -260,7 +260,7 @@ public final class ClusterProcesses implements AutoCloseable {
 
     private boolean isReady(int node) {
         try {
-            return admin(node).get("/readyz").isOk();
+            return admin(node).whyNotServing().isEmpty();
         } catch (IOException silent) {
             return false;
         }

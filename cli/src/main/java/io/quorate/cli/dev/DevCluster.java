@@ -142,9 +142,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             NodeProcess process = process(place.name());
             if (process == null || !process.isAlive()) throw notStarted(place, process);
             try {
-                AdminPort.Answer answer = admin(place).get("/readyz");
-                if (!answer.isOk())
-                    waiting.add(place.name() + " (" + answer.body().strip() + ")");
+                admin(place).whyNotServing().ifPresent(why -> waiting.add(place.name() + " (" + why + ")"));
             } catch (IOException silent) {
                 waiting.add(place.name() + " (starting)");
             }

@@ -100,7 +100,10 @@ final class RollingRestart {
         for (Target target : targets) {
             try {
                 ClusterReport said = ClusterReport.ask(target.admin());
-                if (!target.admin().get("/readyz").isOk()) return Optional.of(target.name() + " is not ready");
+                AdminPort.Answer ready = target.admin().get("/readyz");
+                if (!ready.isOk())
+                    return Optional.of(
+                            target.name() + " is not ready (" + ready.body().strip() + ")");
                 led += said.ledHere();
                 partitions = Math.max(partitions, said.partitions().size());
                 for (ClusterReport.Partition partition : said.partitions()) {

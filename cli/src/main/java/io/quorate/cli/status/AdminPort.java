@@ -1,5 +1,6 @@
 package io.quorate.cli.status;
 
+import io.quorate.server.admin.AdminServer;
 import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +8,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 
@@ -47,6 +49,15 @@ public record AdminPort(String host, int port, Access access) implements Cluster
         } catch (SSLException failure) {
             throw new IOException(this + ": " + TlsFailure.of(failure), failure);
         }
+    }
+
+    /// The reason why the node answers no clients; empty if it does, even if it has not caught up with its cluster.
+    ///
+    /// @throws IOException if the node does not answer
+    public Optional<String> whyNotServing() throws IOException {
+        Answer answer = get("/readyz");
+        boolean isServing = answer.isOk() || answer.body().startsWith(AdminServer.CATCHING_UP);
+        return isServing ? Optional.empty() : Optional.of(answer.body().strip());
     }
 
     @Override

@@ -139,6 +139,7 @@ class RollingUpgradeTest {
         for (int node = 0; node < NODES; node++) {
             ClusterReport said;
             try {
+                if (!cluster.admin(node).get("/readyz").isOk()) return false;
                 said = ClusterReport.ask(cluster.admin(node));
             } catch (IOException silent) {
                 return false; // it is busy

@@ -104,7 +104,8 @@ public final class Controller {
             // long time.
             List.copyOf(quiet.keySet()).forEach(this::remove);
             List.copyOf(quiet.keySet()).forEach(this::add);
-            quiet.keySet().forEach(this::handOver);
+            // A node that stops may be the controller, whose end would leave requests parked in a hand-over.
+            if (seen.suspected().containsAll(seen.stopping())) quiet.keySet().forEach(this::handOver);
             membership();
             placements();
             leaderless();

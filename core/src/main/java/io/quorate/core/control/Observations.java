@@ -11,16 +11,27 @@ import java.util.TreeSet;
 ///
 /// @param suspected nodes that the failure detector currently suspects to be dead
 /// @param ended those of them whose machines say that their processes are gone
+/// @param stopping nodes that have announced that they are about to stop
 /// @param reports the newest report on each partition from its leader
 public record Observations(
-        SortedSet<NodeId> suspected, SortedSet<NodeId> ended, SortedMap<PartitionId, PartitionReport> reports) {
-    /// The same without such machines.
+        SortedSet<NodeId> suspected,
+        SortedSet<NodeId> ended,
+        SortedSet<NodeId> stopping,
+        SortedMap<PartitionId, PartitionReport> reports) {
+    /// Observations in which no node stops.
+    public Observations(
+            SortedSet<NodeId> suspected, SortedSet<NodeId> ended, SortedMap<PartitionId, PartitionReport> reports) {
+        this(suspected, ended, Collections.emptySortedSet(), reports);
+    }
+
+    /// Observations in which no node stops or has ended.
     public Observations(SortedSet<NodeId> suspected, SortedMap<PartitionId, PartitionReport> reports) {
         this(suspected, Collections.emptySortedSet(), reports);
     }
 
     public Observations {
         ended = Collections.unmodifiableSortedSet(new TreeSet<>(ended));
+        stopping = Collections.unmodifiableSortedSet(new TreeSet<>(stopping));
         suspected = Collections.unmodifiableSortedSet(new TreeSet<>(suspected));
         reports = Sorted.copyOf(reports);
     }

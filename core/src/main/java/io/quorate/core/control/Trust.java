@@ -26,6 +26,7 @@ final class Trust {
         private long seenSinceNanos;
         private long suspectedSinceNanos = NEVER;
         private boolean hasEnded;
+        private boolean isStopping;
         private long troubleNanos = NEVER;
         /// How often the node failed soon after it was trusted again, while it led a partition or received a
         /// copy.
@@ -54,6 +55,7 @@ final class Trust {
             if (!seen.suspected().contains(member.id())) record.suspectedSinceNanos = NEVER;
             else if (record.suspectedSinceNanos == NEVER) record.suspectedSinceNanos = now;
             record.hasEnded = seen.ended().contains(member.id());
+            record.isStopping = seen.stopping().contains(member.id());
             if (isFailed(member.id())) trouble(record, member.id(), metadata);
         }
     }
@@ -122,11 +124,12 @@ final class Trust {
         return isFailed(node) || record != null && record.hasEnded;
     }
 
-    /// True if a node is not suspected, and has had no trouble for a while.
+    /// True if a node is neither suspected nor about to stop, and has had no trouble for a while.
     boolean isSteady(NodeId node) {
         Record record = records.get(node);
         return record != null
                 && record.suspectedSinceNanos == NEVER
+                && !record.isStopping
                 && (record.troubleNanos == NEVER || nowNanos - record.troubleNanos >= distrustNanos(record));
     }
 

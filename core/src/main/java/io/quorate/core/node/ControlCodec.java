@@ -70,9 +70,10 @@ final class ControlCodec {
                     sink.putVarint(partition.code());
                     report.encode(sink);
                 });
-                if (reported.metadataIndex() != ControlMessage.Reported.UNDATED) {
+                if (reported.metadataIndex() != ControlMessage.Reported.UNDATED || reported.isStopping()) {
                     sink.putVarint(reported.metadataIndex());
                 }
+                if (reported.isStopping()) sink.putByte(1);
             }
             case ControlMessage.Noted noted -> {
                 sink.putByte(NOTED);
@@ -197,7 +198,12 @@ final class ControlCodec {
             case PROPOSED, PASSED_ON -> new ControlMessage.Proposed(ChangeCodec.decode(source), kind == PASSED_ON);
             case REPORTED ->
                 new ControlMessage.Reported(
-                        natural(source), natural(source), natural(source), reports(source), metadataIndex(source));
+                        natural(source),
+                        natural(source),
+                        natural(source),
+                        reports(source),
+                        metadataIndex(source),
+                        source.remaining() > 0 && source.getByte() == 1);
             case NOTED -> new ControlMessage.Noted(natural(source), natural(source));
             case HAND_OVER -> new ControlMessage.HandOver(partition(source), natural(source), NodeId.decode(source));
             case MARKS_ASKED -> new ControlMessage.MarksAsked(natural(source), natural(source), source.getLong());

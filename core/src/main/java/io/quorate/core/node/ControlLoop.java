@@ -87,8 +87,9 @@ final class ControlLoop {
             return;
         }
         if (controller == null) controller = new Controller(config.controller(), rules, nowNanos);
-        Decisions decisions = controller.decide(
-                nowNanos, metadata, new Observations(suspected, ended, board.reportsBut(unheard, learners)));
+        var seen = new Observations(
+                suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
+        Decisions decisions = controller.decide(nowNanos, metadata, seen);
         for (Change change : decisions.changes()) {
             if (!isVoter(change) && isRead(change, metadata)) system.append(change);
         }

@@ -40,13 +40,29 @@ sealed interface ControlMessage extends Versioned {
     /// @param number counts the reports of that process
     /// @param metadataIndex index of the metadata that the sender knows: the replica sets and learners that its
     ///     reports are about; [#UNDATED] if an older version has sent them
+    /// @param isStopping whether the process is about to stop; older versions skip this field
     record Reported(
-            long start, long epoch, long number, SortedMap<PartitionId, PartitionReport> reports, long metadataIndex)
+            long start,
+            long epoch,
+            long number,
+            SortedMap<PartitionId, PartitionReport> reports,
+            long metadataIndex,
+            boolean isStopping)
             implements ControlMessage {
         static final long UNDATED = 0;
 
         public Reported {
             reports = Collections.unmodifiableSortedMap(new TreeMap<>(reports));
+        }
+
+        /// Reports of a process that goes on running.
+        Reported(
+                long start,
+                long epoch,
+                long number,
+                SortedMap<PartitionId, PartitionReport> reports,
+                long metadataIndex) {
+            this(start, epoch, number, reports, metadataIndex, false);
         }
     }
 

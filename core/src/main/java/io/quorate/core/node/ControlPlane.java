@@ -141,6 +141,19 @@ final class ControlPlane {
         return false;
     }
 
+    /// See [Node#whyNotCaughtUp].
+    Optional<String> whyNotCaughtUp(Predicate<NodeId> isInTouch) {
+        Optional<String> why = new CatchUp(self, replicas, system, membership, isInTouch).lack(env.monotonicNanos());
+        if (why.isPresent()) marks.hurry();
+        return why;
+    }
+
+    /// See [Node#beginStop].
+    void beginStop() {
+        sender.beginStop();
+        report();
+    }
+
     Membership membership() {
         return membership;
     }

@@ -139,6 +139,12 @@ public final class Node {
         control.propose(change);
     }
 
+    /// Tells the controller that this process is about to stop. Otherwise the controller would give back the partitions
+    /// that this process hands over, and their writes in flight would be uncertain when it ends.
+    public void beginStop() {
+        control.beginStop();
+    }
+
     // ---- Queries ----
 
     /// The cluster's tables, and requests to change them.
@@ -176,6 +182,12 @@ public final class Node {
     /// @param hadUsers whether an earlier process of this node has seen users: the metadata on disk may be older
     public boolean knowsUsers(boolean hadUsers) {
         return control.knowsUsers(hadUsers);
+    }
+
+    /// The reason why this process could not take over from another node now; empty if it could. See [CatchUp] for the
+    /// conditions. To be asked a few times a second until it is empty.
+    public Optional<String> whyNotCaughtUp() {
+        return control.whyNotCaughtUp(this::isInTouch);
     }
 
     /// The leader of `system`, as far as this node knows.

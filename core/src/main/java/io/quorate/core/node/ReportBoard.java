@@ -1,8 +1,10 @@
 package io.quorate.core.node;
 
+import io.quorate.core.control.Members;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionReport;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,9 +28,12 @@ final class ReportBoard {
 
     private final Map<NodeId, Stamp> stamps = new TreeMap<>();
     private final SortedMap<PartitionId, Report> reports = new TreeMap<>();
+    /// Start number of each node's newest process that has announced its stop.
+    private final Map<NodeId, Long> stopping = new TreeMap<>();
 
     /// Takes a report, unless a newer one has arrived before.
     void take(NodeId from, ControlMessage.Reported reported) {
+        if (reported.isStopping()) stopping.merge(from, reported.start(), Math::max);
         var stamp = new Stamp(reported.start(), reported.number(), reported.metadataIndex());
         if (!stamp.isAfter(stamps.getOrDefault(from, NONE))) return;
         stamps.put(from, stamp);
@@ -38,6 +43,15 @@ final class ReportBoard {
                 reports.put(partition, new Report(from, report));
             }
         });
+    }
+
+    /// The nodes whose running process has announced its stop.
+    SortedSet<NodeId> stopping(Members members) {
+        SortedSet<NodeId> nodes = new TreeSet<>();
+        stopping.forEach((node, start) -> {
+            if (members.isRunning(new ProcessId(node, start))) nodes.add(node);
+        });
+        return nodes;
     }
 
     /// All reports except for those of some nodes. A learner has not caught up as long as its leader may mean an

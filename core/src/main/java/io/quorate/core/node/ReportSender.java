@@ -27,10 +27,16 @@ final class ReportSender {
     private SortedMap<PartitionId, PartitionReport> underWay = Collections.emptySortedMap();
     private long underWayIndex;
     private long lastNumber;
+    private boolean isStopping;
 
     /// @param start start number of this process
     ReportSender(long start) {
         this.start = start;
+    }
+
+    /// Notes that this process is about to stop. From now on there is always a report, which says so.
+    void beginStop() {
+        isStopping = true;
     }
 
     /// The next report to send; empty if nothing has changed.
@@ -49,7 +55,7 @@ final class ReportSender {
         SortedMap<PartitionId, PartitionReport> changed = new TreeMap<>(current.byPartition());
         changed.entrySet().removeIf(report -> report.getValue().equals(noted.get(report.getKey())));
         long index = current.metadataIndex();
-        if (changed.isEmpty() && !(current.hasLearner() && index > notedIndex)) return Optional.empty();
+        if (changed.isEmpty() && !(current.hasLearner() && index > notedIndex) && !isStopping) return Optional.empty();
         if (!changed.equals(underWay) || current.hasLearner() && index > underWayIndex) {
             underWay = changed;
             underWayIndex = index;
@@ -57,7 +63,7 @@ final class ReportSender {
             // Until the new report is acknowledged, the controller may know either state.
             noted.keySet().removeAll(changed.keySet());
         }
-        return Optional.of(new ControlMessage.Reported(start, epoch, lastNumber, changed, underWayIndex));
+        return Optional.of(new ControlMessage.Reported(start, epoch, lastNumber, changed, underWayIndex, isStopping));
     }
 
     /// Takes the acknowledgement of a report.

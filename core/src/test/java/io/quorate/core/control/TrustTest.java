@@ -57,6 +57,14 @@ class TrustTest {
     }
 
     @Test
+    void aNodeThatStopsIsNotSteady() {
+        var none = new TreeSet<NodeId>();
+        trust.observe(BEGIN, metadata, new Observations(none, none, new TreeSet<>(List.of(node(2))), new TreeMap<>()));
+        assertThat(trust.isSteady(node(2))).isFalse();
+        assertThat(trust.isSteady(node(3))).isTrue();
+    }
+
+    @Test
     void aProcessThatHasEndedCannotLeadButItsCopiesWaitForARestart() {
         observe(0);
         var ended = new TreeSet<>(List.of(node(2)));

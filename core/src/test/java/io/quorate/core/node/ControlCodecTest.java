@@ -39,7 +39,12 @@ class ControlCodecTest {
     private static final ControlMessage DATED_REPORT = new ControlMessage.Reported(1, 2, 3, new TreeMap<>(), 100);
 
     static Stream<ControlMessage> messages() {
-        return Stream.concat(messagesOfFixedLength(), Stream.of(DATED_REPORT));
+        return Stream.concat(
+                messagesOfFixedLength(),
+                Stream.of(
+                        DATED_REPORT,
+                        new ControlMessage.Reported(1, 2, 3, new TreeMap<>(), 100, true),
+                        new ControlMessage.Reported(1, 2, 0, new TreeMap<>(), ControlMessage.Reported.UNDATED, true)));
     }
 
     /// All messages except for those that end with a field which older versions do not send.

@@ -17,6 +17,7 @@ import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
+import io.quorate.core.log.Freshness;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Reception;
 import io.quorate.core.log.Reign;
@@ -293,6 +294,7 @@ final class NodeCluster {
         private Optional<NodeId> successor = Optional.empty();
         private boolean isPreparing;
         private long readyNanos;
+        private final Freshness freshness = new Freshness();
 
         Partition(Machine machine, ReplicaPorts ports) {
             this.machine = machine;
@@ -348,6 +350,17 @@ final class NodeCluster {
         @Override
         public Optional<NodeId> successor() {
             return successor;
+        }
+
+        @Override
+        public void marked(long end, long asOfNanos) {
+            freshness.marked(end, asOfNanos, appliedOffset());
+        }
+
+        @Override
+        public boolean hasAllUntil(long nanos) {
+            freshness.applied(appliedOffset());
+            return freshness.isReached(nanos);
         }
 
         @Override

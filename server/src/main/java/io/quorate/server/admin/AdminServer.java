@@ -30,6 +30,9 @@ import java.util.function.Function;
 /// shard's thread does not.
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome of a close does not matter here
 public final class AdminServer implements AutoCloseable {
+    /// Start of the answer to `/readyz` at a node that serves, but has not caught up with its cluster.
+    public static final String CATCHING_UP = "catching up: ";
+
     /// The node's answers. Any thread may call.
     public interface Source {
         /// The node's users; empty while a starting node does not know those of its cluster.
@@ -44,7 +47,7 @@ public final class AdminServer implements AutoCloseable {
         /// The node's view of its cluster, in JSON, built on the shard's thread; empty for a single node.
         Future<Optional<String>> cluster();
 
-        /// The reason why the node should get no requests; empty if it should get them.
+        /// The reason why the node does not serve, or has not caught up with its cluster; empty if it is ready.
         Optional<String> whyNotReady();
 
         /// Replaces the faults between this node and others. The function takes the body of a request to `/faults`,

@@ -116,6 +116,9 @@ public final class ClusterNode implements PeerListener, Membership {
     private @Nullable Runnable whenServing;
     private Consumer<Metadata> follower = _ -> {};
     private boolean isRemoved;
+    /// Empty for good once this process has caught up: probes would otherwise take all nodes out of service together
+    /// when the cluster is in trouble.
+    private volatile Optional<String> whyNotCaughtUp = Optional.of("the cluster's metadata is behind");
     /// The other members of the cluster.
     private List<NodeId> others = List.of();
     private @Nullable Tracking tracking;
@@ -246,7 +249,17 @@ public final class ClusterNode implements PeerListener, Membership {
     private void beat() {
         parts.network().beat(node.pulse());
         clockWatch.look();
+        if (whenServing == null && whyNotCaughtUp.isPresent()) {
+            whyNotCaughtUp = node.whyNotCaughtUp();
+            if (whyNotCaughtUp.isEmpty()) NodeLog.info("node.caught-up");
+        }
         env.scheduleTick(BEAT_NANOS, this::beat);
+    }
+
+    /// The reason why no other node should stop yet after this node's start: see [Node#whyNotCaughtUp]. Any thread may
+    /// call.
+    public Optional<String> whyNotCaughtUp() {
+        return whyNotCaughtUp;
     }
 
     /// The alarms about clocks; empty if they agree. Any thread may call.
@@ -273,6 +286,7 @@ public final class ClusterNode implements PeerListener, Membership {
     ///
     /// @param then runs when this node leads nothing, or when the rest cannot be handed over
     public void leave(Runnable then) {
+        node.beginStop();
         new Departure(node, env, then).begin();
     }
 

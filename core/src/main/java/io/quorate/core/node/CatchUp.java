@@ -1,0 +1,81 @@
+package io.quorate.core.node;
+
+import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.membership.Membership;
+import io.quorate.core.membership.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The conditions under which another node may stop after this process has started.
+///
+/// 1. This process and each running node hear each other directly.
+/// 2. The controller is among them, and the metadata is recent and names this process. So a majority runs.
+/// 3. Each replica on this node is recent.
+///
+/// Nodes that are down are not waited for, nor are partitions that have no majority without them.
+///
+/// @param isInTouch whether another node and this one say that they hear each other
+record CatchUp(
+        ProcessId self, Replicas replicas, SystemPartition system, Membership membership, Predicate<NodeId> isInTouch) {
+    /// Greatest age of a recent state. Under load no replica is ever level with its leader, and [Marks] overstate the
+    /// age
+    /// by up to a second.
+    private static final long AGE_NANOS_MAX = 2_000_000_000L;
+
+    /// The first condition that is not met, in words for an operator; empty if all are met.
+    Optional<String> lack(long nowNanos) {
+        Metadata metadata = system.metadata();
+        List<String> unreached = new ArrayList<>();
+        for (Member member : metadata.members().byId().values()) {
+            if (isRunning(member.id()) && !isReached(member.id()))
+                unreached.add(member.description().name());
+        }
+        if (!unreached.isEmpty()) return Optional.of("not connected with " + String.join(", ", unreached));
+        if (system.leader().filter(this::isRunning).isEmpty()) {
+            return Optional.of("not connected with a majority of the nodes");
+        }
+        long recentNanos = nowNanos - AGE_NANOS_MAX;
+        if (!system.hasAllUntil(recentNanos) || !metadata.members().isRunning(self)) {
+            return Optional.of("the cluster's metadata is behind");
+        }
+        List<PartitionId> behind = new ArrayList<>();
+        metadata.placements().forEach((id, state) -> {
+            if (isAwaited(state.current()) && !hasAllUntil(id, recentNanos)) behind.add(id);
+        });
+        return behind.isEmpty() ? Optional.empty() : Optional.of("partitions behind: " + behind.size());
+    }
+
+    /// True if any node hears a node, even if this process has never done so.
+    private boolean isRunning(NodeId node) {
+        return node.equals(self.node())
+                || membership.verdict(node).filter(CatchUp::isHeardByAny).isPresent();
+    }
+
+    private static boolean isHeardByAny(Verdict verdict) {
+        return verdict.isAlive() || !verdict.heardBy().isEmpty();
+    }
+
+    /// A new process counts every node as heard. The offset of a clock proves a round trip of this process's
+    /// heartbeats.
+    private boolean isReached(NodeId node) {
+        return node.equals(self.node())
+                || isInTouch.test(node) && membership.clockOffset(node).isPresent();
+    }
+
+    private boolean isAwaited(ReplicaSet set) {
+        return set.contains(self.node())
+                && set.nodes().stream().filter(this::isRunning).count() >= set.majority();
+    }
+
+    private boolean hasAllUntil(PartitionId id, long nanos) {
+        HostedReplica hosted = replicas.replica(id.code());
+        return hosted != null && hosted.hasAllUntil(nanos);
+    }
+}
