@@ -139,8 +139,8 @@ public final class Node {
         control.propose(change);
     }
 
-    /// Tells the controller that this process is about to stop. Otherwise the controller would give back the partitions
-    /// that this process hands over, and their writes in flight would be uncertain when it ends.
+    /// Tells the controller that this process is about to stop. Otherwise the controller would give back the
+    /// partitions that this process hands over, and their writes in flight would be uncertain when it ends.
     public void beginStop() {
         control.beginStop();
     }
