@@ -15,7 +15,9 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Opens connections, and owns their threads.
@@ -26,12 +28,18 @@ final class Connector implements AutoCloseable {
     /// The same for the address of a copy, which a firewall may hide: other nodes forward in its place.
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(1);
 
+    /// The time for which a failed address is remembered. A lost machine costs the whole wait at each attempt, and a
+    /// job
+    /// opens a connection for each of its tasks.
+    private static final Duration FAILURE_MEMORY = Duration.ofMinutes(1);
+
     /// The least number that Lettuce accepts. A thread starts when it is first needed.
     private static final int THREAD_COUNT = 2;
 
     private final ClientSettings settings;
     private final ClientResources resources;
     private final RedisClient lettuce;
+    private final Map<String, Deadline> failures = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
     Connector(ClientSettings settings) {
@@ -65,6 +73,12 @@ final class Connector implements AutoCloseable {
         return settings.addresses().contains(address);
     }
 
+    /// True if the last attempt to connect to an address has failed, a short time ago.
+    boolean hasFailed(String address) {
+        failures.values().removeIf(memory -> memory.left(FAILURE_MEMORY).isNegative());
+        return failures.containsKey(address);
+    }
+
     /// @throws QuorateException if the node cannot be reached, or refuses the login
     Connection open(String address) {
         if (isClosed) throw new IllegalStateException("the client is closed");
@@ -78,8 +92,11 @@ final class Connector implements AutoCloseable {
         if (password != null && user != null) uri.withAuthentication(user, password);
         else if (password != null) uri.withPassword(password.toCharArray());
         try {
-            return new Connection(address, lettuce.connect(ByteArrayCodec.INSTANCE, uri.build()), settings.timeout());
+            var opened = lettuce.connect(ByteArrayCodec.INSTANCE, uri.build());
+            failures.remove(address);
+            return new Connection(address, opened, settings.timeout());
         } catch (RedisException failed) {
+            failures.put(address, Deadline.after(FAILURE_MEMORY));
             Throwable cause = Connection.rootOf(failed);
             Optional<String> lasting = TlsFailures.lasting(failed);
             if (lasting.isPresent()) throw new QuorateException(address + ": " + lasting.get(), false);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to the first of several addresses that answers, and to the next one when it breaks. Thread-safe.
@@ -30,6 +31,10 @@ final class Failover implements AutoCloseable {
         this.session = session;
         this.connector = connector;
         this.addresses = addresses;
+        next = IntStream.range(0, addresses.size())
+                .filter(i -> !connector.hasFailed(addresses.get(i)))
+                .findFirst()
+                .orElse(0);
     }
 
     /// An open connection.

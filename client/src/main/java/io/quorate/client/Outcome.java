@@ -15,6 +15,11 @@ public sealed interface Outcome {
     /// The write may or may not take effect, now or later: retry only if applying it twice is harmless.
     record Uncertain(String reason) implements Outcome {}
 
+    /// True if a retry may be applied: the write is uncertain, or its refusal is transient.
+    default boolean mayPass() {
+        return this instanceof Uncertain || this instanceof NotApplied refused && refused.isTransient();
+    }
+
     /// The reply of an applied write.
     ///
     /// @throws QuorateException for the other two outcomes

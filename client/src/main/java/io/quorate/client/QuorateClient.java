@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A client of one Quorate cluster or node. Thread-safe; threads share one connection, so a blocking command such as
@@ -102,6 +103,25 @@ public final class QuorateClient implements AutoCloseable {
 
     private Outcome write(Write write) {
         return sender.send(failover, write, connector.settings().timeout());
+    }
+
+    /// Repeats a write until it is applied or refused for good, so that it outlasts a failover. Only for writes that
+    /// are
+    /// harmless if they take effect twice, or late. No attempt begins after twice the time-out.
+    ///
+    /// @param write one attempt, such as `() -> client.write("HSET", key, "total", 42)`
+    /// @return the last outcome; after an uncertain attempt never *not applied*
+    public Outcome repeat(Supplier<Outcome> write) {
+        var deadline = Deadline.after(connector.settings().timeout().multipliedBy(2));
+        Outcome.Uncertain doubt = null;
+        for (int attempt = 0; ; attempt++) {
+            Outcome outcome = write.get();
+            if (outcome instanceof Outcome.Uncertain uncertain) doubt = uncertain;
+            if (outcome.mayPass() && deadline.pause(attempt)) continue;
+            return doubt != null && outcome instanceof Outcome.NotApplied refused
+                    ? new Outcome.Uncertain(doubt.reason() + "; on a retry: " + refused.reason())
+                    : outcome;
+        }
     }
 
     /// The warning that was logged when a thread asked key by key; empty if none did.

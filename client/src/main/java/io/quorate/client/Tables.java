@@ -1,12 +1,20 @@
 package io.quorate.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Defines and describes tables. Options are written as for `TABLE CREATE`: `n=3`, `ack=majority`.
 public final class Tables {
+    /// Refusals of a definition that collides with another one. They pass, although their code is `ERR`.
+    private static final Pattern COLLISION = Pattern.compile("ERR .*: (try again( later)?|send it again)");
+
+    private static final Outcome EXISTS = new Outcome.Applied(Reply.of("OK".getBytes(UTF_8)));
+
     private final QuorateClient client;
 
     Tables(QuorateClient client) {
@@ -16,6 +24,22 @@ public final class Tables {
     /// Creates a table: the keys that begin with its name and a colon.
     public Outcome create(String name, String... options) {
         return define("CREATE", name, options);
+    }
+
+    /// Creates a table unless it exists, and [repeats][QuorateClient#repeat] that through a failover. A table that
+    /// exists keeps its options.
+    ///
+    /// @return *applied* if the table exists
+    /// @throws QuorateException if the tables cannot be listed
+    public Outcome createIfMissing(String name, String... options) {
+        return client.repeat(() -> {
+            if (list().contains(name)) return EXISTS;
+            Outcome outcome = create(name, options);
+            if (!(outcome instanceof Outcome.NotApplied refused) || refused.isTransient()) return outcome;
+            if (list().contains(name)) return EXISTS; // another client was faster, or an uncertain attempt has arrived
+            return new Outcome.NotApplied(
+                    refused.reason(), COLLISION.matcher(refused.reason()).matches());
+        });
     }
 
     public Outcome alter(String name, String... options) {

@@ -2,8 +2,8 @@
 ///
 /// Begin at [QuorateClient]. May use nothing. Used by `spark` and by applications.
 ///
-/// Holds: a write is sent again only under the same token of `ONCE` ([Sender]). The memory of a bulk read or write
-/// does not grow with the number of keys.
+/// Holds: a write is sent again only under the same token of `ONCE` ([Sender]), unless the caller asks for
+/// [QuorateClient#repeat]. The memory of a bulk read or write does not grow with the number of keys.
 @NullMarked
 package io.quorate.client;
 

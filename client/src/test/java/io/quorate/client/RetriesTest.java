@@ -169,6 +169,71 @@ class RetriesTest {
         assertThat(Nodes.applied(() -> client.write(request)).number()).isEqualTo(1);
     }
 
+    @Test
+    void aHarmlessWriteIsRepeatedPastRefusalsAndDoubts() {
+        QuorateClient client =
+                client("harmless", TIMEOUT, error("TRYAGAIN later"), error("CLUSTERDOWN no leader"), Proxy.CUT);
+        Request request = Request.of("ONCE", "own-token", "SET", "harmless", 7);
+
+        assertThat(client.repeat(() -> client.write(request))).isInstanceOf(Outcome.Applied.class);
+        assertThat(nodes.client.read("GET", "harmless").number()).isEqualTo(7);
+    }
+
+    @Test
+    void repetitionEndsAtALastingRefusalAndKeepsItsDoubt() {
+        var lasting = new Outcome.NotApplied("WRONGTYPE", false);
+        var passing = new Outcome.NotApplied("TRYAGAIN", true);
+
+        assertThat(nodes.client.repeat(List.of(passing, lasting).iterator()::next))
+                .isEqualTo(lasting);
+        assertThat(nodes.client.repeat(
+                        List.of(new Outcome.Uncertain("cut"), passing, lasting).iterator()::next))
+                .isEqualTo(new Outcome.Uncertain("cut; on a retry: WRONGTYPE"));
+    }
+
+    @Test
+    void repetitionEndsAtAnInterrupt() {
+        var passing = new Outcome.NotApplied("TRYAGAIN", true);
+
+        Thread.currentThread().interrupt();
+        Outcome outcome = nodes.client.repeat(() -> passing);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(outcome).isEqualTo(passing);
+    }
+
+    @Test
+    void aMissingTableIsCreatedPastCollisionsAndALostReply() {
+        QuorateClient client = client(
+                "CREATE",
+                TIMEOUT,
+                error("ERR another table is being defined: try again"),
+                error("ERR another table was dropped since this request: send it again"),
+                error("TRYAGAIN later"),
+                Proxy.CUT);
+
+        assertThat(client.tables().createIfMissing("missing")).isInstanceOf(Outcome.Applied.class);
+        assertThat(client.tables().createIfMissing("missing")).isInstanceOf(Outcome.Applied.class);
+        assertThat(client.tables().list()).contains("missing");
+        assertThat(client.tables().createIfMissing("odd", "n=many")).isInstanceOf(Outcome.NotApplied.class);
+    }
+
+    @Test
+    void newConnectionsDoNotBeginAtAnAddressThatHasJustFailed() {
+        var lost = new Proxy(nodes.cluster.port(0), sent -> {
+            sends.add(sent);
+            return error("LOADING Quorate is loading");
+        });
+        opened.add(lost);
+        try (var client = QuorateClient.connect(lost.address() + "," + nodes.address(0))) {
+            sends.clear();
+            for (int i = 0; i < 5; i++) Nodes.write(client, List.of(Request.of("SET", "spared", i)));
+        }
+
+        // The client's memory may end meanwhile.
+        assertThat(sendsOf("PING")).hasSizeLessThan(5);
+    }
+
     private List<String> sendsOf(String text) {
         return sends.stream().filter(sent -> sent.contains(text)).toList();
     }
