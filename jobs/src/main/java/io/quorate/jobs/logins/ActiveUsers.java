@@ -7,6 +7,7 @@ import static org.apache.spark.sql.functions.to_date;
 import io.quorate.client.Lateness;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadOptions;
+import io.quorate.client.Request;
 import io.quorate.client.Selection;
 import io.quorate.client.Split;
 import io.quorate.client.SplitReader;
@@ -82,7 +83,8 @@ record ActiveUsers(
                 write(client, changed, users, digests, digests(lateness(), end));
             }
             for (LocalDate day : stored.headMap(end).keySet()) {
-                if (!digests.containsKey(day)) client.write("DEL", key(day)).orThrow();
+                if (!digests.containsKey(day))
+                    client.repeat(() -> client.write("DEL", key(day))).orThrow();
             }
             List<Day> days = new ArrayList<>();
             for (LocalDate day : digests.keySet()) {
@@ -134,14 +136,15 @@ record ActiveUsers(
                 throw new Refusal("no login of " + day + " has the field '" + userField + "': see --user-column");
             }
         }
-        if (!client.tables().list().contains(into)) client.tables().create(into).orThrow();
+        client.tables().createIfMissing(into).orThrow();
         for (LocalDate day : changed) {
             // A day that changed during the count gets no digest, so the next run counts it again.
             String digest = before.getOrDefault(day, "");
             String kept = digest.equals(after.get(day)) ? digest : "none";
             long count = users.getOrDefault(day, 0L);
-            client.write("HSET", key(day), "day", day.toString(), "users", count, "digest", kept, "source", source())
-                    .orThrow();
+            var request = Request.of(
+                    "HSET", key(day), "day", day.toString(), "users", count, "digest", kept, "source", source());
+            client.repeat(() -> client.write(request)).orThrow();
         }
     }
 

@@ -141,9 +141,10 @@ final class Replacement {
     }
 
     private boolean transaction(List<Request> requests) {
-        Outcome outcome = Writes.ofAll(Writes.repeat(() -> client.transaction(requests)));
+        Outcome outcome = Writes.ofAll(client.repeat(() -> client.transaction(requests)));
         if (outcome instanceof Outcome.Applied) return true;
-        if (outcome instanceof Outcome.NotApplied refused && refused.reason().contains("CROSSSLOT")) return false;
+        // Keys that lie apart have refused an earlier, uncertain attempt as well.
+        if (Writes.describe(outcome).contains("CROSSSLOT")) return false;
         throw new IllegalStateException("cannot overwrite " + options.keys() + ": " + Writes.describe(outcome));
     }
 

@@ -119,7 +119,7 @@ final class Staging implements Sink {
     static void clear(QuorateClient client, Options options) {
         var hashes = new ArrayList<String>();
         for (int i = 0; i < HASH_COUNT; i++) hashes.add(hash(options, i));
-        client.write(Request.of("DEL", hashes));
+        client.repeat(() -> client.write(Request.of("DEL", hashes)));
     }
 
     private static String hash(Options options, int number) {
@@ -128,7 +128,7 @@ final class Staging implements Sink {
     }
 
     private static List<Reply> transaction(QuorateClient client, String hash, Request... requests) {
-        Outcome outcome = Writes.ofAll(Writes.repeat(() -> client.transaction(List.of(requests))));
+        Outcome outcome = Writes.ofAll(client.repeat(() -> client.transaction(List.of(requests))));
         if (outcome instanceof Outcome.Applied applied) return applied.reply().list();
         throw Writes.failure(hash.getBytes(UTF_8), outcome);
     }

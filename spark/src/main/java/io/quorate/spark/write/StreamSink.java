@@ -100,7 +100,7 @@ final class StreamSink implements Sink {
     /// As [#transaction], for one that deletes a stream which gets more entries later. An uncertain attempt fails the
     /// job: it could still arrive, and delete those.
     private List<Reply> deletion(List<Request> requests) {
-        Outcome outcome = Writes.repeat(() -> {
+        Outcome outcome = client.repeat(() -> {
             Outcome attempt = client.transaction(requests);
             if (attempt instanceof Outcome.Uncertain) throw Writes.failure(key, attempt);
             return attempt;
@@ -110,7 +110,7 @@ final class StreamSink implements Sink {
     }
 
     private List<Reply> transaction(List<Request> requests) {
-        Outcome outcome = Writes.repeat(() -> client.transaction(requests));
+        Outcome outcome = client.repeat(() -> client.transaction(requests));
         if (outcome instanceof Outcome.Applied applied) return applied.reply().list();
         throw Writes.failure(key, outcome);
     }

@@ -15,11 +15,11 @@ record Target(Options options, boolean hasTransactions) implements Serializable 
     /// @param isWhole whether a new table gets a single partition, in which one transaction can replace all rows
     static void create(QuorateClient client, Options options, boolean isWhole) {
         String table = options.keys().table();
-        if (table == null || client.tables().list().contains(table)) return;
+        if (table == null) return;
         String[] its = isWhole ? new String[] {"partition=one"} : new String[0];
-        Outcome outcome = Writes.repeat(() -> client.tables().create(table, its));
+        Outcome outcome = client.tables().createIfMissing(table, its);
         // No table can take keys that `default` has. Then the new rows join them there.
-        if (!client.tables().list().contains(table) && !Writes.describe(outcome).contains("default has keys")) {
+        if (!(outcome instanceof Outcome.Applied) && !Writes.describe(outcome).contains("default has keys")) {
             throw new IllegalStateException("cannot create " + options.keys() + ": " + Writes.describe(outcome));
         }
     }

@@ -9,7 +9,6 @@ import io.quorate.spark.value.Misfit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /// Sends writes that are harmless if applied twice, and repeats them until they are applied. A repeated write overtakes
 /// none that matters, because no two have the same key.
@@ -32,14 +31,6 @@ final class Writes implements AutoCloseable {
         this.hasTransactions = hasTransactions;
     }
 
-    /// Repeats one write until it is applied, or refused for good.
-    static Outcome repeat(Supplier<Outcome> write) {
-        long start = System.nanoTime();
-        Outcome outcome = write.get();
-        while (mayPass(outcome) && pause(start)) outcome = write.get();
-        return outcome;
-    }
-
     /// Sends the commands for one key, as a transaction if there are several.
     ///
     /// @throws IllegalStateException with its key, if an earlier write has failed for good
@@ -57,8 +48,13 @@ final class Writes implements AutoCloseable {
         while (!failed.isEmpty()) {
             List<Failed> again = failed;
             failed = new ArrayList<>();
-            for (Failed write : again) if (!mayPass(write.outcome())) throw failure(write.key(), write.outcome());
-            if (!pause(start)) throw failure(again.get(0).key(), again.get(0).outcome());
+            for (Failed write : again) if (!write.outcome().mayPass()) throw failure(write.key(), write.outcome());
+            if (!pause(start)) {
+                Failed first = again.get(0);
+                throw new IllegalStateException(
+                        failure(first.key(), first.outcome()).getMessage() + " (repeated for "
+                                + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s)");
+            }
             for (Failed write : again) send(write.key(), write.requests());
             writer.flush();
         }
@@ -102,11 +98,6 @@ final class Writes implements AutoCloseable {
         if (failed.isEmpty() || !failed.get(failed.size() - 1).requests().equals(requests)) {
             failed.add(new Failed(key, requests, outcome));
         }
-    }
-
-    private static boolean mayPass(Outcome outcome) {
-        return outcome instanceof Outcome.Uncertain
-                || outcome instanceof Outcome.NotApplied refused && refused.isTransient();
     }
 
     /// Waits before the next attempt; false if the patience is used up.

@@ -72,9 +72,9 @@ final class DailyReport {
 
     private void createReportIfMissing() {
         if (client.tables().list().contains("report")) return;
-        client.write("DEL", DIGESTS).orThrow(); // those of a report that was dropped
+        write("DEL", DIGESTS); // those of a report that was dropped
         // In one partition, one transaction replaces a day: readers see its old rows or its new rows.
-        client.tables().create("report", "partition=one").orThrow();
+        client.tables().createIfMissing("report", "partition=one").orThrow();
     }
 
     private void rewrite(SortedSet<LocalDate> days, SortedMap<LocalDate, String> before, Consumer<String> progress) {
@@ -82,7 +82,7 @@ final class DailyReport {
         Dataset<Row> sums = sums(days).localCheckpoint();
         SortedMap<LocalDate, String> after = presentDigests();
         for (LocalDate day : days) {
-            client.write("HSET", DIGESTS, day.toString(), UNFINISHED).orThrow();
+            write("HSET", DIGESTS, day.toString(), UNFINISHED);
             sums.where(col("day").equalTo(day.toString()))
                     .write()
                     .format("quorate")
@@ -95,12 +95,17 @@ final class DailyReport {
             // A day that changed while it was read stays unfinished.
             String digest = before.get(day);
             if (digest == null) {
-                client.write("HDEL", DIGESTS, day.toString()).orThrow();
+                write("HDEL", DIGESTS, day.toString());
             } else if (digest.equals(after.get(day))) {
-                client.write("HSET", DIGESTS, day.toString(), digest).orThrow();
+                write("HSET", DIGESTS, day.toString(), digest);
             }
             progress.accept(day + " written");
         }
+    }
+
+    /// Changes a digest, also during a failover. A change that takes effect twice is harmless.
+    private void write(String command, Object... arguments) {
+        client.repeat(() -> client.write(command, arguments)).orThrow();
     }
 
     private Dataset<Row> sums(SortedSet<LocalDate> days) {
