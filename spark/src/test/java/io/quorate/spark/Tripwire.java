@@ -41,6 +41,10 @@ final class Tripwire implements AutoCloseable {
         try {
             while (true) {
                 Socket client = listener.accept();
+                if (isClosedAfterTrip()) {
+                    client.close();
+                    return;
+                }
                 var node = new Socket(InetAddress.getLoopbackAddress(), port);
                 client.setTcpNoDelay(true);
                 node.setTcpNoDelay(true);
@@ -62,16 +66,26 @@ final class Tripwire implements AutoCloseable {
                 seen = seen.substring(Math.max(0, seen.length() - text.length()))
                         + new String(buffer, 0, count, ISO_8859_1);
                 boolean trips = areRequests && seen.contains(text) && !isTripped.getAndSet(true);
-                if (trips) from.shutdownOutput(); // no reply may arrive
-                to.getOutputStream().write(buffer, 0, count);
                 if (trips) {
-                    then.accept(this);
+                    trip(from, to, buffer, count);
                     return;
                 }
+                to.getOutputStream().write(buffer, 0, count);
             }
         } catch (IOException _) {
             // The other side has closed its connection.
         }
+    }
+
+    private synchronized void trip(Socket client, Socket node, byte[] request, int count) throws IOException {
+        client.shutdownOutput(); // no reply may arrive
+        node.getOutputStream().write(request, 0, count);
+        then.accept(this);
+    }
+
+    /// Waits for a trip that is under way, which a retry on a new connection must not overtake.
+    private synchronized boolean isClosedAfterTrip() {
+        return listener.isClosed();
     }
 
     @Override
