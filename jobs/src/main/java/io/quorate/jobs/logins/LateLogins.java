@@ -49,7 +49,7 @@ final class LateLogins {
     void play() throws IOException, InterruptedException {
         try (var application = QuorateClient.connect(cluster.address(1));
                 var reader = QuorateClient.connect(cluster.address(3))) {
-            application.tables().create(TABLE).orThrow();
+            application.tables().createIfMissing(TABLE).orThrow();
             for (int ago = 0; ago < DAYS; ago++) logIn(application, yesterday.minusDays(ago), LocalTime.NOON, 0, USERS);
             awaitCopy(reader);
             notVisibleYet(application, reader);
