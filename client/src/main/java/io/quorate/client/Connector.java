@@ -29,8 +29,7 @@ final class Connector implements AutoCloseable {
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(1);
 
     /// The time for which a failed address is remembered. A lost machine costs the whole wait at each attempt, and a
-    /// job
-    /// opens a connection for each of its tasks.
+    /// job opens a connection for each of its tasks.
     private static final Duration FAILURE_MEMORY = Duration.ofMinutes(1);
 
     /// The least number that Lettuce accepts. A thread starts when it is first needed.

@@ -106,8 +106,7 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /// Repeats a write until it is applied or refused for good, so that it outlasts a failover. Only for writes that
-    /// are
-    /// harmless if they take effect twice, or late. No attempt begins after twice the time-out.
+    /// are harmless if they take effect twice, or late. No attempt begins after twice the time-out.
     ///
     /// @param write one attempt, such as `() -> client.write("HSET", key, "total", 42)`
     /// @return the last outcome; after an uncertain attempt never *not applied*

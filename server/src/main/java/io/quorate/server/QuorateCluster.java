@@ -197,8 +197,7 @@ public final class QuorateCluster implements AutoCloseable {
     }
 
     /// Nodes are ready once the leaders are assigned, but each leader must first take over. On a busy machine that
-    /// lasts
-    /// longer than a request waits.
+    /// lasts longer than a request waits.
     private Optional<String> whyNotLed() {
         int led = 0;
         int all = 1;

@@ -73,8 +73,7 @@ class TutorialTest {
     }
 
     /// Waits until the node of an eventual read answers it from its own copy. A new copy forwards reads for some
-    /// seconds,
-    /// and cannot answer at all if it is cut off in that time.
+    /// seconds, and cannot answer at all if it is cut off in that time.
     private void awaitOwnCopy(Step step, Terminal terminal, long deadline) throws IOException, InterruptedException {
         Matcher read = EVENTUAL_READ.matcher(step.command());
         if (!read.matches()) return;

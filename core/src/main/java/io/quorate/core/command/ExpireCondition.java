@@ -3,10 +3,8 @@ package io.quorate.core.command;
 import io.quorate.core.store.Head;
 
 /// The condition under which `EXPIRE`, `HEXPIRE` and their variants change a deadline: `NX` if there is none, `XX` if
-/// there is one,
-/// `GT` if the new one is later, `LT` if the new one is earlier. A key or a field without a deadline counts as expiring
-/// at the end
-/// of time.
+/// there is one, `GT` if the new one is later, `LT` if the new one is earlier. A key or a field without a deadline
+/// counts as expiring at the end of time.
 ///
 /// @param hasNone `NX`
 /// @param hasOne `XX`

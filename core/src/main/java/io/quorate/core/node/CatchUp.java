@@ -25,8 +25,7 @@ import java.util.function.Predicate;
 record CatchUp(
         ProcessId self, Replicas replicas, SystemPartition system, Membership membership, Predicate<NodeId> isInTouch) {
     /// Greatest age of a recent state. Under load no replica is ever level with its leader, and [Marks] overstate the
-    /// age
-    /// by up to a second.
+    /// age by up to a second.
     private static final long AGE_NANOS_MAX = 2_000_000_000L;
 
     /// The first condition that is not met, in words for an operator; empty if all are met.

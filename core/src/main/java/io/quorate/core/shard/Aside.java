@@ -5,8 +5,7 @@ import java.util.function.BooleanSupplier;
 /// Runs work beside the shard's thread, for requests that take longer than a turn of that thread.
 ///
 /// The work and the shard's thread never use the shard's state at the same time. The work asks for a turn before it
-/// uses
-/// that state, and the shard's thread waits until the turn is over. In between, both go on.
+/// uses that state, and the shard's thread waits until the turn is over. In between, both go on.
 @FunctionalInterface
 public interface Aside {
     /// Work that was started.

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// A run has no effect before [#finish], which applies all of it or nothing. So a run that misses rows or finds no
 /// room is dropped, and the request runs again later. A request with more work than fits into one turn ([LongRun])
 /// runs in pieces, one per turn, and each piece follows the same rules. A script that takes longer than a turn is
-/// dropped
-/// as well, and runs again beside the shard's thread ([LongScript]).
+/// dropped as well, and runs again beside the shard's thread ([LongScript]).
 final class Runs {
     private static final Reply DISK_FULL =
             Reply.error("MISCONF the disk is full: nothing was written; make room, then try again");

@@ -7,10 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Numbers of keys in the databases above 0, and numbers of hashes with fields that expire in all databases. A
-/// partition
-/// keeps them in a row, which is part of each write set that changes one of them. The keys of database 0 are the rest
-/// of
-/// all keys.
+/// partition keeps them in a row, which is part of each write set that changes one of them. The keys of database 0 are
+/// the rest of all keys.
 ///
 /// Format: `| database u8 | keys varint | expiring varint |` for each database above 0 that has keys, and
 /// `| 128 + database u8 | hashes varint |` for each that has hashes with fields that expire.

@@ -34,8 +34,7 @@ class ChangeStreamsTest {
     private static final long STORM_NANOS = 20_000_000_000L;
     private static final long CALM_NANOS = 8_000_000_000L;
     /// Longest time for which a cache may keep an old value: until a lost connection is noticed, and until a client
-    /// that
-    /// has stored a value late is told again.
+    /// that has stored a value late is told again.
     private static final long OLD_NANOS_MAX = 6_000_000_000L;
     private static final long LOOK_NANOS = 250_000_000;
     /// Longest time between a reply and the moment in which a client stores its value.

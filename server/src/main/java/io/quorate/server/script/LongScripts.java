@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The code of Lua runs beside the shard's thread. All else that such a request does uses the shard's state, and so
 /// happens in turns, in which the shard's thread waits. A turn covers as many calls of commands as fit into it, since
-/// each
-/// change between the threads costs more than most commands.
+/// each change between the threads costs more than most commands.
 public final class LongScripts implements Aside {
     /// Longest turn that covers several calls. In between, the shard's thread does what it has to.
     private static final long TURN_NANOS = 2_000_000;

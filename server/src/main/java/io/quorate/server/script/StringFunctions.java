@@ -94,8 +94,7 @@ final class StringFunctions {
     }
 
     /// Takes a text, a pattern, and the offset where a search goes on. Returns the offset for the next call, and for
-    /// how
-    /// many steps of `string.gmatch` that call is not needed.
+    /// how many steps of `string.gmatch` that call is not needed.
     private int guardNext(long thread) {
         long next = (long) Lua.toNumber(thread, 3);
         int count = 0;
