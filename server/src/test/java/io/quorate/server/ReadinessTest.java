@@ -36,6 +36,19 @@ class ReadinessTest {
         }
     }
 
+    @Test
+    void aStoppedClusterCanBeStartedOneNodeAfterAnother(@TempDir Path folder) throws Exception {
+        List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
+        try (var cluster = QuorateCluster.start(3, folder, node -> List.of("admin-port=" + ports.get(node)))) {
+            for (int node = 0; node < 3; node++) cluster.stop(node);
+            for (int node = 0; node < 3; node++) {
+                cluster.start(node);
+                while (!readiness(ports.get(node)).startsWith("HTTP/1.1 200")) {}
+            }
+            for (int port : ports) assertThat(readiness(port)).doesNotContain("catching up");
+        }
+    }
+
     private static String readiness(int port) throws IOException {
         assertThat(Thread.interrupted()).as("time is over").isFalse();
         return RunningNode.talk(port, "GET /readyz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");

@@ -116,9 +116,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private @Nullable Runnable whenServing;
     private Consumer<Metadata> follower = _ -> {};
     private boolean isRemoved;
-    /// Empty for good once this process has caught up: probes would otherwise take all nodes out of service together
-    /// when the cluster is in trouble.
-    private volatile Optional<String> whyNotCaughtUp = Optional.of("the cluster's metadata is behind");
+    private final Readiness readiness = new Readiness();
     /// The other members of the cluster.
     private List<NodeId> others = List.of();
     private @Nullable Tracking tracking;
@@ -249,17 +247,13 @@ public final class ClusterNode implements PeerListener, Membership {
     private void beat() {
         parts.network().beat(node.pulse());
         clockWatch.look();
-        if (whenServing == null && whyNotCaughtUp.isPresent()) {
-            whyNotCaughtUp = node.whyNotCaughtUp();
-            if (whyNotCaughtUp.isEmpty()) NodeLog.info("node.caught-up");
-        }
+        if (whenServing == null) readiness.look(node, links());
         env.scheduleTick(BEAT_NANOS, this::beat);
     }
 
-    /// The reason why no other node should stop yet after this node's start: see [Node#whyNotCaughtUp]. Any thread may
-    /// call.
+    /// The reason why no other node should stop yet after this node's start. Any thread may call.
     public Optional<String> whyNotCaughtUp() {
-        return whyNotCaughtUp;
+        return readiness.whyNotReady();
     }
 
     /// The alarms about clocks; empty if they agree. Any thread may call.

@@ -32,4 +32,9 @@ public record PeerLink(
         long framesReceived,
         long bytesReceived,
         long framesDropped,
-        long connects) {}
+        long connects) {
+    /// True if the node's machine has answered the last attempt to connect, and nothing listens at the port.
+    public boolean isPortClosed() {
+        return problem.equals(Dialler.REFUSED);
+    }
+}
