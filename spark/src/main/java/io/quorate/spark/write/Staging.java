@@ -119,7 +119,7 @@ final class Staging implements Sink {
     static void clear(QuorateClient client, Options options) {
         var hashes = new ArrayList<String>();
         for (int i = 0; i < HASH_COUNT; i++) hashes.add(hash(options, i));
-        client.repeat(() -> client.write(Request.of("DEL", hashes)));
+        client.write(Request.of("DEL", hashes)); // not repeated: a late attempt could delete the next run's chunks
     }
 
     private static String hash(Options options, int number) {
