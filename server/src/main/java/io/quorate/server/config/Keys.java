@@ -296,7 +296,7 @@ public final class Keys {
             """);
 
     public static final Key<Long> BULK_BUSY_KEYS_PER_SECOND =
-            live("bulk.busy-keys-per-second", new Count(0, 100_000_000), 20_000L, """
+            live("bulk.busy-keys-per-second", new Count(0, 100_000_000), 30_000L, """
                 Keys a second that all bulk reads of a node may look at together while other clients send it 100 \
                 requests a second or more. 0: no limit.\
                 """);
