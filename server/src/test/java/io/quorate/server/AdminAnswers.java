@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /// Requests to an admin port. The port waits only 2 s for the shard's thread, which a busy machine may need.
 public final class AdminAnswers {
-    /// One request on a new connection.
+    /// A request on a new connection.
     public interface Exchange {
         /// @return the response with its headers
         String run() throws IOException;

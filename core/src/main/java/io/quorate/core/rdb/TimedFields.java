@@ -6,7 +6,7 @@ import io.quorate.core.wire.MalformedException;
 /// The fields of a hash with deadlines, as separate strings: since Redis 7.4.
 ///
 /// `| first deadline u64 | count | fields |`, the first in little-endian order. A field is `| time | name | value |`.
-/// Its time is 0 if it never expires, else 1 more than the difference to the first deadline.
+/// A field's time is 0 if it never expires, else 1 more than the difference to the first deadline.
 final class TimedFields implements Elements {
     /// Latest deadline that Redis reads.
     static final long LATEST_MILLIS = (1L << 48) - 1;

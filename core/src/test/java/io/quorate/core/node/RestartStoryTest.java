@@ -46,7 +46,7 @@ class RestartStoryTest {
         return cluster.node(node).whyNotCaughtUp().orElseThrow();
     }
 
-    /// One of the three is the controller.
+    /// The controller is among the three nodes, so its own stop is covered.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void partitionsReturnToTheNextProcessAndNotToTheOneThatStops(int node) {
