@@ -59,7 +59,7 @@ public final class BackupWriter implements AutoCloseable {
         } catch (IOException failure) {
             return new OrderedStore.Outcome.Failed(failure.toString());
         }
-        return writes.apply(List.of(new RowBatch.Part(0, Run.PLAIN, rows)));
+        return writes.apply(List.of(new RowBatch.Part(0, Run.PLAIN, rows)), _ -> {});
     }
 
     /// Completes the backup after the last row.

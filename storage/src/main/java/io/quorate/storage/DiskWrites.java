@@ -1,11 +1,13 @@
 package io.quorate.storage;
 
+import io.quorate.core.store.ChangedRow;
 import io.quorate.core.store.OrderedStore;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -46,8 +48,14 @@ final class DiskWrites implements AutoCloseable {
         return new Held(db.getSnapshot(), marks.getOrDefault(partition, nothing));
     }
 
-    OrderedStore.Outcome apply(List<RowBatch.Part> parts) {
-        try (var rocksBatch = new WriteBatch(RowBatch.encode(parts))) {
+    /// The runs that have rows.
+    List<Run> runs() {
+        return marks.values().stream().map(AppliedRow::run).toList();
+    }
+
+    /// @param witness is shown each change to a single row before it is written
+    OrderedStore.Outcome apply(List<RowBatch.Part> parts, Consumer<ChangedRow> witness) {
+        try (var rocksBatch = new WriteBatch(RowBatch.encode(parts, witness))) {
             OrderedStore.Outcome outcome = take(rocksBatch);
             if (outcome instanceof OrderedStore.Outcome.Done) {
                 for (RowBatch.Part part : parts) {

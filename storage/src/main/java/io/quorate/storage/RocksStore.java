@@ -48,12 +48,15 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private static final int WAITING_AHEAD_MAX = 4_096;
     /// The partition whose rows are written without a prefix: that of a single node.
     private static final int PLAIN_PARTITION = 0;
+    /// The filter of tokens takes at most this part of the heap: 24 MiB of 768, for 25 million tokens.
+    private static final int HEAP_PER_TOKEN_FILTER = 32;
 
     private final RocksDatabase database;
     private final Executor shard;
     private final MemoryReads memoryReads;
     private final DiskReads diskReads;
     private final DiskWrites diskWrites;
+    private final TokenFilter tokens;
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor ahead;
     /// A separate thread, so that reads of single rows do not wait for a long scan.
@@ -66,6 +69,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final ThreadPoolExecutor viewer;
     private final ThreadPoolExecutor writer;
     private final ThreadPoolExecutor flusher;
+    private final ThreadPoolExecutor tokenScans;
     private final int waitingReadsMax;
     /// Write-locked by [#close()], read-locked by other threads while they use the database.
     private final ReentrantReadWriteLock open = new ReentrantReadWriteLock();
@@ -99,6 +103,10 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         viewer = threads("rows-view", 1, WAITING_WRITES_MAX);
         writer = threads("rows-write", 1, WAITING_WRITES_MAX);
         flusher = threads("rows-flush", 1, WAITING_WRITES_MAX);
+        tokenScans = threads("rows-tokens", 1, 1);
+        long filterBytes = Math.min(Runtime.getRuntime().maxMemory() / HEAP_PER_TOKEN_FILTER, Integer.MAX_VALUE);
+        tokens = new TokenFilter(
+                database.db(), tokenScans, TokenFilter.CAPACITY_MIN, BloomWords.capacityOf(filterBytes));
         database.applied().forEach((partition, row) -> {
             applied.put(partition, row.mark());
             runs.put(partition, row.run());
@@ -142,7 +150,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public byte[] get(int partition, RowKey key) {
         Run run = runs.get(partition);
-        return run == null ? ABSENT : memoryReads.get(run, key);
+        return run == null || tokens.lacks(key) ? ABSENT : memoryReads.get(run, key);
     }
 
     @Override
@@ -174,7 +182,13 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     public void apply(SortedMap<Integer, Batch> batches, Consumer<Outcome> then) {
         List<RowBatch.Part> parts = new ArrayList<>(batches.size());
         batches.forEach((partition, batch) -> parts.add(new RowBatch.Part(partition, runOf(partition), batch)));
-        run(writer, () -> diskWrites.apply(parts), outcome -> changed(outcome, then));
+        run(writer, () -> write(parts), outcome -> changed(outcome, then));
+    }
+
+    private Outcome write(List<RowBatch.Part> parts) {
+        Outcome outcome = diskWrites.apply(parts, tokens::beforeWrite);
+        tokens.betweenBatches(diskWrites::runs);
+        return outcome;
     }
 
     /// The run of a partition; a new one if the partition has no rows yet.
@@ -299,7 +313,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// commit log.
     @Override
     public void close() {
-        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher))
+        tokens.stop();
+        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, tokenScans))
             threads.close();
         open.writeLock().lock();
         try {

@@ -7,6 +7,7 @@ import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes write sets as one RocksDB write batch, sorted by row and with only the last change of each row.
@@ -66,7 +67,7 @@ final class RowBatch {
             return ByteSink.sizedBytes(prefix.length + keyLength);
         }
 
-        void put(ByteSink sink) {
+        void put(ByteSink sink, Consumer<ChangedRow> witness) {
             if (range != null) {
                 sink.putByte(DELETE_RANGE);
                 putKey(range.from().bytes(), 0, range.from().bytes().length, sink);
@@ -74,6 +75,7 @@ final class RowBatch {
             }
             for (int index : order) {
                 ChangedRow row = rows.get(index);
+                witness.accept(row);
                 sink.putByte(row.isDeleted() ? DELETE : PUT);
                 putKey(row.keyBytes(), row.keyFrom(), row.keyLength(), sink);
                 if (row.isDeleted()) continue;
@@ -95,7 +97,9 @@ final class RowBatch {
     ///
     /// The size is computed first: RocksDB needs an array of exactly that size, and growing or copying one would
     /// put a second large value on the heap.
-    static byte[] encode(List<Part> parts) {
+    ///
+    /// @param witness is shown each change to a single row that the batch has
+    static byte[] encode(List<Part> parts, Consumer<ChangedRow> witness) {
         List<Step> steps = stepsOf(parts);
         long bytes = Long.BYTES + Integer.BYTES;
         int count = 0;
@@ -108,7 +112,7 @@ final class RowBatch {
         var sink = new ByteSink((int) bytes);
         sink.putLong(0);
         sink.putInt(Integer.reverseBytes(count));
-        for (Step step : steps) step.put(sink);
+        for (Step step : steps) step.put(sink, witness);
         return sink.size() == sink.array().length ? sink.array() : sink.toByteArray();
     }
 

@@ -46,6 +46,12 @@ public final class KeptRows {
         return bytes.length > 1 && bytes[0] == RowKey.STATE_SPACE && bytes[1] == ONCE;
     }
 
+    /// True for a change to the row of a token of `ONCE`.
+    public static boolean isOnce(ChangedRow row) {
+        byte[] bytes = row.keyBytes();
+        return row.keyLength() > 1 && bytes[row.keyFrom()] == RowKey.STATE_SPACE && bytes[row.keyFrom() + 1] == ONCE;
+    }
+
     /// The row of a lock.
     public static RowKey lock(int database, byte[] name) {
         return row(new byte[] {RowKey.STATE_SPACE, LOCK, (byte) database}, name);
