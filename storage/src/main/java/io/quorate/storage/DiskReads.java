@@ -83,8 +83,7 @@ final class DiskReads implements AutoCloseable {
             byte[] key = keyLength <= room.length ? Arrays.copyOf(room, keyLength) : iterator.key();
             int valueLength = iterator.value(room);
             byte[] value = valueLength <= room.length ? Arrays.copyOf(room, valueLength) : iterator.value();
-            scan.keep(run.rowOf(key), value, rows);
-            bytes += key.length + (long) value.length;
+            bytes += run.prefix().length + scan.keep(run.rowOf(key), value, rows);
             iterator.next();
         }
         return pageUpTo(iterator, run, rows);

@@ -34,9 +34,14 @@ public final class PageWriter {
 
     /// @param bytes about the size of the rows
     public PageWriter(PageRequest request, int bytes) {
+        this(request, new ByteSink(bytes));
+    }
+
+    /// A writer that adds its rows to a sink.
+    PageWriter(PageRequest request, ByteSink sink) {
         this.request = request;
         chosen = new ChosenFields(request.fields().orElse(List.of()));
-        sink = new ByteSink(bytes);
+        this.sink = sink;
     }
 
     /// The reply to the cursor [PageRequest#END].
@@ -78,6 +83,13 @@ public final class PageWriter {
         begin(ALONE, key, from);
         sink.putSized(type.getBytes(StandardCharsets.US_ASCII));
         sink.putVarint(entryCount);
+    }
+
+    /// Adds a row that another writer of the same request has encoded.
+    ///
+    /// @param from index of the row's first byte
+    void encoded(byte[] bytes, int from) {
+        sink.putBytes(bytes, from, bytes.length - from);
     }
 
     private void begin(int kind, byte[] key, int from) {

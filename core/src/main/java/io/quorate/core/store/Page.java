@@ -13,7 +13,7 @@ public record Page(List<Row> rows, Optional<RowKey> next) {
 
     /// A row of a page.
     ///
-    /// @param value the part that the filter kept: see [Scan.Keep]
+    /// @param value the part that the filter kept: see [Scan.Keep] and [Scan.Filter#converted]
     /// @param length length of the whole value in bytes
     public record Row(RowKey key, byte[] value, int length) {}
 }

@@ -19,6 +19,9 @@ final class PageMerge {
     private final List<Page.Row> rows;
     private int seenCount;
 
+    /// Bytes of the newer rows that were kept. A bulk read converts them here, so they are limited.
+    private long newerBytes;
+
     /// @param newer versions within the page's range in order, deletions included
     PageMerge(Scan scan, Page base, Predicate<RowKey> isDeleted, Iterator<Version> newer) {
         this.scan = scan;
@@ -57,7 +60,7 @@ final class PageMerge {
     }
 
     private boolean isFull() {
-        return seenCount == scan.rowCountMax();
+        return seenCount == scan.rowCountMax() || scan.filter().isBulk() && scan.isFull(newerBytes);
     }
 
     private Page upTo(RowKey next) {
@@ -68,6 +71,8 @@ final class PageMerge {
         seenCount++;
         if (version.isAbsent()) return;
         byte[] kept = scan.kept(version.key.bytes(), version.value());
-        if (kept != null) rows.add(new Page.Row(version.key, kept, version.value().length));
+        if (kept == null) return;
+        rows.add(new Page.Row(version.key, kept, version.value().length));
+        newerBytes += kept.length;
     }
 }

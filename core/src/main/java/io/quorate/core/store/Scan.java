@@ -24,6 +24,13 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
         /// @param value the row's value
         Keep keep(byte[] key, byte[] value);
 
+        /// The kept part of a value in the form in which the page has it.
+        ///
+        /// @param length length of the whole value
+        default byte[] converted(byte[] key, byte[] part, int length) {
+            return part;
+        }
+
         /// Bytes of keys and values, kept or not, after which a page from the store ends.
         default long pageBytesMax() {
             return equals(ALL) ? PAGE_BYTES_MAX : Long.MAX_VALUE;
@@ -125,19 +132,23 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     }
 
     /// Adds the part of a row that the filter keeps to the rows of a page.
-    public void keep(byte[] key, byte[] value, List<Page.Row> rows) {
+    ///
+    /// @return the bytes that count for [#isFull]: those of the row, or of its converted form if that is longer
+    public long keep(byte[] key, byte[] value, List<Page.Row> rows) {
         byte[] kept = kept(key, value);
         if (kept != null) rows.add(new Page.Row(new RowKey(key), kept, value.length));
+        return key.length + (long) Math.max(value.length, kept == null ? 0 : kept.length);
     }
 
     /// The part of a value that the filter keeps; null if it leaves the row out.
     byte @Nullable [] kept(byte[] key, byte[] value) {
-        return switch (filter.keep(key, value)) {
+        byte[] part = switch (filter.keep(key, value)) {
             case NOTHING -> null;
             case KEY -> NO_BYTES;
             case PREFIX -> value.length <= PREFIX_BYTES ? value : Arrays.copyOf(value, PREFIX_BYTES);
             case ROW -> value;
         };
+        return part == null ? null : filter.converted(key, part, value.length);
     }
 
     /// Keeps the prefix of each value. A constant, so that equal scans are equal.

@@ -1,0 +1,113 @@
+package io.quorate.core.bulk;
+
+import io.quorate.core.collection.StreamEntries;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.TypeName;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Page;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.store.Transaction;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+
+/// Selects the head rows of a page and encodes them for the reply. That is done on the reader's thread, so the shard
+/// only checks deadlines and copies bytes:
+///
+///     | deadline i64 | first deadline of a field i64 | row as in a reply |
+///
+/// Each attempt at a request has an encoder of its own, so one thread uses it at a time. Equality is that of the
+/// matcher: the pages that a request has fetched serve no other request.
+final class HeadEncoder implements Scan.Filter {
+    /// Largest head row whose content is part of a page.
+    static final int ROW_BYTES_MAX = 64 * 1024;
+
+    private static final int DEADLINES_BYTES = 2 * Long.BYTES;
+    private static final int USUAL_BYTES = 256;
+    private static final Pairs NO_FIELDS = new Pairs(new byte[0], 0, 0);
+
+    private final KeyMatcher matcher;
+    private final PageRequest request;
+    private final boolean givesWay;
+    private final ByteSink sink = new ByteSink(USUAL_BYTES);
+    private final PageWriter writer;
+
+    /// @param givesWay see [Scan.Filter#givesWay()]
+    HeadEncoder(KeyMatcher matcher, PageRequest request, boolean givesWay) {
+        this.matcher = matcher;
+        this.request = request;
+        this.givesWay = givesWay;
+        writer = new PageWriter(request, sink);
+    }
+
+    /// Adds an encoded row to a reply, unless its key has expired. The client fetches a hash with expired fields.
+    static void copy(Page.Row row, Transaction transaction, PageWriter reply) {
+        var source = new ByteSource(row.value());
+        if (transaction.isPast(source.getLong())) return;
+        if (transaction.isPast(source.getLong())) {
+            reply.alone(row.key().bytes(), Key.HEAD_PREFIX, TypeName.of(Head.HASH), 0);
+        } else {
+            reply.encoded(row.value(), DEADLINES_BYTES);
+        }
+    }
+
+    @Override
+    public Scan.Keep keep(byte[] key, byte[] value) {
+        if (!matcher.matches(key, Key.HEAD_PREFIX)) return Scan.Keep.NOTHING;
+        if (value.length > ROW_BYTES_MAX) return Scan.Keep.PREFIX;
+        if (request.conditions().isEmpty()) return Scan.Keep.ROW;
+        Head head = Head.decode(value);
+        boolean isSmallHash = head.type() == Head.HASH && head.generation() == Head.NO_GENERATION;
+        return !isSmallHash || request.admits(Pairs.of(head)) ? Scan.Keep.ROW : Scan.Keep.NOTHING;
+    }
+
+    @Override
+    public byte[] converted(byte[] key, byte[] part, int length) {
+        Head head = Head.decode(part);
+        int type = head.type();
+        boolean isInHead = part.length == length && head.generation() == Head.NO_GENERATION;
+        sink.truncate(0);
+        sink.putLong(head.deadlineMillis());
+        sink.putLong(type == Head.HASH ? head.fieldDeadlineMillis() : Long.MAX_VALUE);
+        if (type == Head.STRING && (isInHead || !request.hasValues())) {
+            writer.string(key, Key.HEAD_PREFIX, head);
+        } else if (type == Head.HASH && !request.needsFields()) {
+            writer.hash(key, Key.HEAD_PREFIX, NO_FIELDS);
+        } else if (type == Head.HASH && isInHead) {
+            writer.hash(key, Key.HEAD_PREFIX, Pairs.of(head));
+        } else {
+            long entryCount = type == Head.STREAM ? StreamEntries.countOf(head) : 0;
+            writer.alone(key, Key.HEAD_PREFIX, TypeName.of(type), entryCount);
+        }
+        return sink.toByteArray();
+    }
+
+    @Override
+    public long pageBytesMax() {
+        return PageWriter.BYTES_MAX;
+    }
+
+    @Override
+    public boolean isBulk() {
+        return true;
+    }
+
+    @Override
+    public boolean givesWay() {
+        return givesWay;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof HeadEncoder its && matcher.equals(its.matcher);
+    }
+
+    @Override
+    public int hashCode() {
+        return matcher.hashCode();
+    }
+}
