@@ -16,6 +16,9 @@ final class Pages {
     /// The cursor with which the leader confirms that the tables are unchanged. It is sent when all else is read.
     private static final byte[] END = {'e', 'n', 'd'};
 
+    /// Rows after which a reader gives way: some ten microseconds of a job's work.
+    private static final int ROWS_PER_YIELD = 16;
+
     private record Ahead(Connection connection, CompletableFuture<Reply> reply) {}
 
     private final Failover failover;
@@ -28,6 +31,11 @@ final class Pages {
 
     private @Nullable Ahead ahead;
     private long resumeNanos = System.nanoTime();
+
+    /// True until the pause behind the present page is known to be over.
+    private boolean isPausing;
+
+    private int rowCount;
 
     /// @param hasValues false if rows are only counted
     Pages(Failover failover, Split split, ReadOptions read, boolean hasValues) {
@@ -58,8 +66,19 @@ final class Pages {
         long pauseMicros = page.get(2).number();
         cursor = Arrays.equals(next, ZERO) ? null : next;
         resumeNanos = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(pauseMicros);
+        isPausing = pauseMicros > 0;
         if (cursor != null && pauseMicros == 0 && !Arrays.equals(next, END)) sendAhead(next);
         return page.get(1).bytes();
+    }
+
+    /// Lets other threads run now and then while the reader is ahead of its pace. A node that asks for a pause has
+    /// other
+    /// clients, and it or they may share this processor.
+    @SuppressWarnings("ThreadPriorityCheck") // a matter of latency alone
+    void afterRow() {
+        if (!isPausing || ++rowCount % ROWS_PER_YIELD != 0) return;
+        isPausing = resumeNanos - System.nanoTime() > 0;
+        if (isPausing) Thread.yield();
     }
 
     private void sendAhead(byte[] from) {

@@ -42,7 +42,10 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         };
         for (byte[] page = pages.next(); page != null; page = pages.next()) {
             decoder.begin(page);
-            for (Row row = decoder.next(onAlone); row != null; row = decoder.next(onAlone)) counts[kindOf(row)]++;
+            for (Row row = decoder.next(onAlone); row != null; row = decoder.next(onAlone)) {
+                counts[kindOf(row)]++;
+                pages.afterRow();
+            }
             for (Row row = large.next(); row != null; row = large.next()) counts[kindOf(row)]++;
         }
         return new RowCounts(counts[0], counts[1], counts[2], counts[3]);
@@ -74,6 +77,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         Row row = hasNext() ? next : null;
         if (row == null) throw new NoSuchElementException();
         next = null;
+        pages.afterRow();
         return row;
     }
 

@@ -26,6 +26,9 @@ final class DiskReads implements AutoCloseable {
     /// Rows that a scan reads before it gives way: some ten microseconds.
     private static final int ROWS_PER_YIELD = 8;
 
+    /// Time after which a scan gives way no more. On a saturated processor each yield costs a whole time slice.
+    private static final long YIELDING_NANOS_MAX = 50_000_000;
+
     private final RocksDB db;
     private final ReadOptions ordinary = new ReadOptions();
 
@@ -72,13 +75,14 @@ final class DiskReads implements AutoCloseable {
     /// @throws RocksDBException if the iterator fails
     private static Page page(RocksIterator iterator, Run run, Scan scan) throws RocksDBException {
         List<Page.Row> rows = new ArrayList<>();
-        giveWay(scan);
+        long startNanos = scan.filter().givesWay() ? System.nanoTime() : 0;
+        giveWay(scan, startNanos);
         iterator.seek(run.keyOf(scan.from()));
         long bytes = 0;
         // An array that native code allocates costs more than a copy from this one.
         byte[] room = new byte[COPIED_BYTES_MAX];
         for (int seen = 0; iterator.isValid() && seen < scan.rowCountMax() && !scan.isFull(bytes); seen++) {
-            if (seen % ROWS_PER_YIELD == 0) giveWay(scan);
+            if (seen % ROWS_PER_YIELD == 0) giveWay(scan, startNanos);
             int keyLength = iterator.key(room);
             byte[] key = keyLength <= room.length ? Arrays.copyOf(room, keyLength) : iterator.key();
             int valueLength = iterator.value(room);
@@ -93,8 +97,8 @@ final class DiskReads implements AutoCloseable {
     /// its time slice, which is several times as long as a request. A low priority would be worse: a starved thread
     /// may hold a lock of RocksDB, or keep a garbage collection waiting.
     @SuppressWarnings("ThreadPriorityCheck") // a matter of latency alone
-    private static void giveWay(Scan scan) {
-        if (scan.filter().givesWay()) Thread.yield();
+    private static void giveWay(Scan scan, long startNanos) {
+        if (scan.filter().givesWay() && System.nanoTime() - startNanos < YIELDING_NANOS_MAX) Thread.yield();
     }
 
     /// Rows of a view, as many as fit, and at least one if there is one.

@@ -314,8 +314,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public void close() {
         tokens.stop();
-        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, tokenScans))
-            threads.close();
+        for (ThreadPoolExecutor threads :
+                List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, tokenScans)) threads.close();
         open.writeLock().lock();
         try {
             if (!isOpen) return;

@@ -6,8 +6,10 @@ import static io.quorate.storage.StoreDriver.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.WriteSet;
 import java.io.IOException;
@@ -37,6 +39,55 @@ class RocksStoreTest {
                     .isTrue();
             assertThat(answerOf(driver.fetch("k500"))).hasSize(100);
             assertThat(driver.store.get(0, key("k500"))).hasSize(100);
+        }
+    }
+
+    @Test
+    void tokensAreFoundBeforeAndAfterARestartWhileNewOnesAreWritten() throws UnusableStoreException {
+        byte[] value = {1};
+        for (int start = 0; start < 3; start++) {
+            try (var driver = new StoreDriver(folder)) {
+                driver.store.readFromPageCache(() -> 0, () -> false);
+                for (int count = 50 * start + 1; count <= 50 * (start + 1); count++) {
+                    driver.apply(count, new WriteSet.Change.Put(token(count), value));
+                    for (int i = 1; i <= count; i++)
+                        assertThat(driver.store.get(0, token(i))).isEqualTo(value);
+                    assertThat(OrderedStore.isAbsent(driver.store.get(0, token(count + 1))))
+                            .isTrue();
+                    driver.runWhatCame();
+                }
+                driver.flush();
+            }
+        }
+    }
+
+    private static RowKey token(int number) {
+        return KeptRows.once(new byte[] {(byte) number});
+    }
+
+    @Test
+    void aPageEndsEarlyIfItsRowsGrowWhenTheyAreConverted() throws UnusableStoreException {
+        fill(1_000);
+        var growing = new Scan.Filter() {
+            @Override
+            public Scan.Keep keep(byte[] key, byte[] value) {
+                return Scan.Keep.ROW;
+            }
+
+            @Override
+            public byte[] converted(byte[] key, byte[] part, int length) {
+                return new byte[100 * length];
+            }
+
+            @Override
+            public long pageBytesMax() {
+                return 30_000;
+            }
+        };
+        try (var driver = new StoreDriver(folder)) {
+            Page page = answerOf(driver.fetch(new Scan(key("k"), key("l"), 1_000, growing)));
+            assertThat(page.rows()).extracting(row -> row.value().length).containsExactly(10_000, 10_000, 10_000);
+            assertThat(page.next()).isPresent();
         }
     }
 

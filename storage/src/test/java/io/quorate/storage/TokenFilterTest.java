@@ -129,7 +129,9 @@ final class TokenFilterTest {
                 int number = 4 * random.nextInt(500) + partition;
                 boolean isPut = random.nextInt(3) > 0;
                 changes.add(
-                        isPut ? new WriteSet.Change.Put(token(number), VALUE) : new WriteSet.Change.Delete(token(number)));
+                        isPut
+                                ? new WriteSet.Change.Put(token(number), VALUE)
+                                : new WriteSet.Change.Delete(token(number)));
                 if (isPut) stored.add(number);
                 else stored.remove(number);
             }

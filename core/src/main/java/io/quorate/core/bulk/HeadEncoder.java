@@ -1,19 +1,15 @@
 package io.quorate.core.bulk;
 
 import io.quorate.core.collection.StreamEntries;
-import io.quorate.core.command.Execution;
-import io.quorate.core.command.Reply;
 import io.quorate.core.command.TypeName;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
-import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import org.jspecify.annotations.Nullable;
 
 /// Selects the head rows of a page and encodes them for the reply. That is done on the reader's thread, so the shard
 /// only checks deadlines and copies bytes:

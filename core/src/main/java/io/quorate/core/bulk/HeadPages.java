@@ -1,17 +1,13 @@
 package io.quorate.core.bulk;
 
-import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.TypeName;
-import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Reads a page of a partition with a leader, in one pass over its head rows.
 public final class HeadPages {

@@ -5,14 +5,15 @@ import java.util.function.LongSupplier;
 /// Slows bulk reads down while a node serves other clients. One pace holds for all readers of the node together.
 ///
 /// Each page books time in proportion to its keys, and its reader is told to pause until all booked time has passed.
-/// Pages are short meanwhile, because a request of another client may have to wait for one.
+/// Pages that the shard encodes itself are short meanwhile, because a request of another client may have to wait for
+/// one.
 public final class Pace {
     /// A node is busy if other clients have sent [#BUSY_REQUESTS] within this time: probes and monitors send fewer.
     private static final long WINDOW_NANOS = 100_000_000;
 
     private static final long BUSY_REQUESTS = 10;
 
-    /// Most keys of a page on a busy node. Shorter pages cost more in all, because each has a fixed cost.
+    /// Most keys of such a page on a busy node. Shorter pages cost more in all, because each has a fixed cost.
     private static final int BUSY_PAGE_KEYS = 100;
 
     /// Longest pause: well below the time after which idle connections are closed.
@@ -62,7 +63,7 @@ public final class Pace {
         return isBusy && keysPerSecond > 0;
     }
 
-    /// The number of keys that the next page may look at, of those that its reader asks for.
+    /// The number of keys that a page may look at, of those that its reader asks for, if the shard encodes it.
     public int keysOfPage(int askedCount) {
         return isThrottling() ? Math.min(askedCount, BUSY_PAGE_KEYS) : askedCount;
     }

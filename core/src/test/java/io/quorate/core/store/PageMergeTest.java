@@ -56,6 +56,37 @@ class PageMergeTest {
         assertThat(print(merge.merged())).isEqualTo("b=2");
     }
 
+    @Test
+    void aBulkReadConvertsNewerRowsUntilTheyFillAPage() {
+        var doubling = new Scan.Filter() {
+            @Override
+            public Scan.Keep keep(byte[] key, byte[] value) {
+                return Scan.Keep.ROW;
+            }
+
+            @Override
+            public byte[] converted(byte[] key, byte[] part, int length) {
+                return new byte[] {part[0], part[0]};
+            }
+
+            @Override
+            public long pageBytesMax() {
+                return 4;
+            }
+
+            @Override
+            public boolean isBulk() {
+                return true;
+            }
+        };
+        var scan = new Scan(key("a"), key("z"), Scan.UNBOUNDED, doubling);
+        var read = new Page(rows("a=11 d=11"), Optional.empty());
+        Page page =
+                new PageMerge(scan, read, _ -> false, versions("b=2 c=2 e=2").iterator()).merged();
+        assertThat(print(page)).isEqualTo("a=11 b=22 c=22");
+        assertThat(page.next()).contains(key("d"));
+    }
+
     private static Page merge(String read, Optional<RowKey> next, String newer, int rowCountMax) {
         var scan = new Scan(key("a"), key("z"), rowCountMax, Scan.ALL);
         return new PageMerge(
