@@ -72,8 +72,7 @@ final class Pages {
     }
 
     /// Lets other threads run now and then while the reader is ahead of its pace. A node that asks for a pause has
-    /// other
-    /// clients, and it or they may share this processor.
+    /// other clients, and it or they may share this processor.
     @SuppressWarnings("ThreadPriorityCheck") // a matter of latency alone
     void afterRow() {
         if (!isPausing || ++rowCount % ROWS_PER_YIELD != 0) return;

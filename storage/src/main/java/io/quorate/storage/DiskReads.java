@@ -66,6 +66,10 @@ final class DiskReads implements AutoCloseable {
                         .setFillCache(scan.isWorthCaching());
                 RocksIterator iterator = db.newIterator(options)) {
             return page(iterator, run, scan);
+        } catch (RuntimeException malformed) {
+            // The filter of a bulk read decodes rows. One that it cannot decode ends the request, not the node.
+            if (!scan.filter().isBulk()) throw malformed;
+            throw new RocksDBException("a row cannot be decoded: " + malformed);
         }
     }
 

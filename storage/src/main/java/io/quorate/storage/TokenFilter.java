@@ -106,8 +106,7 @@ final class TokenFilter {
         scanner.execute(() -> fill(next, all));
     }
 
-    /// True if a filter is full. The largest one stays until its scan is paid for, or a large store would scan for
-    /// ever.
+    /// True if a filter is full. The largest one stays until its scan is paid for, or scans would never end.
     private boolean isSpent(Generation generation) {
         if (!generation.hasEnded) return false;
         long capacity = generation.bits.capacity();

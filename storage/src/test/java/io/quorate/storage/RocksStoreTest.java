@@ -92,6 +92,29 @@ class RocksStoreTest {
     }
 
     @Test
+    void aRowThatABulkReadCannotDecodeFailsThatReadAlone() throws UnusableStoreException {
+        fill(10);
+        var failing = new Scan.Filter() {
+            @Override
+            public Scan.Keep keep(byte[] key, byte[] value) {
+                throw new IllegalArgumentException("unknown type");
+            }
+
+            @Override
+            public boolean isBulk() {
+                return true;
+            }
+        };
+        try (var driver = new StoreDriver(folder)) {
+            assertThat(driver.fetch(new Scan(key("k"), key("l"), 10, failing)))
+                    .isInstanceOf(OrderedStore.Fetched.Unreadable.class)
+                    .asString()
+                    .contains("unknown type");
+            assertThat(driver.read("k5")).hasSize(100);
+        }
+    }
+
+    @Test
     void rowsAreReadFromTheFilesAtOnceUntilThatIsSlow() throws UnusableStoreException {
         fill(1_000);
         try (var driver = new StoreDriver(folder)) {

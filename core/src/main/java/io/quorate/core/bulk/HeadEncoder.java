@@ -6,9 +6,9 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.Scan;
-import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the head rows of a page and encodes them for the reply. That is done on the reader's thread, so the shard
@@ -41,10 +41,12 @@ final class HeadEncoder implements Scan.Filter {
     }
 
     /// Adds an encoded row to a reply, unless its key has expired. The client fetches a hash with expired fields.
-    static void copy(Page.Row row, Transaction transaction, PageWriter reply) {
+    ///
+    /// @param isPast tells whether a deadline has passed
+    static void copy(Page.Row row, LongPredicate isPast, PageWriter reply) {
         var source = new ByteSource(row.value());
-        if (transaction.isPast(source.getLong())) return;
-        if (transaction.isPast(source.getLong())) {
+        if (isPast.test(source.getLong())) return;
+        if (isPast.test(source.getLong())) {
             reply.alone(row.key().bytes(), Key.HEAD_PREFIX, TypeName.of(Head.HASH), 0);
         } else {
             reply.encoded(row.value(), DEADLINES_BYTES);

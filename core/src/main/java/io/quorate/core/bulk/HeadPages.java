@@ -8,6 +8,7 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /// Reads a page of a partition with a leader, in one pass over its head rows.
 public final class HeadPages {
@@ -20,17 +21,18 @@ public final class HeadPages {
         RowKey end = Key.headsOfSlot(0, request.lastSlot() + 1);
         RowKey from = request.from(Key.headsOfSlot(0, request.firstSlot()), end);
         var encoder = new HeadEncoder(new KeyMatcher(request, tables.tables()), request, pace.isThrottling());
-        int keyCount = request.count();
+        int keyCount = pace.keysOfPage(request.count());
         Transaction transaction = execution.transaction();
         Page page = transaction.scan(new Scan(from, end, keyCount, encoder));
         var writer = new PageWriter(request, bytesOf(page));
+        LongPredicate isPast = transaction::isPast;
         Optional<RowKey> next = page.next();
         for (Page.Row row : page.rows()) {
             if (writer.isFull()) {
                 next = Optional.of(row.key());
                 break;
             }
-            HeadEncoder.copy(row, transaction, writer);
+            HeadEncoder.copy(row, isPast, writer);
         }
         return writer.reply(
                 next, pace.afterPage(next.isPresent() ? keyCount : page.rows().size()));

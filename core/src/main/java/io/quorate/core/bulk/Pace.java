@@ -5,8 +5,7 @@ import java.util.function.LongSupplier;
 /// Slows bulk reads down while a node serves other clients. One pace holds for all readers of the node together.
 ///
 /// Each page books time in proportion to its keys, and its reader is told to pause until all booked time has passed.
-/// Pages that the shard encodes itself are short meanwhile, because a request of another client may have to wait for
-/// one.
+/// Pages that the shard encodes itself are short meanwhile, because other clients may have to wait for one.
 public final class Pace {
     /// A node is busy if other clients have sent [#BUSY_REQUESTS] within this time: probes and monitors send fewer.
     private static final long WINDOW_NANOS = 100_000_000;
@@ -18,6 +17,9 @@ public final class Pace {
 
     /// Longest pause: well below the time after which idle connections are closed.
     private static final long PAUSE_NANOS_MAX = 500_000_000;
+
+    /// Most time that is booked: the longest pause, and the largest page on top.
+    private static final long BOOKED_NANOS_MAX = 2 * PAUSE_NANOS_MAX;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -63,9 +65,17 @@ public final class Pace {
         return isBusy && keysPerSecond > 0;
     }
 
-    /// The number of keys that a page may look at, of those that its reader asks for, if the shard encodes it.
+    /// The number of keys that the next page may look at, of those that its reader asks for. No pause is long enough
+    /// for more than these. So if many readers have booked the longest pause, the next one gets a single key.
     public int keysOfPage(int askedCount) {
-        return isThrottling() ? Math.min(askedCount, BUSY_PAGE_KEYS) : askedCount;
+        if (!isThrottling()) return askedCount;
+        if (bookedNanos - nanos.getAsLong() >= PAUSE_NANOS_MAX) return 1;
+        return Math.clamp(keysPerSecond * PAUSE_NANOS_MAX / NANOS_PER_SECOND, 1, askedCount);
+    }
+
+    /// As [#keysOfPage], for a page that the shard encodes itself.
+    public int keysOfShortPage(int askedCount) {
+        return isThrottling() ? keysOfPage(Math.min(askedCount, BUSY_PAGE_KEYS)) : askedCount;
     }
 
     /// Books a page.
@@ -75,7 +85,7 @@ public final class Pace {
         if (!isThrottling()) return 0;
         long now = nanos.getAsLong();
         long pause = Math.max(0, bookedNanos - now) + keyCount * NANOS_PER_SECOND / keysPerSecond;
-        bookedNanos = now + Math.min(pause, PAUSE_NANOS_MAX);
-        return (bookedNanos - now) / NANOS_PER_MICRO;
+        bookedNanos = now + Math.min(pause, BOOKED_NANOS_MAX);
+        return Math.min(pause, PAUSE_NANOS_MAX) / NANOS_PER_MICRO;
     }
 }

@@ -275,7 +275,7 @@ final class LeaderlessRequests {
 
         @Override
         public int keysOfPage(int askedCount) {
-            return bulkPace.keysOfPage(askedCount);
+            return bulkPace.keysOfShortPage(askedCount);
         }
 
         @Override

@@ -16,8 +16,8 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     /// No limit to the number of rows that are read.
     public static final int UNBOUNDED = Integer.MAX_VALUE;
 
-    /// Selects the part of each row that a scan keeps. Runs on a reader's thread, so it must be a pure
-    /// function; has value equality.
+    /// Selects the part of each row that a scan keeps. Runs on a reader's thread, so its answers must depend on
+    /// the row alone; has value equality.
     @FunctionalInterface
     public interface Filter {
         /// @param key the row key's bytes
