@@ -105,6 +105,16 @@ final class Connector implements AutoCloseable {
         }
     }
 
+    /// True if a node answers a new connection, even if it refuses the login.
+    boolean answers(String address) {
+        try {
+            open(address).close();
+            return true;
+        } catch (QuorateException failed) {
+            return !failed.isTransient();
+        }
+    }
+
     private Duration greetingTimeout(String address) {
         Duration plain = isGiven(address) ? connectTimeout() : COPY_TIMEOUT;
         if (!settings.tls()) return plain;

@@ -18,6 +18,10 @@ record Deadline(long startNanos, Duration length) {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
+    boolean isOver() {
+        return elapsed().compareTo(length) > 0;
+    }
+
     /// The time that is left, but at most `most`; negative if the time is over.
     Duration left(Duration most) {
         Duration left = length.minus(elapsed());

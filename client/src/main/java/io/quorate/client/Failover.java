@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,23 +97,27 @@ final class Failover implements AutoCloseable {
         long start = System.nanoTime();
         for (int attempt = 0; ; attempt++) {
             try {
-                return readOnce(requests);
+                return readOnce(requests, Connection::await);
             } catch (QuorateException failed) {
                 // Each address gets its attempt, even if the first one has used up the time.
                 boolean isLate = attempt + 1 >= addresses.size()
                         && System.nanoTime() - start
                                 > connector.settings().timeout().toNanos();
                 if (!failed.isTransient() || isLate) throw failed;
-                pause(Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1))));
+                pauseAfter(attempt);
             }
         }
     }
 
-    private List<Reply> readOnce(List<Request> requests) {
+    /// One attempt of a read.
+    ///
+    /// @param wait waits for one reply
+    List<Reply> readOnce(List<Request> requests, BiFunction<Connection, CompletableFuture<Reply>, Reply> wait) {
         Connection connection = connection();
         prepare(connection, requests, connector.settings().timeout());
-        List<Reply> replies =
-                connection.send(requests).stream().map(connection::await).toList();
+        List<Reply> replies = connection.send(requests).stream()
+                .map(sent -> wait.apply(connection, sent))
+                .toList();
         for (Reply reply : replies) {
             if (reply.error().isEmpty()) continue;
             String error = reply.error().get();
@@ -141,6 +147,11 @@ final class Failover implements AutoCloseable {
                 .copy()
                 .orTimeout(connector.settings().timeout().toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((reply, failure) -> connection.close());
+    }
+
+    /// Pauses after a failed attempt of a read; the first one has the number 0.
+    static void pauseAfter(int attempt) {
+        pause(Duration.ofMillis(PAUSES_MILLIS.get(Math.min(attempt, PAUSES_MILLIS.size() - 1))));
     }
 
     static void pause(Duration time) {

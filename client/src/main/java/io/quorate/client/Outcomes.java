@@ -18,7 +18,7 @@ final class Outcomes {
             "(TRYAGAIN|CLUSTERDOWN|NOQUORUM|OVERLOADED|MISCONF|FENCED|SESSIONLOST) .*nothing was (done|written).*|MOVED \\d+ \\S+"
                     + "|(BUSY Redis is busy|LOADING Quorate|NOSCRIPT No matching|CROSSSLOT Keys|NOAUTH Authentication).*"
                     + "|NOPERM (User \\S+ has no permissions to run|No permissions to access a) .*"
-                    + "|(ERR ONCE cannot cover|ERR nothing was done: the token|TRYAGAIN the cluster has no locks).*");
+                    + "|(ERR ONCE cannot cover|ERR nothing was done: the token|TRYAGAIN the cluster has no (locks|causal)).*");
 
     private Outcomes() {}
 

@@ -188,9 +188,16 @@ public final class QuorateClient implements AutoCloseable {
         }
     }
 
+    /// Reads a whole table, on a connection of its own. The call may take 30 minutes, or the time-out if that is
+    /// longer, but only while the node is alive.
+    ///
     /// @param field the field with the event time; null for the ids of stream entries
+    /// @throws QuorateException if the command is refused, or no node serves it for the time-out
     public Lateness lateness(String table, @Nullable String field) {
-        return Lateness.of(field == null ? read("LATENESS", table) : read("LATENESS", table, field));
+        Request request = field == null ? Request.of("LATENESS", table) : Request.of("LATENESS", table, field);
+        try (Failover own = failover.another()) {
+            return Lateness.of(new LongRead(connector).run(own, request));
+        }
     }
 
     // ---- Bulk reads and writes ----

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// A cluster of three nodes that all tests of the module share, with a client.
 @NullMarked
 final class Nodes implements AutoCloseable {
+    /// The longest time for which a test repeats a request.
+    static final Duration PATIENCE = Duration.ofMinutes(1);
+
     final QuorateCluster cluster;
     final QuorateClient client;
     private final Path folder;
@@ -69,19 +72,32 @@ final class Nodes implements AutoCloseable {
 
     /// As [#applied], for a write that may have any other outcome.
     static Outcome served(Supplier<Outcome> write) {
-        var deadline = Deadline.after(Duration.ofMinutes(1));
+        var deadline = Deadline.after(PATIENCE);
         Outcome outcome = write.get();
         for (int attempt = 0; Write.blamesNode(outcome) && deadline.pause(attempt); attempt++) outcome = write.get();
         return outcome;
     }
 
+    /// Connects, in several attempts if the client's time-out is too short for a busy machine.
+    static QuorateClient connect(ClientSettings settings) {
+        var deadline = Deadline.after(PATIENCE);
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return QuorateClient.connect(settings);
+            } catch (QuorateException failed) {
+                if (!failed.isTransient() || !deadline.pause(attempt)) throw failed;
+            }
+        }
+    }
+
     /// Writes, and repeats what a change of leaders has refused.
     static void write(QuorateClient client, List<Request> requests) {
+        var deadline = Deadline.after(PATIENCE);
         for (List<Request> rest = requests; !rest.isEmpty(); ) {
             List<Outcome> outcomes = client.writeAll(rest);
             List<Request> again = new ArrayList<>();
             for (int i = 0; i < rest.size(); i++) {
-                if (Write.blamesNode(outcomes.get(i))) again.add(rest.get(i));
+                if (Write.blamesNode(outcomes.get(i)) && !deadline.isOver()) again.add(rest.get(i));
                 else outcomes.get(i).orThrow();
             }
             rest = again;

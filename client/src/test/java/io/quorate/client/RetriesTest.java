@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,9 +75,11 @@ class RetriesTest {
             });
 
             // The short time-out may end before the first send, or before the second.
+            var deadline = Deadline.after(Nodes.PATIENCE);
             while (refusalCount.get() == 0) {
                 int seenCount = seen.size();
                 Outcome outcome = client.write("INCR", "doubt");
+                if (refusalCount.get() == 0 && deadline.isOver()) fail("no retry was sent; last outcome: " + outcome);
                 if (Write.blamesNode(outcome) && seen.size() == seenCount) continue;
                 assertThat(outcome).isInstanceOf(Outcome.Uncertain.class);
             }
@@ -146,6 +149,14 @@ class RetriesTest {
                 .isEqualTo(1);
         assertThat(Nodes.applied(() -> client.write("DECR", "upgrade")).number())
                 .isZero();
+    }
+
+    @Test
+    void aCausalScriptThatAnUpgradeRefusesIsNotApplied() {
+        String refusal = "TRYAGAIN the cluster has no causal reads until all its nodes run this version";
+
+        assertThat(Outcomes.of(Request.of("EVAL", "return 1", 1, "k").at(Level.CAUSAL), Reply.failure(refusal)))
+                .isEqualTo(new Outcome.NotApplied(refusal, true));
     }
 
     @Test
@@ -255,21 +266,9 @@ class RetriesTest {
         });
         opened.add(proxy);
         // Without a session each send is one request, so one error answers it.
-        var client =
-                connect(ClientSettings.of(proxy.address()).withTimeout(timeout).withSession(false));
+        var client = Nodes.connect(
+                ClientSettings.of(proxy.address()).withTimeout(timeout).withSession(false));
         opened.add(client);
         return client;
-    }
-
-    /// Connects, in several attempts if the client's time-out is too short for a busy machine.
-    private static QuorateClient connect(ClientSettings settings) {
-        var deadline = Deadline.after(Duration.ofMinutes(1));
-        for (int attempt = 0; ; attempt++) {
-            try {
-                return QuorateClient.connect(settings);
-            } catch (QuorateException failed) {
-                if (!failed.isTransient() || !deadline.pause(attempt)) throw failed;
-            }
-        }
     }
 }

@@ -46,9 +46,6 @@ record ActiveUsers(
         String userField,
         @Nullable String timeField,
         String into) {
-    /// `LATENESS` reads the whole table, so it gets longer than other commands.
-    private static final Duration LATENESS_TIMEOUT = Duration.ofMinutes(30);
-
     /// A day of the report.
     ///
     /// @param isCounted whether this run counted it
@@ -69,7 +66,7 @@ record ActiveUsers(
             client.awaitComplete(table, upTo, patience);
             LocalDate end = LocalDate.ofInstant(upTo, ZoneOffset.UTC);
             // The digests are taken before the count: a login between the two then shows as a change.
-            Lateness lateness = lateness();
+            Lateness lateness = client.lateness(table, timeField);
             refuseWithoutTimes(lateness, run);
             SortedMap<LocalDate, String> digests = digests(lateness, end);
             SortedMap<LocalDate, Map<String, String>> stored = stored(client);
@@ -80,7 +77,7 @@ record ActiveUsers(
             Map<LocalDate, Long> users = new TreeMap<>();
             if (!changed.isEmpty()) {
                 users.putAll(count(logins(run), changed));
-                write(client, changed, users, digests, digests(lateness(), end));
+                write(client, changed, users, digests, digests(client.lateness(table, timeField), end));
             }
             for (LocalDate day : stored.headMap(end).keySet()) {
                 if (!digests.containsKey(day))
@@ -108,12 +105,6 @@ record ActiveUsers(
                 .collectAsList()
                 .forEach(row -> users.put(row.getLocalDate(0), row.getLong(1)));
         return users;
-    }
-
-    private Lateness lateness() {
-        try (var patient = QuorateClient.connect(store.settings().withTimeout(LATENESS_TIMEOUT))) {
-            return patient.lateness(table, timeField);
-        }
     }
 
     private Dataset<Row> logins(Run run) {

@@ -77,7 +77,7 @@ public final class StoreOptions {
 
     /// @throws Refusal if options contradict each other
     /// @throws IllegalArgumentException if a file cannot be used
-    public ClientSettings settings() {
+    private ClientSettings settings() {
         if (password != null && passwordFile != null) {
             throw new Refusal("--password and --password-file exclude each other");
         }

@@ -7,7 +7,6 @@ import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.sum;
 import static org.apache.spark.sql.functions.to_date;
 
-import io.quorate.client.ClientSettings;
 import io.quorate.client.Lateness;
 import io.quorate.client.QuorateClient;
 import java.time.Duration;
@@ -34,8 +33,6 @@ final class DailyReport {
     private static final String UNFINISHED = "unfinished";
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    /// `LATENESS` reads the whole table, so it gets longer than other commands.
-    private static final Duration LATENESS_TIMEOUT = Duration.ofMinutes(30);
 
     private final SparkSession spark;
     private final QuorateClient client;
@@ -125,10 +122,7 @@ final class DailyReport {
     }
 
     private SortedMap<LocalDate, String> presentDigests() {
-        Lateness lateness;
-        try (var patient = QuorateClient.connect(ClientSettings.of(address).withTimeout(LATENESS_TIMEOUT))) {
-            lateness = patient.lateness("orders", "time");
-        }
+        Lateness lateness = client.lateness("orders", "time");
         if (lateness.withoutEventTime() > 0) {
             throw new IllegalArgumentException(
                     "orders without a valid field 'time': " + lateness.withoutEventTime() + "; they belong to no day");
