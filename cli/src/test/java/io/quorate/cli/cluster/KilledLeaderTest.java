@@ -28,6 +28,9 @@ class KilledLeaderTest {
     /// Additions of all clients together before and after each kill.
     private static final int ADDITIONS = 100;
 
+    /// The longest time for which a request is repeated.
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     private static final String KEY = "sum";
     private static final Set<String> REPEATED = Set.of("UNCERTAIN", "TRYAGAIN", "CLUSTERDOWN", "NOQUORUM", "LOADING");
 
@@ -60,8 +63,9 @@ class KilledLeaderTest {
             }
             for (Future<?> client : clients) client.get();
             try (var client = new RespClient(cluster.port(0))) {
+                long began = System.nanoTime();
                 Object sum = client.ask("GET", KEY);
-                while (isRepeated(sum)) sum = client.ask("GET", KEY);
+                while (isRepeated(sum) && !isLate(began)) sum = client.ask("GET", KEY);
                 assertThat(sum).isEqualTo(tokens.toString());
             }
         }
@@ -71,18 +75,25 @@ class KilledLeaderTest {
 
     private void killLeader(ClusterProcesses cluster, List<Future<?>> clients) throws Exception {
         awaitAdditions(clients);
-        int leader = 0;
-        while (!leads(cluster, leader)) leader = (leader + 1) % NODES;
+        int leader = leaderOf(cluster);
         cluster.kill(leader);
         awaitAdditions(clients);
         cluster.launch(leader);
         cluster.awaitReady(leader);
     }
 
-    private static boolean leads(ClusterProcesses cluster, int node) throws IOException {
-        try (var client = new RespClient(cluster.directPort(node))) {
-            return !(client.ask("GET", KEY) instanceof RespClient.Refused);
+    private static int leaderOf(ClusterProcesses cluster) throws IOException {
+        long began = System.nanoTime();
+        for (int node = 0; ; node = (node + 1) % NODES) {
+            try (var client = new RespClient(cluster.directPort(node))) {
+                if (!(client.ask("GET", KEY) instanceof RespClient.Refused refused)) return node;
+                if (isLate(began)) throw new AssertionError("no node leads; last reply: " + refused);
+            }
         }
+    }
+
+    private static boolean isLate(long beganNanos) {
+        return System.nanoTime() - beganNanos > PATIENCE_NANOS;
     }
 
     private void awaitAdditions(List<Future<?>> clients) throws Exception {
@@ -92,17 +103,23 @@ class KilledLeaderTest {
         }
     }
 
-    /// Each attempt has a new connection, and each repeat goes to the next node.
     private void addUntilOver(ClusterProcesses cluster, int firstNode, Function<String, List<String>> way) {
         while (!isOver.get()) {
             List<String> requests = way.apply("token-" + tokens.incrementAndGet());
-            Long sum;
-            for (int node = firstNode; (sum = attempt(cluster.port(node), requests)) == null; ) {
-                repeats.incrementAndGet();
-                node = (node + 1) % NODES;
-            }
-            sums.add(sum);
+            sums.add(add(cluster, firstNode, requests));
             additions.release();
+        }
+    }
+
+    /// The new sum. Each attempt has a new connection, and each repeat goes to the next node.
+    private long add(ClusterProcesses cluster, int firstNode, List<String> requests) {
+        long began = System.nanoTime();
+        for (int node = firstNode; ; node = (node + 1) % NODES) {
+            Object outcome = attempt(cluster.port(node), requests);
+            if (outcome instanceof Long sum) return sum;
+            boolean mayPass = isRepeated(outcome) || outcome instanceof IOException;
+            if (!mayPass || isLate(began)) throw new AssertionError(requests + " ended with " + outcome);
+            repeats.incrementAndGet();
         }
     }
 
@@ -110,18 +127,17 @@ class KilledLeaderTest {
         return reply instanceof RespClient.Refused(String message) && REPEATED.contains(message.split(" ", 2)[0]);
     }
 
-    /// The new sum; null if the addition has to be sent again.
-    private static @Nullable Long attempt(int port, List<String> requests) {
+    /// The new sum, the first refusal, or the failure of the connection.
+    private static @Nullable Object attempt(int port, List<String> requests) {
         try (var client = new RespClient(port)) {
             Object reply = null;
             for (String request : requests) {
                 reply = client.ask(request.split(" ", -1));
-                if (isRepeated(reply)) return null;
-                if (reply instanceof RespClient.Refused(String message)) throw new AssertionError(message);
+                if (reply instanceof RespClient.Refused) return reply;
             }
-            return (Long) (reply instanceof List<?> replies ? replies.getLast() : reply);
-        } catch (IOException _) {
-            return null;
+            return reply instanceof List<?> replies ? replies.getLast() : reply;
+        } catch (IOException broken) {
+            return broken;
         }
     }
 }
