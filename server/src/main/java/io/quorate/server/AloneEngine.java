@@ -34,7 +34,8 @@ final class AloneEngine implements Engine {
                 terms.config(),
                 Rules.ALL,
                 terms.observer(),
-                tables);
+                tables,
+                OriginFile.readOrDraw(storage.folder()));
     }
 
     @Override

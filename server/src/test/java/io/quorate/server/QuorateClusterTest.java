@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.storage.Restore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -277,6 +278,7 @@ class QuorateClusterTest {
     void aBackupOfTheClusterBecomesASingleNodeAndThatOneAnotherCluster() throws Exception {
         Path backup = folder.resolve("backup");
         Path again = folder.resolve("again");
+        List<String> tokens = new ArrayList<>();
         try (var cluster = QuorateCluster.start(3, folder)) {
             assertThat(ask(cluster, "TABLE CREATE fast AS fast", 0)).isEqualTo("+OK\r\n");
             assertThat(ask(cluster, "TABLE CREATE five n=5", 0)).isEqualTo("+OK\r\n");
@@ -285,17 +287,35 @@ class QuorateClusterTest {
                     assertThat(ask(cluster, "SET " + key + i + " v" + i, i % 3)).isEqualTo("+OK\r\n");
                 }
             }
+            tokens.add(tokenOf(ask(cluster, "WITHRECEIPT GET k0", 0)));
             assertThat(ask(cluster, "BACKUP " + backup, 1)).isEqualTo("+OK\r\n");
             assertThat(ask(cluster, "BACKUP " + backup, 2)).contains("it exists; give a new folder");
             assertThat(ask(cluster, "BACKUP " + folder.resolve("no/where"), 2)).contains("there is no folder");
+            tokens.add(tokenOf(ask(cluster, "WITHRECEIPT SET k0 later", 0)));
         }
         Restore.run(backup, again.resolve("n1"));
         try (var node = RunningNode.start(again.resolve("n1"))) {
-            assertAllThere(request -> node.talk(request + "\r\nQUIT\r\n"));
+            Asked alone = request -> node.talk(request + "\r\nQUIT\r\n");
+            assertAllThere(alone);
+            assertLost(alone, tokens);
+            tokens.add(tokenOf(alone.ask("WITHRECEIPT SET k0 v0")));
         }
         try (var cluster = QuorateCluster.start(3, again)) {
             assertAllThere(request -> ask(cluster, request, 1));
+            assertLost(request -> ask(cluster, request, 1), tokens);
         }
+    }
+
+    private static String tokenOf(String receipt) {
+        return receipt.lines()
+                .dropWhile(line -> !line.equals("session"))
+                .toList()
+                .get(2);
+    }
+
+    private static void assertLost(Asked store, List<String> tokens) throws IOException {
+        for (String token : tokens)
+            assertThat(store.ask("AFTER " + token + " GET k0")).startsWith("-SESSIONLOST ");
     }
 
     @Test

@@ -25,6 +25,8 @@ class RollingUpgradeTest {
     private static final int BULK = 100;
 
     private static final int BULK_BYTES = 100_000;
+    /// Enough keys for some to have old leaders.
+    private static final int SESSION_KEYS = 16;
 
     private static final long WHOLE_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long POLL_MILLIS = 20;
@@ -54,6 +56,7 @@ class RollingUpgradeTest {
                 mixture.check("old");
                 run(cluster, workload, 0, Released.today());
                 mixture.check("one new");
+                checkSessions(cluster);
                 run(cluster, workload, 1, Released.today());
                 mixture.check("two new");
                 run(cluster, workload, 0, old);
@@ -66,6 +69,21 @@ class RollingUpgradeTest {
                 mixture.check("one replaced by an old one");
             }
             assertThat(workload.violations()).isEmpty();
+        }
+    }
+
+    /// The first node is new. Its tokens have the writes that old leaders answer, and causal reads are refused.
+    private static void checkSessions(ClusterProcesses cluster) throws IOException {
+        try (var client = new RespClient(cluster.port(0))) {
+            for (int number = 0; number < SESSION_KEYS; number++) {
+                Object empty = client.ask("SESSION", "RESET");
+                Listing.ask(client, "SET", "session:" + number, "v");
+                String token = (String) Objects.requireNonNull(client.ask("SESSION"));
+                assertThat(token).isNotEqualTo(empty);
+                assertThat(client.ask("AFTER", token, "GET", "session:" + number))
+                        .asString()
+                        .contains("TRYAGAIN the cluster has no causal reads");
+            }
         }
     }
 

@@ -26,8 +26,8 @@ final class ClientSession {
     static final Reply CUT_OFF = Reply.error(LOST + "a failover has cut off writes that this session has made or"
             + " seen (ack=leader or durability=buffered): nothing was done; go on with a new token from SESSION");
 
-    private static final String FOREIGN = LOST + "the token was made by another cluster, or before the data were"
-            + " restored from a backup: nothing was done; go on with a new token from SESSION";
+    private static final String FOREIGN = LOST + "the token was made by another cluster or single node, or before the"
+            + " data were restored from a backup: nothing was done; go on with a new token from SESSION";
 
     private final Partitions partitions;
     private final Rules rules;
@@ -158,7 +158,7 @@ final class ClientSession {
         if (partitions.isAlone()) {
             if (ownOffset == 0) return new SessionToken(0, 0, marks).encoded();
             var point = new SessionMark.Point(new Position(OwnLog.EPOCH, ownOffset), true);
-            return SessionToken.of(0, Shard.ONLY_PARTITION, SessionMark.NONE.with(point))
+            return SessionToken.of(partitions.origin(), Shard.ONLY_PARTITION, SessionMark.NONE.with(point))
                     .encoded();
         }
         if (version != partitions.version()) {

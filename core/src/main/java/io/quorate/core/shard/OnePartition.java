@@ -16,11 +16,18 @@ final class OnePartition implements Partitions {
     private final OwnTables tables;
     private final TransactionCommands transactionCommands;
     private final List<Partition> all;
+    private final long origin;
 
-    OnePartition(Partition partition, OwnTables tables, TransactionCommands transactionCommands) {
+    OnePartition(Partition partition, OwnTables tables, TransactionCommands transactionCommands, long origin) {
+        this.origin = origin;
         this.tables = tables;
         this.transactionCommands = transactionCommands;
         all = List.of(partition);
+    }
+
+    @Override
+    public long origin() {
+        return origin;
     }
 
     @Override

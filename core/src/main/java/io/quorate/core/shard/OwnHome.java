@@ -22,14 +22,15 @@ final class OwnHome implements Home {
     private final OwnTables tables;
 
     /// @param tables the tables of the node
-    OwnHome(ShardParts parts, OwnTables tables) {
+    /// @param origin see [Partitions#origin()]
+    OwnHome(ShardParts parts, OwnTables tables, long origin) {
         this.parts = parts;
         this.tables = tables;
         log = parts.log();
         ownLog = new OwnLog(parts, tables.samples());
         partition = new Partition(Shard.ONLY_PARTITION, SlotRange.ALL, ownLog, parts);
         tables.attach(partition, parts);
-        partitions = new OnePartition(partition, tables, parts.transactionCommands());
+        partitions = new OnePartition(partition, tables, parts.transactionCommands(), origin);
     }
 
     @Override

@@ -135,12 +135,10 @@ interface Partitions {
         return true;
     }
 
-    /// The number of the cluster; 0 on a single node.
+    /// The number of the cluster, or of a single node's data folder. Restored data have a new number.
     ///
     /// @throws Refusal if it is not known yet
-    default long origin() {
-        return 0;
-    }
+    long origin();
 
     /// A number that grows, alike on all nodes, whenever a table's keys may get other partitions.
     default long tablesIndex() {

@@ -127,10 +127,12 @@ public final class Shard {
             ShardConfig config,
             Rules rules,
             Observer observer) {
-        this(env, commands, store, log, config, rules, observer, new OwnTables(Division.HASH));
+        this(env, commands, store, log, config, rules, observer, new OwnTables(Division.HASH), 0);
     }
 
     /// As above, with given tables, which the `TABLE` commands share.
+    ///
+    /// @param origin a number that only this log has; session tokens with another number are refused
     public Shard(
             ShardEnv env,
             List<Command> commands,
@@ -139,8 +141,18 @@ public final class Shard {
             ShardConfig config,
             Rules rules,
             Observer observer,
-            OwnTables tables) {
-        this(env, commands, store, log, config, rules, observer, parts -> new OwnHome(parts, tables), Elsewhere.NONE);
+            OwnTables tables,
+            long origin) {
+        this(
+                env,
+                commands,
+                store,
+                log,
+                config,
+                rules,
+                observer,
+                parts -> new OwnHome(parts, tables, origin),
+                Elsewhere.NONE);
     }
 
     Shard(

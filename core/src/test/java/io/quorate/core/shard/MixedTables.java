@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Layout;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.PlacementClass;
@@ -20,6 +21,14 @@ final class MixedTables implements SlotMap {
     static final Table DEFAULT = Preset.STRONG.table(TableName.DEFAULT);
     static final List<Table> LEADERLESS =
             List.of(table("crdt", Conflict.CRDT), table("lww", Conflict.LWW), table("siblings", Conflict.SIBLINGS));
+
+    /// The feature level of the cluster.
+    int level = FeatureLevel.NEWEST;
+
+    @Override
+    public boolean isRaisedTo(int needed) {
+        return needed <= level;
+    }
 
     private static Table table(String name, Conflict conflict) {
         int majority = Replication.Quorum.MAJORITY;

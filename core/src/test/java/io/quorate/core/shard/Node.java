@@ -89,7 +89,8 @@ final class Node {
                 config,
                 Rules.ALL,
                 (_, _, _, _, _) -> {},
-                tables);
+                tables,
+                0);
     }
 
     /// A new node that serves requests and has nothing left to do.

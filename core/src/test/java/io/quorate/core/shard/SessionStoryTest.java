@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -204,6 +205,35 @@ class SessionStoryTest {
         assertThat(client.heard())
                 .filteredOn(reply -> reply.startsWith("ERR table 'lww' has no leaders, and causal reads"))
                 .hasSize(4);
+    }
+
+    // ---- Upgrades ----
+
+    @Test
+    void aClusterBelowTheLevelRefusesCausalCommandsAndHonoursItsTokensOnceItIsRaised() {
+        var map = new MixedTables();
+        map.level = FeatureLevel.SESSIONS - 1;
+        var upgraded = new ShardCluster(Rules.ALL, _ -> map).lead(1, 1).seat();
+        var client = upgraded.node(3).connectPlain().say("SET a old");
+        upgraded.rest();
+        upgraded.node(2).mark(upgraded.node(1));
+        upgraded.isolate(2);
+        client.say("SET a new", "SESSION");
+        upgraded.rest();
+        String after = "AFTER " + client.lastHeard();
+
+        var early = upgraded.node(1).connectPlain();
+        early.say(after + " GET a", after + " SET a next", after + " MGET a b", after + " DEL a b", "AT causal GET a");
+        upgraded.rest();
+        assertThat(early.heard()).hasSize(5).allMatch(reply -> reply.startsWith("TRYAGAIN the cluster has no causal"));
+
+        map.level = FeatureLevel.SESSIONS;
+        var behind = upgraded.node(2).connectPlain().say("AT eventual GET a", after + " GET a");
+        early.say(after + " GET a");
+        upgraded.rest(Duration.ofSeconds(10));
+        assertThat(behind.heard()).hasSize(2).startsWith("old");
+        assertThat(behind.lastHeard()).startsWith("TRYAGAIN ").doesNotContain("no causal");
+        assertThat(early.lastHeard()).isEqualTo("new");
     }
 
     // ---- A single node ----
