@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,47 +32,35 @@ class LongReadTest {
     void aReadOutlastsTheTimeOutAndALateFailure() {
         nodes.client.tables().createIfMissing("large").orThrow();
 
-        expect("answered", () -> {
-            var checks = new Semaphore(0);
-            var isFirst = new AtomicBoolean(true);
-            try (var proxy = new Proxy(nodes.cluster.port(0), sent -> {
-                        if (sent.contains("PING")) checks.release();
-                        if (!sent.contains("LATENESS")) return Proxy.PASS;
-                        checks.drainPermits();
-                        checks.acquireUninterruptibly(CHECKS);
-                        return isFirst.getAndSet(false) ? Proxy.CUT : Proxy.PASS;
-                    });
-                    var client = connect(proxy)) {
-                return outcomeOfLateness(client);
-            }
-        });
+        var checks = new Semaphore(0);
+        var isFirst = new AtomicBoolean(true);
+        try (var proxy = new Proxy(nodes.cluster.port(0), sent -> {
+                    if (sent.contains("PING")) checks.release();
+                    if (!sent.contains("LATENESS")) return Proxy.PASS;
+                    checks.drainPermits();
+                    checks.acquireUninterruptibly(CHECKS);
+                    return isFirst.getAndSet(false) ? Proxy.CUT : Proxy.PASS;
+                });
+                var client = connect(proxy)) {
+            assertThat(outcomeOfLateness(client)).startsWith("answered");
+        }
     }
 
     @ParameterizedTest
     @CsvSource({"gone, cannot connect", "silent, cannot connect", "leaderless, CLUSTERDOWN no leader"})
     @SuppressWarnings("try") // the proxy is closed early
     void aDeadClusterEndsTheReadWithTheCause(String death, String cause) {
-        expect(cause, () -> {
-            var isDead = new AtomicBoolean();
-            try (var proxy = new Proxy(nodes.cluster.port(0), sent -> {
-                        if (!sent.contains("LATENESS") && !isDead.get()) return Proxy.PASS;
-                        if (death.equals("leaderless")) return new Proxy.Fate.Answer("-" + cause + "\r\n");
-                        isDead.set(true);
-                        return Proxy.MUTE;
-                    });
-                    var client = connect(proxy)) {
-                if (death.equals("gone")) proxy.close();
-                return outcomeOfLateness(client);
-            }
-        });
-    }
-
-    /// Plays a story, again if the short time-out has ended it otherwise on a busy machine.
-    private static void expect(String outcome, Supplier<String> story) {
-        var deadline = Deadline.after(Nodes.PATIENCE);
-        String last = story.get();
-        for (int attempt = 0; !last.startsWith(outcome) && deadline.pause(attempt); attempt++) last = story.get();
-        assertThat(last).startsWith(outcome);
+        var isDead = new AtomicBoolean();
+        try (var proxy = new Proxy(nodes.cluster.port(0), sent -> {
+                    if (!sent.contains("LATENESS") && !isDead.get()) return Proxy.PASS;
+                    if (death.equals("leaderless")) return new Proxy.Fate.Answer("-" + cause + "\r\n");
+                    isDead.set(true);
+                    return Proxy.MUTE;
+                });
+                var client = connect(proxy)) {
+            if (death.equals("gone")) proxy.close();
+            assertThat(outcomeOfLateness(client)).startsWith(cause);
+        }
     }
 
     private static String outcomeOfLateness(QuorateClient client) {
