@@ -12,6 +12,7 @@ import io.quorate.core.tracking.Tracking;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
 import io.quorate.server.command.WholeCluster;
+import io.quorate.storage.OriginFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ final class AloneEngine implements Engine {
                 Rules.ALL,
                 terms.observer(),
                 tables,
-                OriginFile.readOrDraw(storage.folder()));
+                OriginFile.read(storage.folder()));
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// NODE       the node's identity and its cluster, if it belongs to one ([StandingFile])
 /// FUNCTIONS  the libraries of functions, if any were loaded
 /// USERS      empty; there if the node's cluster has users
+/// ORIGIN     a random number, if the folder was restored ([OriginFile])
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open

@@ -73,6 +73,7 @@ public final class Restore {
             BackupFiles.syncFolder(rows);
             if (manifest.functions().isPresent())
                 copy(backup, manifest.functions().get(), target);
+            OriginFile.draw(target);
             BackupFiles.syncFolder(target);
             try (DataFolder folder = DataFolder.take(target)) {
                 folder.keepsRows(); // a backup does not say which forms of rows it has
@@ -81,6 +82,7 @@ public final class Restore {
             try {
                 BackupFiles.delete(rows);
                 Files.deleteIfExists(target.resolve(DataFolder.FUNCTIONS));
+                Files.deleteIfExists(target.resolve(OriginFile.NAME));
             } catch (IOException second) {
                 failure.addSuppressed(second);
             }

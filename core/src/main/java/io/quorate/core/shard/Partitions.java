@@ -135,7 +135,7 @@ interface Partitions {
         return true;
     }
 
-    /// The number of the cluster, or of a single node's data folder. Restored data have a new number.
+    /// The number of the cluster, or that of a single node, which is 0 unless its data were restored.
     ///
     /// @throws Refusal if it is not known yet
     long origin();

@@ -132,7 +132,7 @@ public final class Shard {
 
     /// As above, with given tables, which the `TABLE` commands share.
     ///
-    /// @param origin a number that only this log has; session tokens with another number are refused
+    /// @param origin 0, or the number of a restored log; session tokens with another number are refused
     public Shard(
             ShardEnv env,
             List<Command> commands,
