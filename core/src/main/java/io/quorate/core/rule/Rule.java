@@ -344,6 +344,9 @@ public enum Rule {
     /// A session with a position that a failover has cut off is refused.
     CUT_SESSION_IS_REFUSED(Part.SESSION, "serve a session whose writes were cut off"),
 
+    /// A session that is told of a loss keeps the positions that later requests of its pipeline have added.
+    LOSS_SPARES_LATER_REQUESTS(Part.SESSION, "forget a lost position that a later request has added again"),
+
     /// A position that may be cut off stays in a session beside those of later epochs.
     SESSION_KEEPS_OLDER_EPOCHS(Part.SESSION, "keep only the newest position of a partition"),
 

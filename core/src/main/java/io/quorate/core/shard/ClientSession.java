@@ -8,7 +8,10 @@ import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +36,11 @@ final class ClientSession {
     private final Rules rules;
     private final SortedMap<Integer, SessionMark> marks = new TreeMap<>();
 
-    /// Marks that were found to be lost. They are forgotten when the client is told.
-    private final SortedMap<Integer, SessionMark> lost = new TreeMap<>();
+    /// The connection's replies that have not left yet.
+    private final Deque<Held> line;
 
-    /// True once the client was told of a loss.
-    private boolean hasForgotten;
+    /// Positions that were found to be lost. They are forgotten when the client is told.
+    private final SortedMap<Integer, List<SessionMark.Point>> lost = new TreeMap<>();
 
     /// The highest [Partitions#tablesIndex()] of the tokens that were merged.
     private long tablesIndex;
@@ -48,20 +51,24 @@ final class ClientSession {
     /// The token that was merged last; null if it has to be merged again.
     private byte @Nullable [] merged;
 
+    /// The contents of [#merged].
+    private List<SessionToken> mergedTokens = List.of();
+
     /// The last token of a cluster's session; null if the session has changed since.
     private byte @Nullable [] encoded;
 
     /// [Partitions#version()] when the last token was made.
     private long version;
 
-    ClientSession(Partitions partitions, Rules rules) {
+    ClientSession(Partitions partitions, Deque<Held> line, Rules rules) {
         this.partitions = partitions;
+        this.line = line;
         this.rules = rules;
     }
 
     /// The positions that a causal request needs in a partition.
     SessionMark needs(int partition) {
-        SessionMark mark = marks.getOrDefault(partition, SessionMark.NONE);
+        SessionMark mark = markOf(partition);
         // The session's keys may lie in partitions of a table that this node does not know yet.
         boolean isBehind = partitions.tablesIndex() < tablesIndex && rules.hold(Rule.SESSION_KNOWS_TABLES);
         return isBehind ? mark.open(true) : mark;
@@ -78,8 +85,9 @@ final class ClientSession {
         Position seen = receipt.version();
         boolean hasWritten = !receipt.acknowledgedBy().isEmpty();
         if (seen.epoch() == 0 || !rules.hold(hasWritten ? Rule.SESSION_HAS_WRITES : Rule.SESSION_HAS_READS)) return;
-        SessionMark mark = marks.getOrDefault(partition, SessionMark.NONE);
+        SessionMark mark = markOf(partition);
         var point = new SessionMark.Point(seen, isCommitted);
+        if (!isCommitted && !line.isEmpty()) line.getLast().addBehind(Map.of(partition, SessionMark.NONE.with(point)));
         if (mark == needed && (mark.isOpen() || mark.points().size() > 1 || !mark.covers(point))) {
             SessionMark unproven = mark.without(each -> each.epoch() < seen.epoch());
             put(partition, unproven.open(false).with(point));
@@ -100,8 +108,7 @@ final class ClientSession {
         } else if (reply instanceof Reply.Error(String text)) {
             // An error has no receipt, although WRONGTYPE shows a value, and a script may write before it fails.
             boolean hasRun = !Errors.isNothingDone(reply) && !Errors.isUncertain(reply) && !text.startsWith("NOQUORUM");
-            if (hasRun)
-                put(partition, marks.getOrDefault(partition, SessionMark.NONE).open(true));
+            if (hasRun) put(partition, markOf(partition).open(true));
         } else if (answer.receipt().isPresent()) {
             saw(partition, answer.receipt().get(), isCommitted, isRead ? needs : null);
         }
@@ -110,32 +117,44 @@ final class ClientSession {
     /// Learns that a reply leaves.
     void told(Reply reply, Held held) {
         ownOffset = Math.max(ownOffset, held.seen());
-        Receipt receipt = held.receipt();
-        // A deposed leader may show a position again that was forgotten while this reply waited in line.
-        if (hasForgotten && receipt != null && held.isEarly())
-            saw(held.request().target.number(), receipt, false, null);
         // The error of a split write quotes that of its part.
         if (lost.isEmpty() || !(reply instanceof Reply.Error(String text) && text.contains(LOST))) return;
         // The next read asks the leader, so the session keeps all that has survived.
-        lost.forEach((partition, mark) -> {
-            SessionMark now = marks.getOrDefault(partition, SessionMark.NONE);
-            // The newest of several positions may be sound. If it is lost as well, the client is told again.
-            List<SessionMark.Point> points = mark.points();
-            List<SessionMark.Point> gone = points.size() < 2 ? points : points.subList(0, points.size() - 1);
-            put(partition, now.without(gone::contains).open(true));
-        });
-        lost.clear();
+        lost.forEach((partition, gone) ->
+                put(partition, markOf(partition).without(gone::contains).open(true)));
         merged = null;
-        hasForgotten = true;
+        // A later request may have run already: on a deposed leader that shows the lost writes, or with their token.
+        if (rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) {
+            addAgain(held);
+            line.forEach(this::addAgain);
+        }
+        lost.entrySet()
+                .removeIf(its -> Collections.disjoint(markOf(its.getKey()).points(), its.getValue()));
+    }
+
+    /// Adds what the session has got behind a reply, in the partitions that have lost something.
+    private void addAgain(Held reply) {
+        for (Map<Integer, SessionMark> added : reply.addedBehind()) {
+            for (int partition : lost.keySet()) {
+                SessionMark mark = added.get(partition);
+                if (mark != null) merge(partition, mark);
+            }
+        }
     }
 
     /// Learns that a partition's log lacks a position of a mark for good.
     void foundLost(int partition, SessionMark mark) {
-        lost.put(partition, mark);
+        // The newest of several positions may be sound. If it is lost as well, the client is told again.
+        List<SessionMark.Point> points = mark.points();
+        lost.put(partition, points.size() < 2 ? points : points.subList(0, points.size() - 1));
     }
 
     private static boolean isLoss(Reply reply) {
         return reply instanceof Reply.Error(String text) && text.startsWith(LOST);
+    }
+
+    private SessionMark markOf(int partition) {
+        return marks.getOrDefault(partition, SessionMark.NONE);
     }
 
     private void put(int partition, SessionMark mark) {
@@ -174,13 +193,19 @@ final class ClientSession {
         return encoded;
     }
 
-    /// Adds a token, unless it was the last one to be added or made.
+    /// Adds a token. The last one to be added or made needs no decoding.
     ///
     /// @throws Refusal as [#merge(List)], or if the text is no token
     void merge(byte[] text) {
-        if (Arrays.equals(text, merged) || Arrays.equals(text, encoded)) return;
-        merge(SessionToken.decode(text));
-        merged = text;
+        if (line.isEmpty() && Arrays.equals(text, encoded)) return;
+        if (!Arrays.equals(text, merged)) {
+            List<SessionToken> tokens = SessionToken.decode(text);
+            merge(tokens);
+            merged = text;
+            mergedTokens = tokens;
+        }
+        if (line.isEmpty()) return;
+        for (SessionToken token : mergedTokens) line.getLast().addBehind(token.marks());
     }
 
     /// Adds all tokens, or none.
@@ -221,7 +246,7 @@ final class ClientSession {
                 ownOffset = Math.max(ownOffset, point.position().offset());
             return;
         }
-        SessionMark mark = marks.getOrDefault(partition, SessionMark.NONE);
+        SessionMark mark = markOf(partition);
         for (SessionMark.Point point : other.points()) if (!mark.covers(point)) mark = mark.with(point);
         put(partition, other.isOpen() ? mark.open(true) : mark);
     }
@@ -233,6 +258,7 @@ final class ClientSession {
         tablesIndex = 0;
         ownOffset = 0;
         merged = null;
+        mergedTokens = List.of();
         encoded = null;
     }
 }

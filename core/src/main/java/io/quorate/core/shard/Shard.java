@@ -324,7 +324,8 @@ public final class Shard {
     public Connection connect(Client client, Connection.Kind kind) {
         var connection = new Connection(home.connectionId(++connectionCount), kind, client, home.partitions());
         connection.rights = rights;
-        if (kind != Connection.Kind.REMOTE) connection.session = new ClientSession(home.partitions(), rules);
+        if (kind != Connection.Kind.REMOTE)
+            connection.session = new ClientSession(home.partitions(), connection.held, rules);
         return connection;
     }
 

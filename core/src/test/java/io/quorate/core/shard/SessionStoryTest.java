@@ -8,9 +8,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients that read what their sessions have written and seen. Keys `a` and `b` lie in different partitions.
 class SessionStoryTest {
+    /// A key outside the partition of `fast:k`.
+    private static final String KEY_APART = "a";
+
     private final ShardCluster cluster = new ShardCluster(Rules.ALL).lead(1, 1);
 
     private ClusterNode.Session at(long node) {
@@ -152,6 +156,48 @@ class SessionStoryTest {
         assertThat(ask(writer, "AT causal GET fast:k")).isEqualTo("old");
         assertThat(ask(at(3), "AFTER " + ask(writer, "SESSION") + " GET fast:k{fast:k}"))
                 .isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET fast:k", "MGET fast:k a"})
+    void aLostWriteThatIsShownBehindTheErrorStaysInTheSession(String read) {
+        given("SET fast:k old");
+        cluster.isolate(1);
+        var client = at(1);
+        ask(client, "SET fast:k lost");
+        cluster.lead(2, 2);
+        String ofSuccessor = ask(at(2), "SET fast:k new", "SESSION");
+        client.say("AFTER " + ofSuccessor + " GET fast:k", "AT eventual " + read, "SESSION");
+        cluster.settle();
+        cluster.heal();
+        cluster.hand(2, 2).rest(Duration.ofSeconds(1));
+        assertThat(client.heard()).hasSize(4);
+        assertThat(client.heard().get(1)).startsWith("SESSIONLOST ");
+        assertThat(client.heard().get(2)).contains("lost");
+
+        assertThat(ask(at(3), "AFTER " + client.lastHeard() + " GET fast:k")).startsWith("SESSIONLOST ");
+        assertThat(ask(client, "AT causal GET fast:k")).startsWith("SESSIONLOST ");
+        assertThat(ask(client, "AT causal GET fast:k")).isEqualTo("new");
+    }
+
+    @Test
+    void aLostTokenThatIsAddedBehindTheErrorStaysInTheSession() {
+        String after = "AFTER " + ask(writerWhoseWriteIsCutOff(), "SESSION");
+        var client = at(2);
+        ask(client, "AT linearizable GET " + KEY_APART, after + " GET fast:k", after + " GET " + KEY_APART);
+        assertThat(client.heard().get(1)).startsWith("SESSIONLOST ");
+        assertThat(client.heard().get(2)).isEqualTo("nil");
+        assertThat(ask(client, "AT causal GET fast:k")).startsWith("SESSIONLOST ");
+        assertThat(ask(client, "AT causal GET fast:k")).isEqualTo("old");
+    }
+
+    @Test
+    void theLastOfSeveralErrorsInLineEndsTheLoss() {
+        String read = "AFTER " + ask(writerWhoseWriteIsCutOff(), "SESSION") + " GET fast:k";
+        var client = at(2);
+        String token = ask(client, "AT linearizable GET " + KEY_APART, read, read, read, "SESSION");
+        assertThat(client.heard().subList(1, 4)).allMatch(reply -> reply.startsWith("SESSIONLOST "));
+        assertThat(ask(at(2), "AFTER " + token + " GET fast:k")).isEqualTo("old");
     }
 
     @Test

@@ -72,9 +72,9 @@ final class SessionClient {
         }
         Line now = freeLine();
         if (now == null) return;
-        Token handed = !isNarrow && chance.oneIn(4) ? chance.oneOf(all).token : null;
-        if (handed != null) run.count("a token is handed to another client");
         for (int count = 1 + chance.below(PIPELINE_MAX); count > 0; count--) {
+            Token handed = !isNarrow && chance.oneIn(5) ? chance.oneOf(all).token : null;
+            if (handed != null) run.count("a token is handed to another client");
             List<String> keys = history.keys();
             String key = isNarrow || chance.oneIn(4) ? keys.getLast() : keys.get(chance.below(3));
             boolean isCausal = handed != null || !chance.oneIn(4);
@@ -86,7 +86,6 @@ final class SessionClient {
             if (chance.oneIn(3)) now.write(words, key, isCausal, handed);
             else
                 now.read(words, !isNarrow && chance.oneIn(4) ? List.of(key, "a", "b") : List.of(key), isCausal, handed);
-            handed = null;
         }
         now.finish();
     }
