@@ -94,7 +94,8 @@ final class CausalRequests {
     boolean awaits(Connection connection, Target target, Runnable again) {
         ClientSession session = connection.session;
         if (connection.isNode() || session == null) return false;
-        if (connection.away.holdUp(target) && awaitsEarlier(connection, again)) return true;
+        boolean isHeldUp = connection.away.holdUp(target) || session.isForgetting();
+        if (isHeldUp && awaitsEarlier(connection, again)) return true;
         PartitionLog log = target.partition().log();
         if (log.epoch() != 0) {
             // A deposed leader passes the request on, with the positions of the writes that it still acknowledges.

@@ -8,10 +8,8 @@ import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +33,7 @@ final class ClientSession {
     private final Partitions partitions;
     private final Rules rules;
     private final SortedMap<Integer, SessionMark> marks = new TreeMap<>();
-
-    /// The connection's replies that have not left yet.
-    private final Deque<Held> line;
-
-    /// Positions that were found to be lost. They are forgotten when the client is told.
-    private final SortedMap<Integer, List<SessionMark.Point>> lost = new TreeMap<>();
+    private final SessionLoss loss;
 
     /// The highest [Partitions#tablesIndex()] of the tokens that were merged.
     private long tablesIndex;
@@ -51,24 +44,22 @@ final class ClientSession {
     /// The token that was merged last; null if it has to be merged again.
     private byte @Nullable [] merged;
 
-    /// The contents of [#merged].
-    private List<SessionToken> mergedTokens = List.of();
-
     /// The last token of a cluster's session; null if the session has changed since.
     private byte @Nullable [] encoded;
 
     /// [Partitions#version()] when the last token was made.
     private long version;
 
+    /// @param line the connection's replies that have not left yet
     ClientSession(Partitions partitions, Deque<Held> line, Rules rules) {
         this.partitions = partitions;
-        this.line = line;
         this.rules = rules;
+        loss = new SessionLoss(line);
     }
 
     /// The positions that a causal request needs in a partition.
     SessionMark needs(int partition) {
-        SessionMark mark = markOf(partition);
+        SessionMark mark = loss.withFormer(partition, markOf(partition));
         // The session's keys may lie in partitions of a table that this node does not know yet.
         boolean isBehind = partitions.tablesIndex() < tablesIndex && rules.hold(Rule.SESSION_KNOWS_TABLES);
         return isBehind ? mark.open(true) : mark;
@@ -87,7 +78,7 @@ final class ClientSession {
         if (seen.epoch() == 0 || !rules.hold(hasWritten ? Rule.SESSION_HAS_WRITES : Rule.SESSION_HAS_READS)) return;
         SessionMark mark = markOf(partition);
         var point = new SessionMark.Point(seen, isCommitted);
-        if (!isCommitted && !line.isEmpty()) line.getLast().addBehind(Map.of(partition, SessionMark.NONE.with(point)));
+        if (!isCommitted && rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) loss.saw(partition, point);
         if (mark == needed && (mark.isOpen() || mark.points().size() > 1 || !mark.covers(point))) {
             SessionMark unproven = mark.without(each -> each.epoch() < seen.epoch());
             put(partition, unproven.open(false).with(point));
@@ -114,39 +105,32 @@ final class ClientSession {
         }
     }
 
-    /// Learns that a reply leaves.
+    /// Learns the outcome of a request, as its reply leaves.
     void told(Reply reply, Held held) {
         ownOffset = Math.max(ownOffset, held.seen());
         // The error of a split write quotes that of its part.
-        if (lost.isEmpty() || !(reply instanceof Reply.Error(String text) && text.contains(LOST))) return;
-        // The next read asks the leader, so the session keeps all that has survived.
-        lost.forEach((partition, gone) ->
-                put(partition, markOf(partition).without(gone::contains).open(true)));
+        if (loss.partitions().isEmpty() || !(reply instanceof Reply.Error(String text) && text.contains(LOST))) return;
+        for (int partition : loss.partitions()) put(partition, loss.forget(partition, markOf(partition)));
         merged = null;
-        // A later request may have run already: on a deposed leader that shows the lost writes, or with their token.
-        if (rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) {
-            addAgain(held);
-            line.forEach(this::addAgain);
-        }
-        lost.entrySet()
-                .removeIf(its -> Collections.disjoint(markOf(its.getKey()).points(), its.getValue()));
     }
 
-    /// Adds what the session has got behind a reply, in the partitions that have lost something.
-    private void addAgain(Held reply) {
-        for (Map<Integer, SessionMark> added : reply.addedBehind()) {
-            for (int partition : lost.keySet()) {
-                SessionMark mark = added.get(partition);
-                if (mark != null) merge(partition, mark);
-            }
-        }
+    /// Learns that a reply of any kind is made and leaves.
+    void left() {
+        loss.left(this::addAgain);
+    }
+
+    private void addAgain(byte[] text) {
+        for (SessionToken token : SessionToken.decode(text)) token.marks().forEach(this::merge);
+    }
+
+    /// True while replies wait behind a `SESSIONLOST` that has left. A new causal request waits for them.
+    boolean isForgetting() {
+        return loss.isUnderWay();
     }
 
     /// Learns that a partition's log lacks a position of a mark for good.
     void foundLost(int partition, SessionMark mark) {
-        // The newest of several positions may be sound. If it is lost as well, the client is told again.
-        List<SessionMark.Point> points = mark.points();
-        lost.put(partition, points.size() < 2 ? points : points.subList(0, points.size() - 1));
+        loss.found(partition, mark);
     }
 
     private static boolean isLoss(Reply reply) {
@@ -197,15 +181,11 @@ final class ClientSession {
     ///
     /// @throws Refusal as [#merge(List)], or if the text is no token
     void merge(byte[] text) {
-        if (line.isEmpty() && Arrays.equals(text, encoded)) return;
-        if (!Arrays.equals(text, merged)) {
-            List<SessionToken> tokens = SessionToken.decode(text);
-            merge(tokens);
+        if (!Arrays.equals(text, merged) && !Arrays.equals(text, encoded)) {
+            merge(SessionToken.decode(text));
             merged = text;
-            mergedTokens = tokens;
         }
-        if (line.isEmpty()) return;
-        for (SessionToken token : mergedTokens) line.getLast().addBehind(token.marks());
+        if (rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) loss.added(text);
     }
 
     /// Adds all tokens, or none.
@@ -246,19 +226,16 @@ final class ClientSession {
                 ownOffset = Math.max(ownOffset, point.position().offset());
             return;
         }
-        SessionMark mark = markOf(partition);
-        for (SessionMark.Point point : other.points()) if (!mark.covers(point)) mark = mark.with(point);
-        put(partition, other.isOpen() ? mark.open(true) : mark);
+        put(partition, markOf(partition).with(other));
     }
 
     /// Forgets everything.
     void reset() {
         marks.clear();
-        lost.clear();
+        loss.clear();
         tablesIndex = 0;
         ownOffset = 0;
         merged = null;
-        mergedTokens = List.of();
         encoded = null;
     }
 }

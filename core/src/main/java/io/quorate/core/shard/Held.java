@@ -2,9 +2,6 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.log.HeldReply;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +30,6 @@ final class Held extends HeldReply {
     private @Nullable Request request;
 
     private long sinceNanos;
-
-    /// Null while there are none.
-    private @Nullable List<Map<Integer, SessionMark>> addedBehind;
 
     private Held(Reply reply, boolean wrote, boolean isReleased) {
         this.reply = reply;
@@ -89,17 +83,6 @@ final class Held extends HeldReply {
 
     Connection connection() {
         return Objects.requireNonNull(connection);
-    }
-
-    /// Notes marks that the session has got while this reply was the last in line.
-    void addBehind(Map<Integer, SessionMark> marks) {
-        if (addedBehind == null) addedBehind = new ArrayList<>(1);
-        addedBehind.add(marks);
-    }
-
-    /// Marks by partition, as noted by [#addBehind].
-    List<Map<Integer, SessionMark>> addedBehind() {
-        return addedBehind == null ? List.of() : addedBehind;
     }
 
     Request request() {

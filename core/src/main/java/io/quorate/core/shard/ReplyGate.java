@@ -73,17 +73,18 @@ final class ReplyGate {
     }
 
     private void tell(Connection connection, Held held) {
-        Client client = connection.client();
-        if (held.isNotDone()) {
-            connection.receipt = null;
-            client.notDone(held.reply());
-        } else if (held.isSessionToken()) {
-            client.reply(tokenOf(connection));
-        } else if (held.isReceipt()) {
-            client.reply(connection.receipt().map(its -> reply(connection, its)).orElse(Reply.NULL));
-        } else {
-            client.reply(noted(connection, held, outcome(held)));
-        }
+        if (held.isNotDone()) connection.receipt = null;
+        Reply reply = held.isNotDone() ? held.reply() : replyOf(connection, held);
+        if (connection.session != null && !connection.isNode()) connection.session.left();
+        if (held.isNotDone()) connection.client().notDone(reply);
+        else connection.client().reply(reply);
+    }
+
+    private Reply replyOf(Connection connection, Held held) {
+        if (held.isSessionToken()) return tokenOf(connection);
+        if (held.isReceipt())
+            return connection.receipt().map(its -> reply(connection, its)).orElse(Reply.NULL);
+        return noted(connection, held, outcome(held));
     }
 
     /// Keeps the receipt of a request. An error is answered without its receipt, because clients read how an

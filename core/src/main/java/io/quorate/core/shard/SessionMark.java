@@ -53,6 +53,13 @@ record SessionMark(List<Point> points, boolean isOpen) {
         return new SessionMark(all, isOpen).withoutOlder(Point::isCommitted);
     }
 
+    /// The mark with all of another one.
+    SessionMark with(SessionMark other) {
+        SessionMark mark = this;
+        for (Point point : other.points) if (!mark.covers(point)) mark = mark.with(point);
+        return other.isOpen ? mark.open(true) : mark;
+    }
+
     /// The mark without some of its points; the newest stays.
     SessionMark withoutOlder(Predicate<Point> which) {
         if (points.size() < 2) return this;

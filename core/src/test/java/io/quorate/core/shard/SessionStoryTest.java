@@ -201,6 +201,47 @@ class SessionStoryTest {
     }
 
     @Test
+    void aTokenBetweenTwoErrorsInLineIsSound() {
+        String read = "AFTER " + ask(writerWhoseWriteIsCutOff(), "SESSION") + " GET fast:k";
+        var client = at(2);
+        ask(client, "AT linearizable GET " + KEY_APART, read, "SESSION", read, "SESSION");
+        assertThat(ask(at(2), "AFTER " + client.heard().get(2) + " GET fast:k")).isEqualTo("old");
+        assertThat(ask(at(2), "AFTER " + client.heard().get(4) + " GET fast:k")).isEqualTo("old");
+    }
+
+    @Test
+    void anErrorInLineEndsTheLossOfAnOlderToken() {
+        given("SET fast:k old");
+        cluster.isolate(1);
+        var writer = at(1);
+        String older = ask(writer, "SET fast:k lost", "SESSION");
+        String newer = ask(writer, "SET fast:k lost-too", "SESSION");
+        cluster.lead(2, 2);
+        ask(at(2), "SET fast:k new");
+        cluster.heal();
+        cluster.hand(2, 2).rest(Duration.ofSeconds(1));
+        var client = at(2);
+        String token = ask(
+                client,
+                "AT linearizable GET " + KEY_APART,
+                "AFTER " + newer + " GET fast:k",
+                "AFTER " + older + " GET fast:k",
+                "SESSION");
+        assertThat(client.heard().subList(1, 3)).allMatch(reply -> reply.startsWith("SESSIONLOST "));
+        assertThat(ask(at(2), "AFTER " + token + " GET fast:k")).isEqualTo("new");
+    }
+
+    @Test
+    void resetForgetsTheTokensOfEarlierCommandsInLine() {
+        String after = "AFTER " + ask(writerWhoseWriteIsCutOff(), "SESSION");
+        var client = at(2).say("AT linearizable GET " + KEY_APART, after + " GET fast:k", after + " GET " + KEY_APART);
+        cluster.node(2).shard.reset(client.connection);
+        cluster.settle();
+        assertThat(client.heard()).hasSize(3).element(1).asString().startsWith("SESSIONLOST ");
+        assertThat(ask(client, "AT causal GET fast:k")).isEqualTo("old");
+    }
+
+    @Test
     void aSessionOutlivesAnyNumberOfFailoversThatCutNothing() {
         var writer = at(3);
         for (int epoch = 2; epoch < 4 + SessionMark.POINTS_MAX; epoch++) {
