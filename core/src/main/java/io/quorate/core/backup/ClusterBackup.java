@@ -3,6 +3,7 @@ package io.quorate.core.backup;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.node.Replicas;
 import io.quorate.core.shard.ShardEnv;
@@ -56,6 +57,11 @@ public final class ClusterBackup implements Passenger {
     private void say(NodeId to, BackupMessage message) {
         if (to.equals(self.node())) env.schedule(0, () -> take(to, message));
         else carriage.send(to, message::encode);
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.BACKUP;
     }
 
     @Override

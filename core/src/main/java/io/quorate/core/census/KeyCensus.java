@@ -2,6 +2,7 @@ package io.quorate.core.census;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.shard.CopyCounts;
 import io.quorate.core.shard.KeyCounts;
@@ -130,6 +131,11 @@ public final class KeyCensus implements Passenger {
             sink.putVarint(its.counts().expiringCount());
             sink.putSized(its.counts().others().encode());
         });
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.KEY_COUNTS;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSource;
@@ -95,6 +96,11 @@ public final class RemoteClients implements Passenger {
         String silent = question.missing().stream().map(names).collect(Collectors.joining(" or "));
         question.then()
                 .accept(Reply.error("UNCERTAIN the client belongs to node " + silent + ", which does not answer"));
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.CLIENTS;
     }
 
     @Override

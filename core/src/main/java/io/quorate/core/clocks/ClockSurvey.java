@@ -7,6 +7,7 @@ import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -117,6 +118,11 @@ public final class ClockSurvey implements Passenger {
         return membership
                 .clockReading(node)
                 .map(reading -> isOlder(node) ? reading.widenedBy(OLDER_RESOLUTION_MICROS) : reading);
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.CLOCKS;
     }
 
     @Override

@@ -12,6 +12,7 @@ package io.quorate.core.identity;
 /// | 1 | the second | the level itself, and changes that need one |
 /// | 2 | the second, with batch work | watermarks, rows with the time of their arrival, bulk reads |
 /// | 3 | the second, with locks | locks, `ONCE` and its option, sessions, measured clocks, users |
+/// | 4 | the third | the additions whose constants below are 4 |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -21,7 +22,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;

@@ -24,11 +24,9 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -45,10 +43,6 @@ import org.jspecify.annotations.Nullable;
 /// All methods are called on one thread, and none blocks. Input is gathered into turns. At the end of a turn, the
 /// commit log writes once for all partitions, and each peer with new messages is sent one frame.
 public final class Replicas {
-    /// Kind of the first passenger's messages; each further passenger has the next number. Kinds below 128 are
-    /// messages of replicas.
-    static final int PASSENGER = 130;
-
     /// Kind of the messages between copies without a leader.
     private static final int LEADERLESS = 127;
 
@@ -84,8 +78,8 @@ public final class Replicas {
     private int tickCount;
 
     private Runnable turnEnded = () -> {};
-    /// Components that send messages in the same frames.
-    private final List<Passenger> passengers = new ArrayList<>();
+    /// Components that send messages in the same frames, by the code of their kind.
+    private final Map<Integer, Passenger> passengers = new TreeMap<>();
 
     private LeaderlessCopy.Maker leaderlessMaker = ports -> {
         throw new IllegalStateException("partition " + ports.partition() + " has no leader, which is not hosted here");
@@ -163,11 +157,14 @@ public final class Replicas {
         turnEnded = then;
     }
 
-    /// Adds a passenger, whose messages travel in the same frames. Passengers must be added in the same order on
-    /// all nodes: their numbers tell them apart.
+    /// Adds a passenger, whose messages travel in the same frames.
+    ///
+    /// @throws IllegalStateException if another passenger has the same kind
     public Carriage carry(Passenger aboard) {
-        int kind = PASSENGER + passengers.size();
-        passengers.add(aboard);
+        int kind = aboard.kind().code();
+        if (passengers.putIfAbsent(kind, aboard) != null) {
+            throw new IllegalStateException("two passengers of the kind " + aboard.kind());
+        }
         return (to, message) -> {
             ByteSink frame = outbox.to(to);
             frame.putByte(kind);
@@ -347,10 +344,10 @@ public final class Replicas {
 
     /// Takes the next message of a frame.
     void receiveNext(NodeId from, ByteSource frame) {
-        if (frame.peekByte() >= PASSENGER) {
-            int place = frame.getByte() - PASSENGER;
+        if (frame.peekByte() >= MessageKind.FIRST_CODE) {
+            Passenger passenger = passengers.get(frame.getByte());
             ByteSource message = frame.slice(frame.getInt());
-            if (place < passengers.size()) passengers.get(place).receive(from, message);
+            if (passenger != null) passenger.receive(from, message);
             else count(Reception.UNKNOWN_KIND);
             return;
         }

@@ -2,6 +2,7 @@ package io.quorate.core.publish;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSource;
@@ -108,6 +109,11 @@ final class EventSetting implements Passenger {
         waits.add(new Wait(value, setNanos, then));
         spread(cluster);
         cluster.env().schedule(0, () -> endWaits(cluster));
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.EVENT_SETTING;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.core.publish;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSource;
@@ -93,6 +94,11 @@ final class Neighbours implements Passenger {
         long position = of(to).send(PublishMessage.Published.bytes(channel, payload), env.monotonicNanos());
         if (position == 0) return;
         say(to, new PublishMessage.Published(self.start(), position, isOfYourClient, kind, channel, payload));
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.PUBLISHING;
     }
 
     @Override

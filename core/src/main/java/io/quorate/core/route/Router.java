@@ -4,6 +4,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -221,6 +222,11 @@ public final class Router implements Elsewhere, Passenger {
     }
 
     // ---- What other nodes say ----
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.FORWARDING;
+    }
 
     @Override
     public void receive(NodeId from, ByteSource message) {

@@ -4,6 +4,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.shard.LongScript;
 import io.quorate.core.shard.ShardEnv;
@@ -244,6 +245,11 @@ public final class ScriptSpread implements Passenger {
     }
 
     // ---- What other nodes say ----
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.SCRIPTS;
+    }
 
     @Override
     public void receive(NodeId from, ByteSource message) {

@@ -3,6 +3,7 @@ package io.quorate.core.tracking;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -107,6 +108,11 @@ final class ChangeStreams implements Passenger {
         leaders = new TreeSet<>(now);
         leaders.remove(self.node());
         for (NodeId node : leaders) of(node).hasLed = true;
+    }
+
+    @Override
+    public MessageKind kind() {
+        return MessageKind.TRACKING;
     }
 
     @Override

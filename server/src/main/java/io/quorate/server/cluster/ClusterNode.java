@@ -216,7 +216,6 @@ public final class ClusterNode implements PeerListener, Membership {
 
     /// Takes published messages to the other nodes, too. Called once, before [#start].
     public WholeCluster connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
-        // The order is the same on all nodes: it tells their messages apart.
         exchange.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
         tracking.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
         this.tracking = tracking;

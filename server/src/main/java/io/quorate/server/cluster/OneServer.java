@@ -32,7 +32,6 @@ final class OneServer implements WholeCluster {
     private final KeyCensus census;
     private final RemoteClients clients;
 
-    /// Adds passengers to the node's frames: see [io.quorate.core.node.Replicas#carry] for their order.
     OneServer(ProcessId process, ShardEnv env, Node node, ClusterShard shard, SlotMap map, Exchange exchange) {
         self = process.node();
         this.node = node;
