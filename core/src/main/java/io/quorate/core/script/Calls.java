@@ -25,6 +25,11 @@ public interface Calls {
         public boolean mayCall(byte[][] arguments) {
             return false;
         }
+
+        @Override
+        public Outcome outcome() {
+            throw new IllegalStateException("no request runs");
+        }
     };
 
     /// Runs a command within the script's transaction.
@@ -46,4 +51,7 @@ public interface Calls {
     ///
     /// @param arguments the command's name first, at least that
     boolean mayCall(byte[][] arguments);
+
+    /// The fate of the run that the script is part of.
+    Outcome outcome();
 }

@@ -6,7 +6,8 @@ import java.util.List;
 
 /// Runs scripts. The node has a Lua interpreter; a test may bring a simpler one.
 ///
-/// Called on the shard's thread only, one run at a time. Nothing that a script leaves behind is visible to a later run.
+/// Called on the shard's thread only, one run at a time. Only the variables of a library outlive a run, and only if the
+/// run counts: see [Outcome].
 public interface Interpreter {
     /// Compiles a script.
     ///

@@ -112,6 +112,11 @@ final class ScriptCalls implements Calls {
                 == null;
     }
 
+    @Override
+    public Outcome outcome() {
+        return new Outcome(outer, node.longScript());
+    }
+
     /// Checks that the rows of several keys are in memory, so that those that are missing are fetched together.
     private void requireRows(Command command, byte[][] arguments) {
         int[] places = command.keyPlaces(arguments);

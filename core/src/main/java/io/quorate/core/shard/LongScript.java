@@ -7,6 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Fetched;
+import io.quorate.core.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -175,6 +176,12 @@ public final class LongScript {
     /// True while a run is under way, and may go on.
     boolean isUnderWay() {
         return attempt != null && !attempt.hasEnded;
+    }
+
+    /// True for the transaction of the present run, until the run is settled or dropped.
+    @SuppressWarnings("ReferenceEquality") // a transaction is itself
+    public boolean isRunning(Transaction transaction) {
+        return attempt != null && attempt.execution.transaction() == transaction;
     }
 
     /// The run that has ended; null if there is none, or if its state is not the newest any more.

@@ -133,6 +133,7 @@ final class BaseFunctions {
         if (Lua.type(thread, 2) == Lua.NUMBER && Double.isNaN(Lua.toNumber(thread, 2))) {
             throw new LuaError("table index is NaN");
         }
+        interpreter.journal().beforeRawSet(thread, 1, 2);
         Lua.rawSet(thread, 1);
         return 1;
     }
@@ -145,6 +146,7 @@ final class BaseFunctions {
         if (realOf(thread, 1) != 0) throw LuaError.ofReply("ERR " + READ_ONLY);
         if (Lua.hasMetafield(thread, 1, "__metatable")) throw new LuaError("cannot change a protected metatable");
         Lua.setTop(thread, 2);
+        interpreter.journal().beforeSetMetatable(thread, 1);
         Lua.setMetatable(thread, 1);
         return 1;
     }
@@ -247,7 +249,10 @@ final class BaseFunctions {
             text[0] = ' ';
             System.arraycopy(code, 0, text, 1, code.length);
         }
-        if (lua.load(thread, text, name)) return 1;
+        if (lua.load(thread, text, name)) {
+            if (interpreter.journal().isOn()) interpreter.journal().prepare(thread);
+            return 1;
+        }
         Lua.pushNil(thread);
         Lua.insert(thread, -2);
         return 2;

@@ -1,5 +1,7 @@
 package io.quorate.server.script;
 
+import java.nio.ByteBuffer;
+
 /// The settings of `cjson`, which a script may change for itself.
 final class JsonSettings {
     /// Values of a setting for numbers that JSON does not have.
@@ -22,6 +24,40 @@ final class JsonSettings {
 
     JsonSettings() {
         reset();
+    }
+
+    /// @param encoded a result of [#encoded]
+    static JsonSettings of(byte[] encoded) {
+        ByteBuffer in = ByteBuffer.wrap(encoded);
+        var settings = new JsonSettings();
+        settings.sparseIsObject = in.getInt();
+        settings.sparseRatio = in.getInt();
+        settings.sparseSafe = in.getInt();
+        settings.encodeDepthMax = in.getInt();
+        settings.decodeDepthMax = in.getInt();
+        settings.encodesInvalid = in.getInt();
+        settings.decodesInvalid = in.getInt();
+        settings.keepsBuffer = in.getInt();
+        settings.digits = in.getInt();
+        return settings;
+    }
+
+    /// The settings as a string for Lua.
+    byte[] encoded() {
+        int[] all = {
+            sparseIsObject,
+            sparseRatio,
+            sparseSafe,
+            encodeDepthMax,
+            decodeDepthMax,
+            encodesInvalid,
+            decodesInvalid,
+            keepsBuffer,
+            digits
+        };
+        ByteBuffer out = ByteBuffer.allocate(all.length * Integer.BYTES);
+        out.asIntBuffer().put(all);
+        return out.array();
     }
 
     /// Forgets the settings of the last script.

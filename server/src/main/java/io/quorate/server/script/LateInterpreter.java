@@ -28,10 +28,12 @@ public final class LateInterpreter implements Interpreter {
     private static final Limit LOADING = Limit.of(Duration.ofMillis(500));
 
     private final FutureTask<LuaInterpreter> made;
+    private final StatefulLibraries stateful;
 
     /// @param takenBytesMax most bytes that a script may hand to a command, or return
     public LateInterpreter(long takenBytesMax) {
         made = new FutureTask<>(() -> new LuaInterpreter(MEMORY_BYTES_MAX, takenBytesMax));
+        stateful = new StatefulLibraries(() -> new LuaInterpreter(MEMORY_BYTES_MAX, takenBytesMax, true));
     }
 
     /// Begins to make the interpreter.
@@ -41,6 +43,7 @@ public final class LateInterpreter implements Interpreter {
 
     /// Gives the interpreter's memory back. After the shard's thread has ended.
     public void close() {
+        stateful.close();
         if (made.cancel(false)) return;
         try {
             made.get().close();
@@ -89,12 +92,22 @@ public final class LateInterpreter implements Interpreter {
     public Library load(String name, byte[] source) {
         LuaInterpreter interpreter = interpreter();
         interpreter.limit(LOADING);
-        return interpreter.load(name, source);
+        Library library = interpreter.load(name, source);
+        if (interpreter.journal().hasFoundState()) {
+            interpreter.forget(library);
+            stateful.add(library);
+        }
+        return library;
     }
 
     @Override
     public Reply call(Library library, String function, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
         LongScripts.Work work = LongScripts.current();
+        if (stateful.has(library)) {
+            return work == null
+                    ? stateful.call(library, function, keys, arguments, calls, LateInterpreter::endOfTurn)
+                    : stateful.call(library, function, keys, arguments, calls, work);
+        }
         if (work != null) {
             return work.run(lua -> {
                 Library own = lua.load(library.name(), library.source());
@@ -108,6 +121,7 @@ public final class LateInterpreter implements Interpreter {
 
     @Override
     public void forget(Library library) {
+        stateful.forget(library);
         interpreter().forget(library);
     }
 }

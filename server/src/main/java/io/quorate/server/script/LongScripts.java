@@ -3,12 +3,14 @@ package io.quorate.server.script;
 import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Reply;
 import io.quorate.core.script.Calls;
+import io.quorate.core.script.Outcome;
 import io.quorate.core.shard.Aside;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs scripts that take longer than a turn of the shard's thread, each on a thread and an interpreter of its own.
@@ -199,11 +201,16 @@ public final class LongScripts implements Aside {
 
         // ---- The script ----
 
-        /// Runs code of Lua beside the shard's thread.
+        /// Runs code of Lua beside the shard's thread, in the interpreter of this work.
         Reply run(Function<LuaInterpreter, Reply> code) {
+            return beside(() -> code.apply(interpreter()));
+        }
+
+        /// Runs code beside the shard's thread.
+        Reply beside(Supplier<Reply> code) {
             giveBack();
             try {
-                return code.apply(interpreter());
+                return code.get();
             } catch (CutShort cut) {
                 end = cut;
                 throw cut;
@@ -216,10 +223,15 @@ public final class LongScripts implements Aside {
             LuaInterpreter own = interpreter;
             if (own == null) {
                 own = new LuaInterpreter(LateInterpreter.MEMORY_BYTES_MAX, takenBytesMax);
-                own.limit(_ -> isCut() ? new CutShort() : null);
+                own.limit(limit());
                 interpreter = own;
             }
             return own;
+        }
+
+        /// Ends a run when the work is cut short.
+        Limit limit() {
+            return _ -> isCut() ? new CutShort() : null;
         }
 
         /// The same commands, each in a turn.
@@ -243,6 +255,11 @@ public final class LongScripts implements Aside {
                     } finally {
                         giveBack();
                     }
+                }
+
+                @Override
+                public Outcome outcome() {
+                    return calls.outcome();
                 }
 
                 @Override

@@ -19,7 +19,6 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,8 +57,8 @@ final class LuaInterpreter implements Interpreter {
     private final Json json;
     private final Chance chance;
     private final Registration registration;
-    /// All functions that are written in Java. Lua knows each by its index.
-    private final List<LuaFunction> functions = new ArrayList<>();
+    private final Journal journal;
+    private final JavaFunctions functions;
     /// References of compiled scripts, by hash.
     private final Map<String, Integer> compiled = new LinkedHashMap<>();
 
@@ -71,7 +70,6 @@ final class LuaInterpreter implements Interpreter {
     /// Holds the functions through which C calls this object.
     private final Arena arena = Arena.ofAuto();
 
-    private final long dispatch;
     private final long watch;
     private final int next;
     private @Nullable Run run;
@@ -80,16 +78,23 @@ final class LuaInterpreter implements Interpreter {
     /// @param memoryBytesMax most memory of all values of Lua
     /// @param takenBytesMax most bytes that a script may hand to a command, or return
     LuaInterpreter(long memoryBytesMax, long takenBytesMax) {
+        this(memoryBytesMax, takenBytesMax, false);
+    }
+
+    /// @param hasJournal whether the changes of functions to the variables of their libraries can be undone
+    LuaInterpreter(long memoryBytesMax, long takenBytesMax, boolean hasJournal) {
         main = Lua.newState();
         if (main == 0) throw new OutOfMemoryError("no memory for Lua");
         memory = new LuaMemory(main, memoryBytesMax, this::mayGoOn);
         lua = new LuaStrings(memory, takenBytesMax, this::look);
         values = new Values(lua);
-        json = new Json(lua);
+        journal = new Journal(main, lua, hasJournal);
         chance = new Chance(lua);
         registration = new Registration(lua);
-        dispatch = upcall(
+        long dispatch = upcall(
                 "dispatch", MethodType.methodType(int.class, long.class), FunctionDescriptor.of(JAVA_INT, JAVA_LONG));
+        functions = new JavaFunctions(lua, dispatch);
+        json = new Json(lua, functions, journal);
         watch = upcall(
                 "watch",
                 MethodType.methodType(void.class, long.class, long.class),
@@ -127,15 +132,17 @@ final class LuaInterpreter implements Interpreter {
     private void build() {
         var base = new BaseFunctions(lua, this);
         var redis = new RedisFunctions(lua, this, values);
-        require(lua.load(main, sandbox(), "=sandbox".getBytes(StandardCharsets.US_ASCII)));
+        pushOwnCode("sandbox.lua");
         Lua.createTable(main, 0, 0);
-        pushFunctions(base.guards(), Map.of());
+        functions.set(main, base.guards(), journal.isOn() ? Map.of("watchedName", Bytecode.WATCHED) : Map.of(), 0);
         pushLibrary("base", base.functions(), Map.of());
         pushLibrary("math", chance.functions(), Map.of());
         pushLibrary("string", new StringFunctions(lua, this).functions(), Map.of());
         pushLibrary("redis", redis.functions(), redis.constants());
         pushLibrary("loading", loadingFunctions(redis), redis.constants());
-        pushLibrary("cjson", json.functions(), Map.of("_NAME", "cjson", "_VERSION", "2.1.0"));
+        lua.push(main, "cjson");
+        json.pushLibrary(main, 0);
+        Lua.rawSet(main, -3);
         pushLibrary(
                 "cmsgpack",
                 new MessagePack(lua).functions(),
@@ -150,7 +157,10 @@ final class LuaInterpreter implements Interpreter {
                         "Copyright (C) 2012, Salvatore Sanfilippo"));
         pushLibrary("struct", new Struct(lua).functions(), Map.of());
         pushLibrary("bit", Bits.functions(lua), Map.of());
-        require(Lua.pcall(main, 1, 4, 0) == 0);
+        pushOwnCode("journal.lua");
+        require(Lua.pcall(main, 0, 1, 0) == 0);
+        journal.open();
+        require(Lua.pcall(main, 2, 4, 0) == 0);
         loading = Lua.reference(main, Lua.REGISTRY);
         // The stack now holds the globals, their view, and the function that gives errors their line.
         Lua.pushValue(main, 2);
@@ -167,10 +177,11 @@ final class LuaInterpreter implements Interpreter {
         return all;
     }
 
-    private static byte[] sandbox() {
-        try (InputStream code = LuaInterpreter.class.getResourceAsStream("sandbox.lua")) {
-            if (code == null) throw new IllegalStateException("sandbox.lua is missing");
-            return code.readAllBytes();
+    /// Compiles a file of the sandbox. Errors know its lines by the name `sandbox`, and leave them out.
+    private void pushOwnCode(String file) {
+        try (InputStream code = LuaInterpreter.class.getResourceAsStream(file)) {
+            if (code == null) throw new IllegalStateException(file + " is missing");
+            require(lua.load(main, code.readAllBytes(), "=sandbox".getBytes(StandardCharsets.US_ASCII)));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -180,29 +191,8 @@ final class LuaInterpreter implements Interpreter {
     private void pushLibrary(String name, Map<String, LuaFunction> its, Map<String, ?> constants) {
         lua.push(main, name);
         Lua.createTable(main, 0, its.size());
-        pushFunctions(its, constants);
-        if (name.equals("cjson")) {
-            lua.push(main, "null");
-            Lua.pushLightUserdata(main, 0);
-            Lua.rawSet(main, -3);
-        }
+        functions.set(main, its, constants, 0);
         Lua.rawSet(main, -3);
-    }
-
-    private void pushFunctions(Map<String, LuaFunction> its, Map<String, ?> constants) {
-        its.forEach((name, function) -> {
-            lua.push(main, name);
-            Lua.pushNumber(main, functions.size());
-            functions.add(function);
-            Lua.pushFunction(main, dispatch, 1);
-            Lua.rawSet(main, -3);
-        });
-        constants.forEach((name, value) -> {
-            lua.push(main, name);
-            if (value instanceof Number number) Lua.pushNumber(main, number.doubleValue());
-            else lua.push(main, value.toString());
-            Lua.rawSet(main, -3);
-        });
     }
 
     // ---- Calls from Lua ----
@@ -225,7 +215,7 @@ final class LuaInterpreter implements Interpreter {
         look();
         long before = lua.takenBytes();
         try {
-            return functions.get((int) Lua.toNumber(thread, Lua.UPVALUE)).call(thread);
+            return functions.called(thread).call(thread);
         } catch (LuaError error) {
             return raise(thread, error);
         } finally {
@@ -317,6 +307,10 @@ final class LuaInterpreter implements Interpreter {
         return next;
     }
 
+    Journal journal() {
+        return journal;
+    }
+
     /// Sets the limit of the next runs.
     void limit(Limit its) {
         limit = its;
@@ -402,13 +396,7 @@ final class LuaInterpreter implements Interpreter {
 
     @Override
     public Library load(String name, byte[] source) {
-        byte[] code = Library.codeOf(source);
-        memory.begin();
-        if (!lua.load(main, code, FUNCTION_NAME)) {
-            String why = String.valueOf(lua.toText(main, -1));
-            Lua.setTop(main, ARGV);
-            throw new Refusal("ERR Error compiling function: " + Values.line(why));
-        }
+        pushCompiled(Library.codeOf(source));
         Run running = begin(Calls.NONE);
         registration.begin();
         Map<String, Library.Function> registered;
@@ -438,7 +426,22 @@ final class LuaInterpreter implements Interpreter {
         Library library = new Library(name, source, functions);
         if (library.functions().isEmpty()) throw new Refusal("ERR No functions registered");
         libraries.put(library, registration.references());
+        registration.references().values().forEach(journal::watch);
         return library;
+    }
+
+    private void pushCompiled(byte[] code) {
+        memory.begin();
+        lua.begin();
+        try {
+            if (!lua.load(main, code, FUNCTION_NAME)) throw new LuaError(String.valueOf(lua.toText(main, -1)));
+            journal.beginLibrary();
+            journal.prepare(main);
+        } catch (RuntimeException failed) {
+            Lua.setTop(main, ARGV);
+            if (!(failed instanceof LuaError error)) throw failed;
+            throw new Refusal("ERR Error compiling function: " + Values.line(error.text()));
+        }
     }
 
     /// Lets code see only what it may use while it is loaded, or all globals again.
@@ -458,15 +461,22 @@ final class LuaInterpreter implements Interpreter {
     public Reply call(Library library, String function, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
         Map<String, Integer> its = Objects.requireNonNull(libraries.get(library));
         int reference = Objects.requireNonNull(its.get(function));
-        return run(calls, function, () -> {
-            clearGlobal(KEYS);
-            clearGlobal(ARGV);
-            Lua.pushValue(main, PLACE_ERROR);
-            Lua.rawGet(main, Lua.REGISTRY, reference);
-            pushArray(keys);
-            pushArray(arguments);
-            return 2;
-        });
+        Reply reply = null;
+        journal.begin();
+        try {
+            reply = run(calls, function, () -> {
+                clearGlobal(KEYS);
+                clearGlobal(ARGV);
+                Lua.pushValue(main, PLACE_ERROR);
+                Lua.rawGet(main, Lua.REGISTRY, reference);
+                pushArray(keys);
+                pushArray(arguments);
+                return 2;
+            });
+            return reply;
+        } finally {
+            journal.end(reply != null);
+        }
     }
 
     @Override

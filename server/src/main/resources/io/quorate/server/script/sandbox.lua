@@ -1,10 +1,10 @@
--- Builds what scripts see. Runs once, with the functions that are written in Java, by name.
+-- Builds what scripts see. Runs once, with the functions that are written in Java, and those of `journal.lua`.
 --
 -- A script gets views of the tables of functions: empty tables that read through to the real ones and refuse writes.
 -- So nothing that a script does to its globals outlives it. Returns the real table of globals, its view, the function
 -- that gives errors their line, and the function that changes the globals for the code of functions.
-local java = ...
-local getinfo, setmetatable, tostring, type = debug.getinfo, setmetatable, tostring, type
+local java, journal = ...
+local getinfo, rawget, setmetatable, tostring, type = debug.getinfo, rawget, setmetatable, tostring, type
 
 -- Java sets the locale of the machine. Scripts must write numbers and compare strings alike everywhere.
 if os.setlocale() ~= 'C' then os.setlocale('C') end
@@ -14,6 +14,8 @@ local sealed = {}
 local function view(table)
     local empty = setmetatable({}, {__index = table, __newindex = java.readonly, __metatable = sealed})
     java.protect(empty, table)
+    journal.ignore(empty)
+    journal.ignore(table)
     return empty
 end
 
@@ -91,8 +93,18 @@ local function enter(list)
     if getmetatable(list) == sealed then java.readonly() end
     if type(list) == 'table' and #list > 100000 then java.look() end
 end
-function table.insert(...) enter(...) return insert(...) end
-function table.remove(...) enter(...) return remove(...) end
+local watched, beforeMove, select = journal.watched, journal.beforeMove, select
+function table.insert(...)
+    enter(...)
+    local list, position = ...
+    if watched[list] then beforeMove(list, select('#', ...) > 2 and position) end
+    return insert(...)
+end
+function table.remove(...)
+    enter(...)
+    if watched[(...)] then beforeMove(...) end
+    return remove(...)
+end
 function table.setn(...) enter(...) return setn(...) end
 -- A long list, or one with long strings, is sorted by a function of Lua, which can be interrupted.
 local function isLess(a, b) return a < b end
@@ -103,6 +115,7 @@ end
 function table.sort(...)
     enter(...)
     local list, isBefore = ...
+    if watched[list] then beforeMove(list, 1) end
     if isBefore or type(list) ~= 'table' then return sort(...) end
     local bytes = 0
     for i = 1, #list do
@@ -119,12 +132,6 @@ function coroutine.create(...) java.look() return create(...) end
 function coroutine.wrap(...) java.look() return wrap(...) end
 getmetatable('').__metatable = view {__index = view(string)}
 
-function java.cjson.new()
-    local copy = {}
-    for name, value in pairs(java.cjson) do copy[name] = value end
-    return copy
-end
-
 local function library(name, functions) globals[name] = view(functions) end
 
 library('string', string)
@@ -139,6 +146,15 @@ globals._G = {}
 local access = {__index = globals, __newindex = java.readonly, __metatable = sealed}
 setmetatable(globals._G, access)
 java.protect(globals._G, globals)
+journal.ignore {globals, java, sealed}
+
+-- Write barriers read the watched tables through a value that shows none of them.
+if java.watchedName then
+    local proxy = newproxy(true)
+    getmetatable(proxy).__index = watched
+    getmetatable(proxy).__metatable = sealed
+    rawset(globals._G, java.watchedName, proxy)
+end
 
 -- While the code of functions is loaded, it sees only this.
 local loading = setmetatable({redis = view(setmetatable(java.loading, {__index = java.absent}))}, {__index = java.absent})
@@ -160,12 +176,10 @@ local function place(err)
         local _, last = find(type(err) == 'string' and err or '', '^sandbox:%d+: ')
         if last then err = (info and info.short_src .. ':' .. info.currentline .. ': ' or '') .. sub(err, last + 1) end
     end
-    if type(err) ~= 'table' then err = {err = 'ERR ' .. tostring(err)} end
-    if info then
-        err.source = info.source
-        err.line = info.currentline
-    end
-    return err
+    -- A new table: a run that is ended from outside raises any value, perhaps a table of its library.
+    local text
+    if type(err) == 'table' then text = rawget(err, 'err') else text = 'ERR ' .. tostring(err) end
+    return {err = text, source = info and info.source, line = info and info.currentline}
 end
 
 return globals, globals._G, place, load

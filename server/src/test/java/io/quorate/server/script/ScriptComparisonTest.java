@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class ScriptComparisonTest extends BesideRedis {
     /// The entries of a file, with a line of three hyphens between them.
-    private static List<String> entries(String name) throws IOException {
+    static List<String> entries(String name) throws IOException {
         try (InputStream file = ScriptComparisonTest.class.getResourceAsStream(name)) {
             String all = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
             return List.of(all.strip().split("\n---\n"));

@@ -1,0 +1,125 @@
+package io.quorate.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The variables of a library change once for each call that is answered, however often the call has run.
+class FunctionStateTest {
+    private static final String BUSY =
+            "-BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE.";
+
+    /// Takes more processor time than a turn has.
+    private static final String SLOW = "local began = os.clock() while os.clock() - began < 0.05 do end";
+
+    private static final String LIBRARY = """
+        #!lua name=lib
+        local n, seen, steps = 0, {}, nil
+        local function count(keys, args)
+            n = n + 1
+            seen[#seen + 1] = n
+            if args[1] then loadstring(args[1])() end
+            return n == #seen and n
+        end
+        redis.register_function('count', count)
+        redis.register_function('step', function(keys, args)
+            steps = steps or coroutine.wrap(function() for i = 1, 99 do coroutine.yield(i) end end)
+            local step = steps()
+            count(keys, args)
+            return step
+        end)
+        """;
+
+    private RunningNode node;
+    private LineClient client;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = RunningNode.start(folder, "busy-reply-threshold=1ms");
+        client = new LineClient(node.port());
+        load(LIBRARY);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        client.close();
+        node.close();
+    }
+
+    private void load(String library) throws IOException {
+        assertThat(client.ask("FUNCTION LOAD REPLACE \"" + library.replace("\n", "\\n") + "\"", 2))
+                .startsWith("$");
+    }
+
+    private static String count(String code) {
+        return "FCALL count 0 \"" + code + "\"";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"count", "step"})
+    void shortAndLongCallsShareTheVariables(String function) throws IOException {
+        for (int i = 1; i <= 6; i++) {
+            String request = "FCALL " + function + " 0" + (i % 2 == 0 ? " \"" + SLOW + "\"" : "");
+            assertThat(client.ask(request, 1)).isEqualTo(":" + i);
+        }
+    }
+
+    @Test
+    void aTransactionThatRunsAgainCountsOnce() throws IOException {
+        client.ask("MULTI", "+OK");
+        client.ask(count(""), "+QUEUED");
+        client.ask(count(""), "+QUEUED");
+        client.ask("EVAL \"" + SLOW + " return 0\" 0", "+QUEUED");
+        client.ask(count(""), "+QUEUED");
+        assertThat(client.ask("EXEC", 5)).isEqualTo("*4 :1 :2 :0 :3");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":4");
+    }
+
+    @Test
+    void aCallThatFailsCountsAsInRedis() throws IOException {
+        assertThat(client.ask(count("error('x')"), 1)).startsWith("-ERR");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":2");
+    }
+
+    @Test
+    void aCallThatIsKilledOrTooLargeLeavesNothing() throws IOException {
+        assertThat(client.ask(count(""), 1)).isEqualTo(":1");
+        try (var other = new LineClient(node.port())) {
+            client.send(count("while true do end"));
+            other.askUntil("PING", 1, BUSY);
+            other.ask("FUNCTION KILL", "+OK");
+            assertThat(client.read(1)).startsWith("-ERR Script killed");
+        }
+        assertThat(client.ask(count(""), 1)).isEqualTo(":2");
+        assertThat(client.ask(count("local s = ('x'):rep(1e6) while true do s = s .. s .. s .. s end"), 1))
+                .contains("may hold at most");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":3");
+    }
+
+    @Test
+    void aDroppedRunLeavesNoSettingsAndDrawsNoNumbers() throws IOException {
+        String code = "assert(cjson.encode_max_depth() == 1000) cjson.encode_max_depth(5)"
+                + " math.randomseed(7) local first = math.random(1e9) " + SLOW
+                + " math.randomseed(7) assert(math.random(1e9) == first)";
+        assertThat(client.ask(count(code), 1)).isEqualTo(":1");
+        assertThat(client.ask(count(code), 1)).isEqualTo(":2");
+    }
+
+    @Test
+    void onlyALibraryThatIsReplacedBeginsAnew() throws IOException {
+        assertThat(client.ask(count(""), 1)).isEqualTo(":1");
+        load("#!lua name=other\nlocal n = 10 redis.register_function('other', function() n = n + 1 return n end)");
+        assertThat(client.ask("FCALL other 0", 1)).isEqualTo(":11");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":2");
+        load(LIBRARY);
+        assertThat(client.ask(count(""), 1)).isEqualTo(":1");
+        assertThat(client.ask("FCALL other 0", 1)).isEqualTo(":12");
+    }
+}
