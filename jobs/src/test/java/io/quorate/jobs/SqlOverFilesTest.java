@@ -6,8 +6,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `quorate batch sql` with files.
 class SqlOverFilesTest {
@@ -66,7 +70,7 @@ class SqlOverFilesTest {
         assertThat(Batch.run("sql", "SELECT 1 / id FROM range(3)", "--output", csv.toString(), "--overwrite")
                         .refusal())
                 .contains("Division by zero");
-        assertThat(csv).hasContent("id,a.b\n2,'=2\n1,'=1\n0,'=0\n");
+        assertThat(csv).hasContent("\"id\",a.b\n2,'=2\n1,'=1\n0,'=0\n");
         assertThat(folder.toFile().list()).containsExactly("out.csv");
 
         String json = folder.resolve("out.jsonl.gz").toString();
@@ -74,6 +78,69 @@ class SqlOverFilesTest {
         Batch first = Batch.run("sql", "SELECT * FROM '" + json + "'", "--limit", "1");
         assertThat(first.lines()).containsExactly("a.b id", "=2 2");
         assertThat(first.err()).contains("the first 1 row of more");
+    }
+
+    @Test
+    void everyExportReadsBackEqual() throws IOException {
+        String file = write("in.jsonl", """
+                {"a":1,"b":"007","c":"12,50","d":"=1+1","e":"1.10","f":{"x":["007"]}}
+                {"a":2,"b":"","c":"1,00","d":"'=1+1","e":"NA"}
+                {"a":null}
+                {"a":4,"b":"x;=1\\n5,\\\\\\"","c":null,"d":" +49 30","e":"true"}
+                """);
+        String query = "SELECT a, to_json(struct(b, c, d, e)) FROM '";
+        List<String> rows = Batch.run("sql", query + file + "'").lines();
+        assertThat(rows).contains("1 {\"b\":\"007\",\"c\":\"12,50\",\"d\":\"=1+1\",\"e\":\"1.10\"}");
+        for (String name : List.of("out.csv.gz", "out.json", "out.parquet")) {
+            String out = folder.resolve(name).toString();
+            Batch.run("sql", "SELECT * FROM '" + file + "'", "--output", out).lines();
+            assertThat(Batch.run("sql", query + out + "'").lines()).as(name).isEqualTo(rows);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            SELECT 'Ann' AS name, 1.5 AS n                        | name,n/Ann,1.5/
+            SELECT '01067' AS zip, '12,50' AS price               | "zip",price/01067,"12,50"/
+            SELECT * FROM VALUES ('12'), (NULL), ('') AS t(id)    | "id"/"12"//""/
+            SELECT 1, double('NaN') AS d                          | "1",d/1,NaN/
+            SELECT 'Total' AS `a b`, 3 AS `c d`                   | "a b",c d/Total,3/
+            """)
+    void csvIsMarkedOnlyIfItNeedsToBe(String query, String lines) {
+        Path csv = folder.resolve("out.csv");
+        Path again = folder.resolve("again.csv");
+        Batch.run("sql", query, "--output", csv.toString()).lines();
+        Batch.run("sql", "SELECT * FROM '" + csv + "'", "--output", again.toString())
+                .lines();
+        assertThat(csv).content().isEqualTo(lines.replace('/', '\n'));
+        assertThat(again).hasSameBinaryContentAs(csv);
+    }
+
+    @Test
+    void theGuardAgainstFormulasCanBeLeftOut() {
+        Path csv = folder.resolve("out.csv");
+        Batch.run("sql", "SELECT '@ann' AS s", "--output", csv.toString(), "--no-formula-guard")
+                .lines();
+        assertThat(csv).hasContent("s\n@ann\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "json", "parquet"})
+    void theNamesOfFoldersAreColumns(String format) throws IOException {
+        int id = 0;
+        for (String name : List.of("day=2026-12-01/zip=01067", "day=2026-12-02/zip=__HIVE_DEFAULT_PARTITION__")) {
+            Path file = folder.resolve("p." + format);
+            Batch.run("sql", "SELECT " + ++id + " AS id", "--output", file.toString())
+                    .lines();
+            Path part = folder.resolve("parts").resolve(name);
+            Files.createDirectories(format.equals("parquet") ? part.getParent() : part);
+            Files.move(file, format.equals("parquet") ? part : part.resolve(file.getFileName()));
+        }
+        for (String name : List.of("/parts", "/parts/day=*")) {
+            assertThat(Batch.run("sql", "SELECT *, typeof(day) AS t FROM '" + folder + name + "' ORDER BY id")
+                            .lines())
+                    .containsExactly("id day zip t", "1 2026-12-01 01067 date", "2 2026-12-02 NULL date");
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.jobs.files;
 import io.quorate.jobs.files.ColumnType.Kind;
 import java.math.BigDecimal;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,11 @@ final class ColumnSurvey {
     /// Texts that a user may take for numbers or dates: 12 %, $5, (3.50), 01/02/2024.
     private static final Pattern ALMOST_TYPED = Pattern.compile("[-+(]?\\p{Sc}?\\h?\\d[\\d.,/:\\h-]*[%)\\p{Sc}]?");
 
+    /// Numbers that may be versions or sections, where 1.1 and 1.10 differ.
+    private static final Pattern SECTION = Pattern.compile("\\d{1,2}\\.[1-9]0?");
+    /// The form in which a spreadsheet saves a whole number of 12 digits or more, such as an identifier.
+    private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+1[1-9]");
+
     private static final int DATE_CHARS = 10;
 
     /// A value that a message names.
@@ -33,10 +39,20 @@ final class ColumnSurvey {
     /// The value that left no type but text.
     private @Nullable Example obstacle;
 
+    private @Nullable Example shortened;
+    private @Nullable Example twin;
+    /// The values that match [#SECTION]: 2,000 at most.
+    private final Set<String> sections = new HashSet<>();
+
+    private final boolean isMarkGiven;
     private boolean hasTypedValue;
+    private boolean hasBothMarks;
+    private boolean hasBareInteger;
+    private boolean hasZeroAtEnd;
 
     /// @param given the only decimal mark to try, if the user named one
     ColumnSurvey(@Nullable DecimalMark given) {
+        isMarkGiven = given != null;
         for (DecimalMark mark : DecimalMark.values()) {
             types.put(mark, ColumnType.of(given == null || given == mark ? Kind.EMPTY : Kind.TEXT));
         }
@@ -51,6 +67,26 @@ final class ColumnSurvey {
         return DecimalMark.POINT.parse(text) != null
                 || DecimalMark.COMMA.parse(text) != null
                 || ColumnType.time(text) != null;
+    }
+
+    /// True for a cell that makes its column text.
+    static boolean isPlainText(String cell) {
+        String text = cell.strip();
+        if (isMissing(text) || isBoolean(text) || ColumnType.isNotFinite(text)) return false;
+        return Character.isLetter(text.charAt(0)) || !isNumberOrTime(text);
+    }
+
+    /// True for a text such as 01067, 12 % or 01/02/2024.
+    static boolean isAlmostTyped(String cell) {
+        return ALMOST_TYPED.matcher(cell.strip()).matches();
+    }
+
+    /// As [#see], for a cell of a marked export. Quotes make it text, unless the user has asked for numbers.
+    void seeExported(String cell, boolean isQuoted, long line) {
+        if (isQuoted && !isMarkGiven) types.replaceAll((mark, type) -> ColumnType.of(Kind.TEXT));
+        else if (ColumnType.isNotFinite(cell))
+            types.replaceAll((mark, type) -> type.widen(ColumnType.of(Kind.FLOATING)));
+        else see(cell, line);
     }
 
     void see(String cell, long line) {
@@ -70,6 +106,7 @@ final class ColumnSurvey {
             if (ambiguous == null && point != null && comma != null && point.compareTo(comma) != 0) {
                 ambiguous = new Example(line, text);
             }
+            seeSpelling(text, line);
             if (doubtful == null
                     && (point == null || !isDigits(text))
                     && DOUBTFUL.matcher(text).matches()) {
@@ -80,6 +117,23 @@ final class ColumnSurvey {
         }
         if (obstacle == null && types.values().stream().allMatch(type -> type.kind() == Kind.TEXT)) {
             obstacle = new Example(line, text);
+        }
+    }
+
+    private void seeSpelling(String number, long line) {
+        boolean hasPoint = number.contains(".");
+        boolean hasComma = number.contains(",");
+        hasBothMarks |= hasPoint && hasComma;
+        hasBareInteger |= !hasPoint && !hasComma && !number.equals("0");
+        hasZeroAtEnd |= hasPoint && number.endsWith("0");
+        if (shortened == null
+                && number.contains("E+")
+                && SHORTENED.matcher(number).matches()) {
+            shortened = new Example(line, number);
+        }
+        if (twin == null && hasPoint && SECTION.matcher(number).matches() && sections.add(number)) {
+            String brief = number.substring(0, number.indexOf('.') + 2);
+            if (sections.contains(brief) && sections.contains(brief + "0")) twin = new Example(line, brief);
         }
     }
 
@@ -106,15 +160,33 @@ final class ColumnSurvey {
         return Optional.ofNullable(fitBoth ? ambiguous : null);
     }
 
+    /// True if a number such as 1.234,5 leaves no doubt about the column's mark.
+    boolean showsBothMarks() {
+        return hasBothMarks && onlyMark().isPresent();
+    }
+
+    /// True for 1.250 beside 800. A program that writes fractions gives 1.25, or 800.000.
+    boolean looksGrouped() {
+        return hasZeroAtEnd && hasBareInteger;
+    }
+
+    /// A value such as 1.1, if the column also has 1.10.
+    Optional<Example> twin() {
+        return Optional.ofNullable(twin);
+    }
+
     /// A remark, if the column's type may surprise the user.
     Optional<String> remark(ColumnType type) {
+        if (type.isNumber() && shortened != null) {
+            return Optional.of("has " + InputFile.quote(shortened.value()) + " in line " + shortened.line()
+                    + ", which a spreadsheet may have rounded: keep identifiers with --text");
+        }
         if (type.kind() != Kind.TEXT) {
             return Optional.ofNullable(type.kind() == Kind.EMPTY ? null : missing)
                     .map(mark -> "has NULL for " + InputFile.quote(mark.value()) + ", first in line " + mark.line());
         }
         return Optional.ofNullable(obstacle == null ? doubtful : obstacle)
-                .filter(cause ->
-                        hasTypedValue || ALMOST_TYPED.matcher(cause.value()).matches())
+                .filter(cause -> hasTypedValue || isAlmostTyped(cause.value()))
                 .map(cause -> "is text, because of " + InputFile.quote(cause.value()) + " in line " + cause.line());
     }
 
@@ -122,16 +194,17 @@ final class ColumnSurvey {
         return text.chars().allMatch(Character::isDigit);
     }
 
+    private static boolean isBoolean(String text) {
+        return text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false");
+    }
+
     private static Kind kindOfWord(String text) {
-        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) return Kind.BOOLEAN;
+        if (isBoolean(text)) return Kind.BOOLEAN;
         if (ColumnType.time(text) == null) return Kind.TEXT;
         return text.length() == DATE_CHARS ? Kind.DATE : Kind.TIMESTAMP;
     }
 
     private static ColumnType typeOf(BigDecimal number, String text) {
-        if (text.indexOf('e') >= 0 || text.indexOf('E') >= 0) {
-            return ColumnType.of(Double.isFinite(number.doubleValue()) ? Kind.FLOATING : Kind.TEXT);
-        }
-        return new ColumnType(Kind.EXACT, Math.max(1, number.precision() - number.scale()), number.scale());
+        return ColumnType.of(text.contains("e") || text.contains("E") ? Kind.FLOATING : Kind.EXACT, number);
     }
 }

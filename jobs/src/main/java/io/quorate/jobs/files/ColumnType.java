@@ -2,6 +2,7 @@ package io.quorate.jobs.files;
 
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,16 +14,20 @@ import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.jspecify.annotations.Nullable;
 
-/// The type of a CSV column.
+/// The type of a column of CSV, or of a field of JSON.
 ///
 /// @param digits of a number: the most digits before the decimal mark
 /// @param scale of a number: the most digits after it
-record ColumnType(Kind kind, int digits, int scale) implements Serializable {
+/// @param fitsDouble of a number: whether a double keeps all digits of each value
+record ColumnType(Kind kind, int digits, int scale, boolean fitsDouble) implements Serializable {
     static final int LONG_DIGITS = 18;
     private static final int DECIMAL_DIGITS = 38;
+    /// Digits that a double always keeps.
+    private static final int DOUBLE_DIGITS = 15;
 
+    /// A time that Spark can hold: it has no digits beyond microseconds.
     private static final Pattern TIME = Pattern.compile(
-            "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?) ?(Z|[-+]\\d\\d(?::?\\d\\d)?)?)?");
+            "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,6}0{0,3})?)?) ?(Z|[-+]\\d\\d(?::?\\d\\d)?)?)?");
 
     enum Kind {
         /// The column has no value.
@@ -36,17 +41,33 @@ record ColumnType(Kind kind, int digits, int scale) implements Serializable {
     }
 
     static ColumnType of(Kind kind) {
-        return new ColumnType(kind, 0, 0);
+        return new ColumnType(kind, 0, 0, true);
+    }
+
+    /// The type of a number; text if no type keeps its digits.
+    ///
+    /// @param kind exact or floating
+    static ColumnType of(Kind kind, BigDecimal number) {
+        int digits = Math.max(1, number.precision() - number.scale());
+        return new ColumnType(kind, digits, Math.max(0, number.scale()), fitsDouble(number)).orText();
+    }
+
+    /// True for the doubles without digits, as Spark writes them.
+    static boolean isNotFinite(String text) {
+        return text.equals("NaN") || text.equals("Infinity") || text.equals("-Infinity");
     }
 
     /// The type that holds the values of both.
     ColumnType widen(ColumnType other) {
         if (kind == Kind.EMPTY) return other;
         if (other.kind == Kind.EMPTY) return this;
-        if (kind == other.kind) {
-            return new ColumnType(kind, Math.max(digits, other.digits), Math.max(scale, other.scale));
+        if (isNumber() && other.isNumber()) {
+            Kind wider = kind == other.kind ? kind : Kind.FLOATING;
+            boolean bothFit = fitsDouble && other.fitsDouble;
+            return new ColumnType(wider, Math.max(digits, other.digits), Math.max(scale, other.scale), bothFit)
+                    .orText();
         }
-        if (isNumber() && other.isNumber()) return of(Kind.FLOATING);
+        if (kind == other.kind) return this;
         return of(isTime() && other.isTime() ? Kind.TIMESTAMP : Kind.TEXT);
     }
 
@@ -76,7 +97,18 @@ record ColumnType(Kind kind, int digits, int scale) implements Serializable {
         if (kind == Kind.BOOLEAN) return Boolean.valueOf(text);
         if (kind == Kind.DATE) return LocalDate.parse(text);
         if (kind == Kind.TIMESTAMP) return require(time(text));
-        BigDecimal number = require(mark.parse(text));
+        return convert(require(mark.parse(text)));
+    }
+
+    /// The value of a cell of a marked export, see [CsvLines].
+    @Nullable
+    Object convertExported(String cell, boolean isQuoted, DecimalMark mark) {
+        if (kind == Kind.TEXT && (isQuoted || !cell.isEmpty())) return CsvLines.unguarded(cell);
+        return kind == Kind.FLOATING && isNotFinite(cell) ? Double.valueOf(cell) : convert(cell, mark);
+    }
+
+    /// The value of a number that the survey has seen.
+    Object convert(BigDecimal number) {
         if (isDouble()) return number.doubleValue();
         return scale == 0 ? (Object) number.longValueExact() : number;
     }
@@ -103,7 +135,20 @@ record ColumnType(Kind kind, int digits, int scale) implements Serializable {
         return kind == Kind.DATE || kind == Kind.TIMESTAMP;
     }
 
-    private boolean isDouble() {
+    private ColumnType orText() {
+        return isDouble() && !fitsDouble ? of(Kind.TEXT) : this;
+    }
+
+    private static boolean fitsDouble(BigDecimal number) {
+        if (number.precision() <= DOUBLE_DIGITS && Math.abs(number.scale()) <= DECIMAL_DIGITS) return true;
+        double near = number.doubleValue();
+        if (!Double.isFinite(near)) return false;
+        // Programs write a double with its fewest digits, or with a fixed number of them.
+        return new BigDecimal(near).round(new MathContext(number.precision())).compareTo(number) == 0
+                || BigDecimal.valueOf(near).compareTo(number) == 0;
+    }
+
+    boolean isDouble() {
         return kind == Kind.FLOATING || digits + scale > DECIMAL_DIGITS;
     }
 }

@@ -2,15 +2,16 @@ package io.quorate.jobs.files;
 
 import io.quorate.jobs.files.ColumnSurvey.Example;
 import io.quorate.jobs.files.ColumnType.Kind;
+import io.quorate.jobs.files.CsvDialect.Quotes;
 import io.quorate.jobs.files.CsvRows.Row;
 import io.quorate.jobs.files.CsvRows.Start;
-import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.Refusal;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// A CSV file whose rows have all been checked.
@@ -27,128 +28,160 @@ record CsvFile(
         List<Start> starts,
         List<String> notes)
         implements Serializable {
-    /// The first cell of a row of sums, which a query would count a second time.
-    private static final Pattern TOTAL =
-            Pattern.compile("(?i)(grand )?(totals?|totale|totaal|sum|summe|somme|gesamt(summe)?):?");
+    /// A pass over all rows, with one rule for quotes.
+    ///
+    /// @param backslashLine see [RowChecks#backslashLine]
+    private record Pass(CsvLayout layout, List<ColumnSurvey> columns, List<Start> starts, long backslashLine) {}
 
     /// Reads a whole file, and finds its layout and its types.
     ///
     /// @param pieceChars least distance between two starts
     static CsvFile survey(InputFile file, FileOptions options, long pieceChars) {
         try {
-            CsvLayout layout = CsvLayout.of(file, Encodings.of(file, options.encoding), options);
-            List<ColumnSurvey> columns = layout.names().stream()
-                    .map(name -> new ColumnSurvey(options.decimal))
-                    .toList();
-            List<Start> starts = checkRows(file, layout, columns, options, pieceChars);
-            return typed(file, layout, columns, starts, options);
+            return survey(file, Encodings.of(file, options.encoding), options, pieceChars);
         } catch (IOException failure) {
             throw file.unreadable(failure);
         }
     }
 
-    private static List<Start> checkRows(
-            InputFile file, CsvLayout layout, List<ColumnSurvey> columns, FileOptions options, long pieceChars)
-            throws IOException {
-        List<Start> starts = new ArrayList<>();
-        Row last = null;
-        try (var rows = layout.rows(file, file.openText(layout.encoding()), layout.start(), options.lastLineOrMax())) {
-            Row header = layout.hasHeader() ? rows.next() : null;
-            for (Row row = rows.next(); row != null; last = row, row = rows.next()) {
-                checkWidth(row, columns.size(), file);
-                if (header != null && columns.size() > 1 && isRepeated(header, row)) {
-                    throw file.refusal(row.line(), "repeats the header: give joined files one by one, as a folder");
-                }
-                for (int i = 0; i < columns.size(); i++)
-                    columns.get(i).see(row.cells().get(i), row.line());
-                if (starts.isEmpty()
-                        || row.start().chars() - starts.get(starts.size() - 1).chars() >= pieceChars) {
-                    starts.add(row.start());
-                }
+    /// As above, for a file whose encoding is known.
+    static CsvFile survey(InputFile file, String encoding, FileOptions options, long pieceChars) throws IOException {
+        return typed(file, new Passes(file, encoding, options, pieceChars).onlyFitting(), options);
+    }
+
+    private record Passes(InputFile file, String encoding, FileOptions options, long pieceChars) {
+        /// The pass with the rule for quotes that fits the file.
+        Pass onlyFitting() throws IOException {
+            if (options.quotes != null) return with(options.quotes);
+            Pass standard;
+            try {
+                standard = with(Quotes.DOUBLED);
+            } catch (CsvRows.BrokenQuotes broken) {
+                Optional<Pass> other = attempt(Quotes.BACKSLASH);
+                if (other.isPresent()) return other.get();
+                // With other separators, a lost quote is likelier than a file without quoting.
+                return attempt(Quotes.NONE)
+                        .filter(pass -> pass.layout().dialect().separator() == '\t')
+                        .orElseThrow(() -> broken);
+            }
+            if (standard.backslashLine() > 0 && attempt(Quotes.BACKSLASH).isPresent()) {
+                throw file.refusal(
+                        standard.backslashLine(),
+                        "a backslash may be text, or escape a quote: use --quotes doubled or --quotes backslash");
+            }
+            return standard;
+        }
+
+        private Optional<Pass> attempt(Quotes quotes) throws IOException {
+            try {
+                return Optional.of(with(quotes));
+            } catch (Refusal unfit) {
+                return Optional.empty();
             }
         }
-        if (last != null && options.lastLine == null && isTotal(last)) {
-            throw file.refusal(
-                    last.line(),
-                    "looks like a row of totals: leave it out with --last-line " + (last.line() - 1)
-                            + ", or keep it with --last-line " + last.line());
+
+        private Pass with(Quotes quotes) throws IOException {
+            CsvLayout layout = CsvLayout.of(file, encoding, quotes, options);
+            boolean isExport = layout.dialect().isExport();
+            List<ColumnSurvey> columns = layout.names().stream()
+                    .map(name -> new ColumnSurvey(options.decimal))
+                    .toList();
+            List<Start> starts = new ArrayList<>();
+            try (var rows = layout.rows(file, file.openText(encoding), layout.start(), options.lastLineOrMax())) {
+                var checks = new RowChecks(file, layout, options, layout.hasHeader() ? rows.next() : null);
+                for (Row row = rows.next(); row != null; row = rows.next()) {
+                    checks.see(row);
+                    for (int i = 0; i < columns.size(); i++) {
+                        String cell = row.cells().get(i);
+                        if (isExport)
+                            columns.get(i).seeExported(cell, row.quoted().get(i), row.line());
+                        else columns.get(i).see(cell, row.line());
+                    }
+                    if (starts.isEmpty()
+                            || row.start().chars()
+                                            - starts.get(starts.size() - 1).chars()
+                                    >= pieceChars) {
+                        starts.add(row.start());
+                    }
+                }
+                checks.end();
+                return new Pass(layout, columns, starts, checks.backslashLine());
+            }
         }
-        return starts;
     }
 
-    private static void checkWidth(Row row, int columns, InputFile file) {
-        if (row.extent() <= columns && columns <= row.cells().size()) return;
-        String hint = row.extent() > columns
-                ? "a value with the separator in it needs quotes"
-                : "if the data ends above, use --last-line " + (row.line() - 1);
-        throw file.refusal(
-                row.line(),
-                "has " + Figures.count(row.cells().size(), "value") + " for " + Figures.count(columns, "column") + " ("
-                        + hint + ")");
-    }
-
-    private static boolean isRepeated(Row header, Row row) {
-        int last = header.extent() - 1;
-        // The first cell may differ by a byte-order mark.
-        return row.cells().subList(1, last + 1).equals(header.cells().subList(1, last + 1))
-                && CsvLayout.trimmed(row.cells().get(0))
-                        .equals(CsvLayout.trimmed(header.cells().get(0)));
-    }
-
-    private static boolean isTotal(Row row) {
-        List<String> filled =
-                row.cells().stream().filter(cell -> !CsvRows.isEmpty(cell)).toList();
-        return TOTAL.matcher(filled.get(0).strip()).matches() && filled.stream().anyMatch(ColumnSurvey::isNumberOrTime);
-    }
-
-    private static CsvFile typed(
-            InputFile file, CsvLayout layout, List<ColumnSurvey> columns, List<Start> starts, FileOptions options) {
-        List<Integer> typed = IntStream.range(0, columns.size())
-                .filter(i ->
-                        options.textColumns.stream().noneMatch(layout.names().get(i)::equalsIgnoreCase))
-                .boxed()
-                .toList();
-        List<DecimalMark> shown = typed.stream()
-                .flatMap(i -> columns.get(i).onlyMark().stream())
-                .distinct()
+    private static CsvFile typed(InputFile file, Pass pass, FileOptions options) {
+        CsvLayout layout = pass.layout();
+        List<ColumnSurvey> typed = IntStream.range(0, layout.names().size())
+                .filter(i -> !options.isText(layout.names().get(i)))
+                .mapToObj(pass.columns()::get)
                 .toList();
         List<ColumnType> types = new ArrayList<>();
         List<DecimalMark> marks = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        for (int i = 0; i < columns.size(); i++) {
-            ColumnSurvey column = columns.get(i);
+        for (int i = 0; i < layout.names().size(); i++) {
+            ColumnSurvey column = pass.columns().get(i);
             String name = layout.names().get(i);
-            DecimalMark mark = typed.contains(i) ? mark(column, shown, layout, file) : DecimalMark.POINT;
-            ColumnType type = typed.contains(i) ? column.type(mark) : ColumnType.of(Kind.TEXT);
+            if (options.isText(name)) {
+                marks.add(DecimalMark.POINT);
+                types.add(ColumnType.of(Kind.TEXT));
+                continue;
+            }
+            DecimalMark mark = mark(column, typed, layout, file);
+            ColumnType type = column.type(mark);
+            if (options.decimal == null && type.isNumber()) refuseTwins(column, name, file);
             marks.add(mark);
             types.add(type);
-            if (typed.contains(i)) {
-                column.remark(type).ifPresent(remark -> notes.add(file.name() + ": column " + name + " " + remark));
-            }
+            column.remark(type).ifPresent(remark -> notes.add(file.name() + ": column " + name + " " + remark));
         }
         describe(layout, marks.contains(DecimalMark.COMMA)).ifPresent(how -> notes.add(0, file.name() + ": " + how));
-        return new CsvFile(file, layout, types, marks, starts, notes);
+        return new CsvFile(file, layout, types, marks, pass.starts(), notes);
     }
 
-    /// @param shown the marks that other columns have for certain
-    private static DecimalMark mark(ColumnSurvey column, List<DecimalMark> shown, CsvLayout layout, InputFile file) {
+    /// The decimal mark of a column. Another column alone does not decide it: 1.1 may number a section.
+    private static DecimalMark mark(ColumnSurvey column, List<ColumnSurvey> all, CsvLayout layout, InputFile file) {
         Optional<Example> ambiguity = column.ambiguity();
         if (ambiguity.isEmpty()) return column.onlyMark().orElse(DecimalMark.POINT);
-        if (shown.size() == 1) return shown.get(0);
+        if (layout.dialect().isExport()) return DecimalMark.POINT;
         Example example = ambiguity.get();
-        if (shown.isEmpty() && layout.separator() == ',' && example.value().contains(".")) return DecimalMark.POINT;
+        char separator = layout.dialect().separator();
+        boolean hasCommas = separator == ',' && layout.names().size() > 1;
+        List<DecimalMark> shown = all.stream()
+                .flatMap(other -> other.onlyMark().stream())
+                .distinct()
+                .toList();
+        if (shown.size() == 1 && all.stream().anyMatch(ColumnSurvey::showsBothMarks)) return shown.get(0);
+        if (shown.equals(List.of(DecimalMark.COMMA)) && separator == ';') return DecimalMark.COMMA;
+        if (hasCommas && !shown.contains(DecimalMark.COMMA)) {
+            boolean isPoint = example.value().contains(".") ? !column.looksGrouped() : !shown.isEmpty();
+            if (isPoint) return DecimalMark.POINT;
+        }
         throw file.refusal(
                 example.line(),
                 InputFile.quote(example.value()) + " may have thousands or a fraction: name the decimal mark with"
                         + " --decimal point or --decimal comma");
     }
 
+    private static void refuseTwins(ColumnSurvey column, String name, InputFile file) {
+        column.twin().ifPresent(twin -> {
+            String value = twin.value();
+            throw file.refusal(
+                    twin.line(),
+                    "column " + name + " has " + value + " and " + value + "0, which are one number: keep them apart"
+                            + " with --text " + name + ", or read numbers with --decimal point");
+        });
+    }
+
     /// The ways in which a file differs from plain CSV.
     private static Optional<String> describe(CsvLayout layout, boolean hasDecimalComma) {
+        CsvDialect dialect = layout.dialect();
         List<String> ways = new ArrayList<>();
         if (!layout.encoding().equals(Encodings.UTF_8)) ways.add(layout.encoding());
-        if (layout.separator() == '\t') ways.add("tabs");
-        else if (layout.separator() != ',') ways.add("separator '" + layout.separator() + "'");
+        if (dialect.separator() == '\t') ways.add("tabs");
+        else if (dialect.separator() != ',') ways.add("separator '" + dialect.separator() + "'");
+        if (dialect.quotes() != Quotes.DOUBLED)
+            ways.add("--quotes " + dialect.quotes().name().toLowerCase(Locale.ROOT));
+        if (dialect.isExport()) ways.add("quoted values as text, as batch sql writes them");
         if (hasDecimalComma) ways.add("decimal comma");
         if (layout.hasHeader() && layout.start().line() > 1)
             ways.add("header in line " + layout.start().line());

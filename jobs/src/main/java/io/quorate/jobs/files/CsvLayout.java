@@ -1,5 +1,6 @@
 package io.quorate.jobs.files;
 
+import io.quorate.jobs.files.CsvDialect.Quotes;
 import io.quorate.jobs.files.CsvRows.Row;
 import io.quorate.jobs.files.CsvRows.Start;
 import io.quorate.jobs.run.Refusal;
@@ -20,15 +21,20 @@ import org.apache.commons.io.IOUtils;
 
 /// The layout of a CSV file, as its first rows show it.
 ///
-/// @param isPadded whether blanks follow the separators
 /// @param start the start of the header, or of the first row if there is no header
 /// @param names the names of the columns; `_c0`, `_c1` and so on where the file has none
-record CsvLayout(String encoding, char separator, boolean isPadded, Start start, boolean hasHeader, List<String> names)
+record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHeader, List<String> names)
         implements Serializable {
     private static final int SAMPLE_ROWS = 200;
     private static final int SAMPLE_CHARS = 1_000_000;
     /// A first line by which Excel learns the separator.
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=([^\"\r\n])\"?(\r\n?|\n)");
+
+    private static final Pattern YEAR = Pattern.compile("(19|20)\\d\\d");
+    private static final Pattern DIGITS = Pattern.compile("\\d+");
+    /// Values other than numbers that hardly name a column: truth values, and addresses of mail and of the web.
+    private static final Pattern NO_NAME =
+            Pattern.compile("(?i)true|false|[\\w.+-]++@[\\w-]++\\.[\\w.-]++|https?://.*");
 
     private static final String NAME_THE_HEADER = "name the header with --header-line N, or --header-line 0 for none";
 
@@ -37,9 +43,9 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
     /// @param width the most frequent number of cells, of rows that have several
     /// @param fitting number of rows with that width
     /// @param share their share of the rows from the first of them on
-    private record Sample(char separator, List<Row> rows, int width, int fitting, double share) {}
+    private record Sample(CsvDialect dialect, List<Row> rows, int width, int fitting, double share) {}
 
-    static CsvLayout of(InputFile file, String encoding, FileOptions options) throws IOException {
+    static CsvLayout of(InputFile file, String encoding, Quotes quotes, FileOptions options) throws IOException {
         String separators = options.separators();
         Start first = Start.FIRST;
         try (Reader text = file.openText(encoding)) {
@@ -56,11 +62,15 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
         }
         List<Sample> samples = new ArrayList<>();
         for (int i = 0; i < separators.length(); i++) {
-            samples.add(sample(file, encoding, separators.charAt(i), first, options.lastLineOrMax()));
+            var dialect = new CsvDialect(separators.charAt(i), quotes, false, 0);
+            Sample sample = sample(file, encoding, dialect, first, options.lastLineOrMax());
+            if (isMarkedExport(sample, options)) return ofExport(sample.rows().get(0), encoding, file);
+            samples.add(sample);
         }
         Sample sample = best(samples, file);
         if (sample.rows().isEmpty()) {
-            try (var rows = rows(file, encoding, sample.separator(), first, options.lastLineOrMax())) {
+            try (var rows =
+                    new CsvRows(file, file.openText(encoding), sample.dialect(), first, options.lastLineOrMax())) {
                 rows.next(); // throws, if a malformed first row ended the sample
             }
             throw file.refusal("has no rows");
@@ -73,11 +83,26 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
         boolean isPadded = header.extent() > 1
                 && header.cells().subList(1, header.extent()).stream().allMatch(cell -> cell.startsWith(" "));
         List<String> names = names(header, hasHeader ? count : header.cells().size(), hasHeader, file);
-        return new CsvLayout(encoding, sample.separator(), isPadded, header.start(), hasHeader, names);
+        var dialect = new CsvDialect(sample.dialect().separator(), quotes, isPadded, 0);
+        return new CsvLayout(encoding, dialect, header.start(), hasHeader, names);
+    }
+
+    private static boolean isMarkedExport(Sample sample, FileOptions options) {
+        return sample.dialect().separator() == ','
+                && sample.dialect().quotes() == Quotes.DOUBLED
+                && (options.headerLine == null || options.headerLine == 1)
+                && CsvLines.isMarkedExport(sample.rows());
+    }
+
+    private static CsvLayout ofExport(Row header, String encoding, InputFile file) {
+        List<String> names =
+                checked(header.cells().stream().map(CsvLines::unguarded).toList(), header, file);
+        var dialect = new CsvDialect(',', Quotes.DOUBLED, false, names.size());
+        return new CsvLayout(encoding, dialect, header.start(), true, names);
     }
 
     CsvRows rows(InputFile file, Reader text, Start first, long lastLine) throws IOException {
-        return new CsvRows(file, text, separator, isPadded, first, lastLine);
+        return new CsvRows(file, text, dialect, first, lastLine);
     }
 
     /// A name without the blanks and invisible characters around it.
@@ -95,15 +120,10 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
         throw file.refusal("has no line " + line);
     }
 
-    private static CsvRows rows(InputFile file, String encoding, char separator, Start first, long lastLine)
-            throws IOException {
-        return new CsvRows(file, file.openText(encoding), separator, false, first, lastLine);
-    }
-
-    private static Sample sample(InputFile file, String encoding, char separator, Start first, long lastLine)
+    private static Sample sample(InputFile file, String encoding, CsvDialect dialect, Start first, long lastLine)
             throws IOException {
         List<Row> rows = new ArrayList<>();
-        try (var all = rows(file, encoding, separator, first, lastLine)) {
+        try (var all = new CsvRows(file, file.openText(encoding), dialect, first, lastLine)) {
             for (Row row = all.next(); row != null; row = all.next()) {
                 rows.add(row);
                 if (rows.size() == SAMPLE_ROWS || row.start().chars() - first.chars() > SAMPLE_CHARS) break;
@@ -127,7 +147,7 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
         double share = fitting / (double) Math.max(1, rows.size() - before);
         // A file with one column may have a separator in a few of its values.
         boolean isOneColumn = before > 0 && (fitting == 1 || share <= 0.5);
-        return isOneColumn ? new Sample(separator, rows, 1, 0, 0) : new Sample(separator, rows, width, fitting, share);
+        return isOneColumn ? new Sample(dialect, rows, 1, 0, 0) : new Sample(dialect, rows, width, fitting, share);
     }
 
     private static Sample best(List<Sample> samples, InputFile file) {
@@ -137,8 +157,8 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
         if (best.fitting() > 0 && ranked.size() > 1 && order.compare(best, ranked.get(1)) == 0) {
             throw file.refusal(
                     best.rows().get(0).line(),
-                    "the separator may be '" + best.separator() + "' or '"
-                            + ranked.get(1).separator() + "': name it with --separator");
+                    "the separator may be '" + best.dialect().separator() + "' or '"
+                            + ranked.get(1).dialect().separator() + "': name it with --separator");
         }
         return best;
     }
@@ -164,11 +184,17 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
             throw file.refusal(
                     header.line(), "has " + header.extent() + " names for " + columns + " columns: " + NAME_THE_HEADER);
         }
-        for (String cell : header.cells()) {
-            // Years are usual names of columns.
-            if (ColumnSurvey.isNumberOrTime(cell) && !cell.strip().matches("(19|20)\\d\\d")) {
+        for (int i = 0; i < header.extent(); i++) {
+            String cell = header.cells().get(i);
+            if (isData(cell.strip(), column(below, i))) {
                 throw file.refusal(header.line(), InputFile.quote(cell) + " looks like data: " + NAME_THE_HEADER);
             }
+        }
+        if (index == 1 && mayBeOneColumn(rows)) {
+            throw file.refusal(
+                    rows.get(0).line(),
+                    "may be a title, or the name of the only column: use --header-line " + header.line()
+                            + " for a title, or else a --separator that no value has");
         }
         if (below.size() > 1 && isSecondHeader(below.get(0), below.subList(1, below.size()))) {
             throw file.refusal(
@@ -176,6 +202,35 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
                     "looks like a header, as line " + header.line() + " does: remove it, or " + NAME_THE_HEADER);
         }
         return header;
+    }
+
+    /// The cells of a column, without blanks around them. Rows that end before it give an empty cell.
+    private static List<String> column(List<Row> rows, int index) {
+        return rows.stream()
+                .map(row -> index < row.extent() ? row.cells().get(index).strip() : "")
+                .toList();
+    }
+
+    /// True if a cell of the first row is more likely a value than a name.
+    private static boolean isData(String cell, List<String> below) {
+        // Years are usual names of columns.
+        if (YEAR.matcher(cell).matches())
+            return !below.isEmpty() && below.stream().allMatch(YEAR.asMatchPredicate());
+        if (ColumnSurvey.isNumberOrTime(cell) || NO_NAME.matcher(cell).matches()) return true;
+        // 01067 above 10115, or A-17 above A-18.
+        String shape = DIGITS.matcher(cell).replaceAll("0");
+        return shape.contains("0")
+                && !below.isEmpty()
+                && DIGITS.matcher(below.get(0)).replaceAll("0").equals(shape);
+    }
+
+    /// True for a single word right above rows of words, such as `name` above `Doe, Jane`.
+    private static boolean mayBeOneColumn(List<Row> rows) {
+        List<String> first = rows.get(0).cells();
+        return first.size() == 1
+                && first.get(0).matches("(?U)\\w+")
+                && !rows.get(1).isAfterGap()
+                && rows.stream().flatMap(row -> row.cells().stream()).noneMatch(ColumnSurvey::isNumberOrTime);
     }
 
     private static boolean isTitle(Row row, Row next, int columns) {
@@ -192,22 +247,27 @@ record CsvLayout(String encoding, char separator, boolean isPadded, Start start,
         if (row.cells().stream().map(String::strip).allMatch(ColumnSurvey::isMissing)) return true; // no units: -,-
         if (row.isAfterGap() && below.stream().noneMatch(Row::isAfterGap)) return true;
         for (int i = 0; i < row.extent(); i++) {
-            int column = i;
-            boolean isAboveNumbers = below.stream()
-                    .allMatch(other -> column < other.extent()
-                            && ColumnSurvey.isNumberOrTime(other.cells().get(column)));
-            if (isAboveNumbers
-                    && !ColumnSurvey.isMissing(row.cells().get(column).strip())) return true;
+            String cell = row.cells().get(i).strip();
+            boolean isWord = !ColumnSurvey.isMissing(cell) && !ColumnSurvey.isAlmostTyped(cell);
+            if (isWord && column(below, i).stream().allMatch(ColumnSurvey::isNumberOrTime)) return true;
         }
         return false;
     }
 
     private static List<String> names(Row header, int count, boolean hasHeader, InputFile file) {
         List<String> names = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
         for (int i = 0; i < count; i++) {
-            String name = hasHeader ? trimmed(header.cells().get(i)).replaceFirst("(?s)^\"(.*)\"$", "$1") : "";
-            if (name.isEmpty()) name = "_c" + i;
+            names.add(hasHeader ? trimmed(header.cells().get(i)).replaceFirst("(?s)^\"(.*)\"$", "$1") : "");
+        }
+        return checked(names, header, file);
+    }
+
+    /// The names, with `_c0`, `_c1` and so on for the empty ones.
+    private static List<String> checked(List<String> given, Row header, InputFile file) {
+        List<String> names = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        for (String cell : given) {
+            String name = cell.isEmpty() ? "_c" + names.size() : cell;
             if (!seen.add(name.toLowerCase(Locale.ROOT))) {
                 throw file.refusal(header.line(), "two columns are named " + InputFile.quote(name));
             }

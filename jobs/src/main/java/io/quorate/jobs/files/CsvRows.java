@@ -1,25 +1,26 @@
 package io.quorate.jobs.files;
 
+import io.quorate.jobs.files.CsvDialect.Quotes;
+import io.quorate.jobs.run.Refusal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Serializable;
-import java.io.UncheckedIOException;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
-import org.apache.commons.csv.CSVException;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.input.ProxyReader;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a CSV file, with their lines. Empty rows are left out.
+/// The rows of a CSV file, with their lines. Empty rows are left out, except in a marked export.
+///
+/// The parsers of Commons CSV and of Spark do not tell which cells were quoted, and the checks of a file need that.
 final class CsvRows implements Closeable {
     /// Bounds the memory that a quote without an end can take.
     private static final int ROW_CHARS_MAX = 16_000_000;
+
+    private static final int BUFFER_CHARS = 1 << 14;
+    private static final int END = -1;
 
     /// The start of a row.
     ///
@@ -29,8 +30,9 @@ final class CsvRows implements Closeable {
         static final Start FIRST = new Start(0, 1);
     }
 
+    /// @param quoted the indexes of the cells in quotes
     /// @param isAfterGap whether an empty row precedes it
-    record Row(Start start, List<String> cells, boolean isAfterGap) {
+    record Row(Start start, List<String> cells, BitSet quoted, boolean isAfterGap) {
         long line() {
             return start.line();
         }
@@ -43,52 +45,60 @@ final class CsvRows implements Closeable {
         }
     }
 
+    /// The refusal of a row whose quotes break the dialect's rule.
+    static final class BrokenQuotes extends Refusal {
+        private BrokenQuotes(InputFile file, long line, String cause) {
+            super(file.place(line) + ": " + cause + ": mend the line, or use --quotes doubled, backslash or none");
+        }
+    }
+
     private final InputFile file;
-    private final Start first;
+    private final Reader text;
+    private final CsvDialect dialect;
     private final long lastLine;
-    private final CSVParser parser;
-    private final Iterator<CSVRecord> records;
+    private final StringBuilder cell = new StringBuilder();
+    private final char[] buffer = new char[BUFFER_CHARS];
+    private int position;
+    private int limit;
+    /// The place of the next character.
+    private long chars;
+
     private long line;
-    private long rowChars;
+    /// The start of the present row.
+    private Start start;
 
     /// @param text the file's text from its beginning; closed with this object
-    /// @param isPadded whether blanks around the cells are dropped
     /// @param lastLine the last line in which a row may begin
-    CsvRows(InputFile file, Reader text, char separator, boolean isPadded, Start first, long lastLine)
-            throws IOException {
+    CsvRows(InputFile file, Reader text, CsvDialect dialect, Start first, long lastLine) throws IOException {
         this.file = file;
-        this.first = first;
+        this.text = text;
+        this.dialect = dialect;
         this.lastLine = lastLine;
-        IOUtils.skipFully(text, first.chars());
-        parser = CSVFormat.RFC4180
-                .builder()
-                .setDelimiter(separator)
-                .setIgnoreSurroundingSpaces(isPadded)
-                .get()
-                .parse(new ProxyReader(text) {
-                    @Override
-                    protected void afterRead(int count) {
-                        rowChars += count;
-                        if (rowChars > ROW_CHARS_MAX) {
-                            throw file.refusal(line, "the row has over 16 million characters; is a quote not closed?");
-                        }
-                    }
-                });
-        records = parser.iterator();
+        start = first;
+        chars = first.chars();
+        line = first.line();
+        IOUtils.skipFully(text, chars);
     }
 
     /// The next row, or null at the end.
     @Nullable
     Row next() {
-        for (boolean isAfterGap = false; ; isAfterGap = true) {
-            line = first.line() + parser.getCurrentLineNumber();
-            rowChars = 0;
-            if (line > lastLine || !hasNext()) return null;
-            CSVRecord record = records.next();
-            var start = new Start(first.chars() + record.getCharacterPosition(), line);
-            var row = new Row(start, List.of(record.values()), isAfterGap);
-            if (row.extent() > 0) return row;
+        for (boolean isAfterGap = false; line <= lastLine && peek() != END; isAfterGap = true) {
+            start = new Start(chars, line);
+            List<String> cells = new ArrayList<>();
+            var quoted = new BitSet();
+            do {
+                if (dialect.isPadded()) skipBlanks();
+                boolean isQuoted = dialect.quotes() != Quotes.NONE && skip('"');
+                if (isQuoted) quoted.set(cells.size());
+                cells.add(isQuoted ? quotedCell() : plainCell());
+            } while (skip(dialect.separator()));
+            skip('\r');
+            skip('\n');
+            var row = new Row(start, cells, quoted, isAfterGap);
+            if (row.extent() > 0 || cells.size() == dialect.exportColumns()) return row;
         }
+        return null;
     }
 
     /// True for a cell of blanks, and for Ctrl-Z, with which some programs on Windows end a file.
@@ -98,16 +108,63 @@ final class CsvRows implements Closeable {
 
     @Override
     public void close() throws IOException {
-        parser.close();
+        text.close();
     }
 
-    private boolean hasNext() {
-        try {
-            return records.hasNext();
-        } catch (UncheckedIOException failure) {
-            IOException cause = Objects.requireNonNull(failure.getCause());
-            if (!(cause instanceof CSVException)) throw file.unreadable(cause);
-            throw file.refusal(line, "a quoted value is not closed, or has a quote in it that is not doubled");
+    private String plainCell() {
+        cell.setLength(0);
+        while (!isAtEndOfCell()) cell.append(take());
+        return dialect.isPadded() ? cell.toString().stripTrailing() : cell.toString();
+    }
+
+    private String quotedCell() {
+        cell.setLength(0);
+        while (true) {
+            if (peek() == END) throw new BrokenQuotes(file, start.line(), "a quoted value is not closed");
+            char c = take();
+            if (c == '"' && !(dialect.quotes() == Quotes.DOUBLED && skip('"'))) break;
+            boolean isEscape = c == '\\' && dialect.quotes() == Quotes.BACKSLASH && (peek() == '"' || peek() == '\\');
+            cell.append(isEscape ? take() : c);
         }
+        skipBlanks();
+        if (isAtEndOfCell()) return cell.toString();
+        throw new BrokenQuotes(file, start.line(), "a quoted value is not closed, or has a bare quote in it");
+    }
+
+    private boolean isAtEndOfCell() {
+        int c = peek();
+        return c == dialect.separator() || c == '\n' || c == '\r' || c == END;
+    }
+
+    private void skipBlanks() {
+        while (!isAtEndOfCell() && Character.isWhitespace(peek())) take();
+    }
+
+    private boolean skip(char expected) {
+        if (peek() != expected) return false;
+        take();
+        return true;
+    }
+
+    /// The character that [#peek] has shown.
+    private char take() {
+        char c = buffer[position++];
+        if (++chars - start.chars() > ROW_CHARS_MAX) {
+            throw new BrokenQuotes(file, start.line(), "the row has over 16 million characters, or an open quote");
+        }
+        if (c == '\n' || c == '\r' && peek() != '\n') line++;
+        return c;
+    }
+
+    private int peek() {
+        if (position == limit) {
+            try {
+                limit = Math.max(0, text.read(buffer));
+                position = 0;
+            } catch (IOException failure) {
+                throw file.unreadable(failure);
+            }
+        }
+        return position < limit ? buffer[position] : END;
     }
 }

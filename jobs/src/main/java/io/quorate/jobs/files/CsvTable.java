@@ -11,7 +11,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.apache.spark.TaskContext;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
@@ -22,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class CsvTable {
     /// Smaller pieces cost more to start than they save.
     static final long PIECE_CHARS = 16_000_000;
-
-    private static final int NOTES_MAX = 10;
 
     private CsvTable() {}
 
@@ -36,19 +33,21 @@ final class CsvTable {
                     .map(row -> convert(Objects.requireNonNull(row)));
         }
 
-        private Iterator<Row> readInTask() throws IOException {
-            var input = TaskContext.get().taskMetrics().inputMetrics();
-            return rows(csv.file().openTextInTask(csv.layout().encoding()))
-                    .peek(row -> input.incRecordsRead(1))
-                    .iterator();
+        private Iterator<Row> readInTask(FolderColumns folders) throws IOException {
+            List<?> values = folders.values(csv.file());
+            return TextFile.counted(rows(csv.file().openTextInTask(csv.layout().encoding()))
+                    .map(row -> FolderColumns.append(row, values)));
         }
 
         private Row convert(CsvRows.Row row) {
             @Nullable Object[] values = new Object[types.size()];
             try {
                 for (int i = 0; i < values.length; i++) {
-                    values[i] =
-                            types.get(i).convert(row.cells().get(i), csv.marks().get(i));
+                    String cell = row.cells().get(i);
+                    DecimalMark mark = csv.marks().get(i);
+                    values[i] = csv.layout().dialect().isExport()
+                            ? types.get(i).convertExported(cell, row.quoted().get(i), mark)
+                            : types.get(i).convert(cell, mark);
                 }
             } catch (IndexOutOfBoundsException
                     | IllegalArgumentException
@@ -60,16 +59,13 @@ final class CsvTable {
         }
     }
 
-    static Dataset<Row> read(Run run, List<InputFile> files, FileOptions options) {
+    static Dataset<Row> read(Run run, List<InputFile> files, FolderColumns folders, FileOptions options) {
         List<CsvFile> surveyed = run.context()
                 .parallelize(files, files.size())
                 .map(file -> CsvFile.survey(file, options, PIECE_CHARS))
                 .collect();
         List<ColumnType> types = commonTypes(surveyed, run);
-        List<String> notes =
-                surveyed.stream().flatMap(csv -> csv.notes().stream()).toList();
-        notes.stream().limit(NOTES_MAX).forEach(run::note);
-        if (notes.size() > NOTES_MAX) run.note("and " + (notes.size() - NOTES_MAX) + " more such notes");
+        DataFiles.note(surveyed.stream().flatMap(csv -> csv.notes().stream()).toList(), run);
 
         List<String> names = surveyed.get(0).layout().names();
         var schema = new StructType();
@@ -79,8 +75,10 @@ final class CsvTable {
         int piecesMax = Math.max(1, run.context().defaultParallelism() / files.size());
         List<Piece> pieces = new ArrayList<>();
         for (CsvFile csv : surveyed) pieces.addAll(pieces(csv, types, piecesMax, options.lastLineOrMax()));
-        var rows = run.context().parallelize(pieces, Math.max(1, pieces.size())).flatMap(Piece::readInTask);
-        return run.spark().createDataFrame(rows, schema);
+        FolderColumns added = folders.without(schema, run::note);
+        var rows =
+                run.context().parallelize(pieces, Math.max(1, pieces.size())).flatMap(piece -> piece.readInTask(added));
+        return run.spark().createDataFrame(rows, added.appendTo(schema));
     }
 
     static List<Piece> pieces(CsvFile csv, List<ColumnType> types, int countMax, long lastLine) {
@@ -112,7 +110,7 @@ final class CsvTable {
                 ColumnType wider = types.get(i).widen(csv.types().get(i));
                 if ((types.get(i).isNumber() || csv.types().get(i).isNumber()) && !wider.isNumber()) {
                     run.note(csv.file().name() + ": column " + names.get(i)
-                            + " is text: only some files have numbers in it");
+                            + " is text: no other type holds the values of all files");
                 }
                 types.set(i, wider);
             }

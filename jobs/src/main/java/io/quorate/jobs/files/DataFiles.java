@@ -4,24 +4,20 @@ import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
-import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.sql.DataFrameReader;
 import org.apache.spark.sql.Dataset;
-import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.SerializableConfiguration;
@@ -35,18 +31,12 @@ public final class DataFiles {
     private static final Pattern JSON_HEAD =
             Pattern.compile("[\\xef\\xbb\\xbf\\xfe\\xff\\x00\\s]*+(\\[[\\x00\\s]*+)?\\{[\\x00\\s]*+\"");
 
+    private static final int NOTES_MAX = 10;
+
     private enum Format {
         CSV,
         JSON,
         PARQUET
-    }
-
-    /// A file of text whose encoding has been checked.
-    private record Text(InputFile file, String encoding) implements Serializable {
-        Iterator<String> counted(Stream<String> rows) {
-            var input = TaskContext.get().taskMetrics().inputMetrics();
-            return rows.peek(row -> input.incRecordsRead(1)).iterator();
-        }
     }
 
     private final Run run;
@@ -66,14 +56,17 @@ public final class DataFiles {
     public Dataset<Row> table(String name) throws IOException {
         List<InputFile> files = list(name);
         Format format = format(files.get(0));
-        if (format == Format.PARQUET) return parquet(name, files);
+        Path path = Locations.of(name);
+        Path base = system(path).exists(path) ? path : Locations.base(path);
+        FolderColumns folders = FolderColumns.of(base, files, options);
+        if (format == Format.PARQUET) return parquet(name, base, files, folders);
         for (InputFile file : files) {
             if (format(file) != format)
                 throw file.refusal("is no " + format + ", as " + files.get(0).name() + " is");
         }
-        if (format == Format.JSON) return json(texts(files), name);
+        if (format == Format.JSON) return JsonTable.read(run, name, texts(files), folders);
         hasReadText = true;
-        Dataset<Row> table = CsvTable.read(run, files, options);
+        Dataset<Row> table = CsvTable.read(run, files, folders, options);
         csvColumns.addAll(List.of(table.columns()));
         return table;
     }
@@ -83,13 +76,15 @@ public final class DataFiles {
         List<InputFile> files = new ArrayList<>();
         for (String name : names) files.addAll(list(name));
         return texts(files)
-                .flatMap(text -> text.counted(new BufferedReader(text.file().openTextInTask(text.encoding())).lines()));
+                .flatMap(text ->
+                        TextFile.counted(new BufferedReader(text.file().openTextInTask(text.encoding())).lines()));
     }
 
     /// Refuses options for which none of the files so far had a use.
     public void refuseUnusedOptions() {
         if (options.isAboutCsv() && csvColumns.isEmpty()) {
-            throw new Refusal("--separator, --decimal, --header-line, --last-line and --text need a CSV file as input");
+            throw new Refusal(
+                    "--separator, --quotes, --decimal, --header-line, --last-line and --text need a CSV file as input");
         }
         if (options.encoding != null && !hasReadText) throw new Refusal("--encoding needs a text file as input");
         for (String column : options.textColumns) {
@@ -97,54 +92,44 @@ public final class DataFiles {
         }
     }
 
-    private Dataset<Row> parquet(String name, List<InputFile> files) throws IOException {
+    /// Prints the first notes on an input.
+    static void note(List<String> notes, Run run) {
+        notes.stream().limit(NOTES_MAX).forEach(run::note);
+        if (notes.size() > NOTES_MAX) run.note("and " + (notes.size() - NOTES_MAX) + " more such notes");
+    }
+
+    private Dataset<Row> parquet(String name, Path base, List<InputFile> files, FolderColumns folders) {
         Path path = Locations.of(name);
-        // Folders such as day=2026-12-20 are columns. Spark looks into other folders only if it is told to.
-        boolean isPartitioned = files.stream()
-                .anyMatch(file -> file.path().depth() > path.depth() + 1
-                        && file.path().getParent().getName().contains("="));
-        Dataset<Row> rows = run.spark()
+        boolean isPattern = !base.equals(path);
+        // Spark takes folders for columns only if no other folder lies between them and the base.
+        boolean isPartitioned = !folders.types().isEmpty() && files.stream().allMatch(folders::hasNoOtherFolder);
+        DataFrameReader reader = run.spark()
                 .read()
-                .option("recursiveFileLookup", !isPartitioned)
+                .option("recursiveFileLookup", folders.types().isEmpty())
                 // Without merging, the columns that the first file lacks would be left out.
-                .option("mergeSchema", true)
-                .parquet(system(path).exists(path) ? Locations.escaped(path) : path.toString());
+                .option("mergeSchema", true);
+        if (isPattern && isPartitioned) reader = reader.option("basePath", base.toString());
+        String pattern = isPattern ? path.toString() : Locations.escaped(path);
+        Dataset<Row> rows = reader.parquet(pattern);
+        StructType corrected = folders.corrected(rows.schema());
+        if (!corrected.equals(rows.schema())) rows = reader.schema(corrected).parquet(pattern);
         if (rows.inputFiles().length < files.size()) {
             throw new Refusal(name + ": Spark would leave out some of its files: name each folder by itself");
         }
         return rows;
     }
 
-    private JavaRDD<Text> texts(List<InputFile> files) {
+    private JavaRDD<TextFile> texts(List<InputFile> files) {
         hasReadText = true;
         String given = options.encoding;
-        List<Text> texts = run.context()
+        List<TextFile> texts = run.context()
                 .parallelize(files, files.size())
-                .map(file -> new Text(file, Encodings.of(file, given)))
+                .map(file -> new TextFile(file, Encodings.of(file, given)))
                 .collect();
         texts.stream()
                 .filter(text -> given == null && text.encoding().equals(Encodings.WESTERN))
                 .forEach(text -> run.note(text.file().name() + ": read with " + text.encoding()));
         return run.context().parallelize(texts, texts.size());
-    }
-
-    private Dataset<Row> json(JavaRDD<Text> texts, String name) {
-        JavaRDD<String> surveyed = texts.flatMap(text ->
-                JsonRows.of(text.file(), text.file().openText(text.encoding())).iterator());
-        StructType schema = run.spark()
-                .read()
-                .option("mode", "FAILFAST")
-                .option("prefersDecimal", true) // a double would lose digits
-                .json(strings(surveyed))
-                .schema();
-        if (schema.isEmpty()) throw new Refusal(name + ": has no rows with a field");
-        JavaRDD<String> rows = texts.flatMap(
-                text -> text.counted(JsonRows.of(text.file(), text.file().openTextInTask(text.encoding()))));
-        return run.spark().read().option("mode", "FAILFAST").schema(schema).json(strings(rows));
-    }
-
-    private Dataset<String> strings(JavaRDD<String> rows) {
-        return run.spark().createDataset(rows.rdd(), Encoders.STRING());
     }
 
     private static Format format(InputFile file) {
@@ -170,7 +155,7 @@ public final class DataFiles {
         if (found == null || found.length == 0) throw new Refusal(name + ": no such file or folder");
         List<Path> paths = new ArrayList<>();
         for (FileStatus status : found) collect(status, system, paths);
-        if (paths.isEmpty()) throw new Refusal(name + ": the folder has no files");
+        if (paths.isEmpty()) throw new Refusal(name + ": the folder has no files with data");
         var hadoop = new SerializableConfiguration(run.context().hadoopConfiguration());
         return paths.stream()
                 .map(each -> new InputFile(
@@ -185,7 +170,10 @@ public final class DataFiles {
         }
         FileStatus[] children = system.listStatus(status.getPath(), child -> !Locations.isHidden(child));
         Arrays.sort(children, Comparator.comparing(FileStatus::getPath));
-        for (FileStatus child : children) collect(child, system, paths);
+        for (FileStatus child : children) {
+            // Spark leaves an empty file for a partition without rows.
+            if (child.isDirectory() || child.getLen() > 0) collect(child, system, paths);
+        }
     }
 
     private FileSystem system(Path path) throws IOException {

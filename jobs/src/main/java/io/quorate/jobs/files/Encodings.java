@@ -17,6 +17,11 @@ final class Encodings {
     /// Western words hardly have this many letters beyond ASCII in a row; Cyrillic, Greek and Chinese words do.
     private static final int FOREIGN_RUN = 4;
 
+    /// Signs that western words do not have between two letters. In other code pages their bytes are letters.
+    private static final String FOREIGN_INSIDE = "¡¢£¤¥¦¨¬¯±³¶¸¹¼¾¿ƒ„†‡ˆ‰˜Ÿ";
+    /// Signs that no western word begins with: Ł, Ą and Ż of Windows-1250.
+    private static final String FOREIGN_IN_FRONT = "£¥¯";
+
     private static final int BUFFER_BYTES = 1 << 16;
 
     private Encodings() {}
@@ -71,6 +76,7 @@ final class Encodings {
         private long line = 1;
         private int run;
         private char previous;
+        private char beforePrevious;
 
         static Scan of(InputFile file, String encoding) {
             var scan = new Scan();
@@ -101,6 +107,11 @@ final class Encodings {
         private void see(char c, InputFile file) {
             if (c == 0) throw file.refusal(line, "has a zero byte, so this is no text file");
             if (c == '\r' || c == '\n' && previous != '\r') line++;
+            if (previous >= 0x80 && foreignLine == 0 && Character.isLetter(c)) {
+                String foreign = Character.isLetter(beforePrevious) ? FOREIGN_INSIDE : FOREIGN_IN_FRONT;
+                if (foreign.indexOf(previous) >= 0) foreignLine = line;
+            }
+            beforePrevious = previous;
             previous = c;
             run = c < 0x80 ? 0 : run + 1;
             if (run == 1 && beyondAsciiLine == 0) beyondAsciiLine = line;

@@ -25,6 +25,13 @@ public final class FileOptions implements Serializable {
     String separator;
 
     @Option(
+            names = "--quotes",
+            paramLabel = "doubled|backslash|none",
+            description =
+                    "How CSV input writes a quote in a quoted value; none if it quotes no value (default: detected).")
+    CsvDialect.@Nullable Quotes quotes;
+
+    @Option(
             names = "--decimal",
             paramLabel = "point|comma",
             description = "Decimal mark of CSV input (default: detected).")
@@ -74,7 +81,17 @@ public final class FileOptions implements Serializable {
 
     /// True if an option is given that only CSV files have a use for.
     boolean isAboutCsv() {
-        return separator != null || decimal != null || headerLine != null || lastLine != null || !textColumns.isEmpty();
+        return separator != null
+                || quotes != null
+                || decimal != null
+                || headerLine != null
+                || lastLine != null
+                || !textColumns.isEmpty();
+    }
+
+    /// True if the user has named a column with `--text`.
+    boolean isText(String column) {
+        return textColumns.stream().anyMatch(column::equalsIgnoreCase);
     }
 
     /// The separators that a file may have.

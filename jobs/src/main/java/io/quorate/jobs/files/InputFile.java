@@ -76,7 +76,12 @@ record InputFile(Path path, String name, SerializableConfiguration hadoop) imple
     }
 
     Refusal refusal(long line, String cause) {
-        return new Refusal(name + ", line " + line + ": " + cause);
+        return new Refusal(place(line) + ": " + cause);
+    }
+
+    /// A line of the file, as messages name it.
+    String place(long line) {
+        return name + ", line " + line;
     }
 
     Refusal unreadable(IOException failure) {

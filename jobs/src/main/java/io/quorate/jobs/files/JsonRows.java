@@ -10,13 +10,20 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The objects of a JSON file, each as one line. The file has objects one after the other, or arrays of objects.
+/// The objects of a JSON file. The file has objects one after the other, or arrays of objects.
+///
+/// A value is a `Map`, a `List`, a `String`, a `Boolean`, a [Numeral] or null.
 final class JsonRows {
     /// Bounds the memory for a file that is one large object.
     private static final int ROW_CHARS_MAX = 64_000_000;
@@ -28,11 +35,23 @@ final class JsonRows {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN for a missing value
             .build();
 
+    /// An object, with the line in which it begins.
+    record Row(long line, Map<String, @Nullable Object> fields) {}
+
+    /// A number, as the file spells it.
+    record Numeral(String text) {
+        BigDecimal value() {
+            return new BigDecimal(text);
+        }
+    }
+
     private final InputFile file;
     private final JsonParser parser;
     private boolean isInArray;
     /// The line in which the present object begins; 0 between objects.
     private int objectLine;
+
+    private long objectStartChars;
 
     private JsonRows(InputFile file, Reader text) throws IOException {
         this.file = file;
@@ -40,17 +59,47 @@ final class JsonRows {
     }
 
     /// The objects in a text. The text is closed at its end.
-    static Stream<String> of(InputFile file, Reader text) throws IOException {
+    static Stream<Row> of(InputFile file, Reader text) throws IOException {
         var rows = new JsonRows(file, text);
         return Stream.iterate(rows.next(), Objects::nonNull, previous -> rows.next())
                 .map(Objects::requireNonNull);
     }
 
-    private @Nullable String next() {
+    /// A value as JSON.
+    static String text(Object value) {
+        var text = new StringWriter();
+        try (JsonGenerator out = JSON.createGenerator(text)) {
+            write(value, out);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return text.toString();
+    }
+
+    private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
+        if (value instanceof Map<?, ?> object) {
+            out.writeStartObject();
+            for (var field : object.entrySet()) {
+                out.writeFieldName((String) field.getKey());
+                write(field.getValue(), out);
+            }
+            out.writeEndObject();
+        } else if (value instanceof List<?> array) {
+            out.writeStartArray();
+            for (Object each : array) write(each, out);
+            out.writeEndArray();
+        } else if (value instanceof Numeral number) {
+            out.writeNumber(number.text());
+        } else {
+            out.writeObject(value);
+        }
+    }
+
+    private @Nullable Row next() {
         try {
             objectLine = 0;
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.START_OBJECT) return object();
+                if (token == JsonToken.START_OBJECT) return row();
                 if (token != (isInArray ? JsonToken.END_ARRAY : JsonToken.START_ARRAY)) {
                     throw file.refusal(line(), "a row must be an object, but is " + InputFile.quote(parser.getText()));
                 }
@@ -69,37 +118,45 @@ final class JsonRows {
         }
     }
 
-    private String object() throws IOException {
+    private Row row() throws IOException {
         objectLine = line();
-        var text = new StringWriter();
-        try (JsonGenerator copy = JSON.createGenerator(text)) {
-            copy.writeStartObject();
-            for (int depth = 1; depth > 0; ) {
-                JsonToken token = parser.nextToken();
-                if (token.isStructStart()) depth++;
-                if (token.isStructEnd()) depth--;
-                if (token == JsonToken.VALUE_NUMBER_FLOAT) copyFraction(copy);
-                else copy.copyCurrentEvent(parser);
-                if (text.getBuffer().length() > ROW_CHARS_MAX) {
-                    throw file.refusal(objectLine, "the object has over 64 million characters: write one for each row");
-                }
-            }
-        }
-        return text.toString();
+        objectStartChars = parser.currentLocation().getCharOffset();
+        return new Row(objectLine, object());
     }
 
-    /// Copies a number with all its digits, and without an exponent, with which Spark cannot infer a decimal.
-    private void copyFraction(JsonGenerator copy) throws IOException {
-        String text = parser.getText();
-        if (text.equals("NaN")) {
-            copy.writeNull();
-        } else if (parser.isNaN()
-                || LONG_EXPONENT.matcher(text).find()
-                || Double.isInfinite(Double.parseDouble(text))) {
-            throw file.refusal(line(), "the number " + InputFile.quote(text) + " is out of range");
-        } else {
-            copy.writeNumber(new BigDecimal(text).toPlainString());
+    private Map<String, @Nullable Object> object() throws IOException {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        while (parser.nextToken() != JsonToken.END_OBJECT) fields.put(parser.currentName(), value(parser.nextToken()));
+        return fields;
+    }
+
+    private List<@Nullable Object> array() throws IOException {
+        List<@Nullable Object> values = new ArrayList<>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) values.add(value(parser.currentToken()));
+        return values;
+    }
+
+    private @Nullable Object value(JsonToken token) throws IOException {
+        if (parser.currentLocation().getCharOffset() - objectStartChars > ROW_CHARS_MAX) {
+            throw file.refusal(objectLine, "the object has over 64 million characters: write one for each row");
         }
+        return switch (token) {
+            case START_OBJECT -> object();
+            case START_ARRAY -> array();
+            case VALUE_STRING -> parser.getText();
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NUMBER_INT -> new Numeral(parser.getText());
+            case VALUE_NUMBER_FLOAT -> fraction(parser.getText());
+            default -> null;
+        };
+    }
+
+    private @Nullable Numeral fraction(String text) throws IOException {
+        if (text.equals("NaN")) return null;
+        if (parser.isNaN() || LONG_EXPONENT.matcher(text).find() || Double.isInfinite(Double.parseDouble(text))) {
+            throw file.refusal(line(), "the number " + InputFile.quote(text) + " is out of range");
+        }
+        return new Numeral(text);
     }
 
     private int line() {

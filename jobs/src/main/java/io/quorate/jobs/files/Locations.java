@@ -24,7 +24,17 @@ final class Locations {
 
     /// True for files that hold no data, such as `_SUCCESS` and `.DS_Store`.
     static boolean isHidden(Path path) {
-        return path.getName().startsWith(".") || path.getName().startsWith("_");
+        String name = path.getName();
+        return name.startsWith(".") || name.startsWith("_") && !name.contains("=");
+    }
+
+    /// The folder in front of the first wildcard of a pattern.
+    static Path base(Path pattern) {
+        Path base = pattern;
+        for (Path at = pattern; at.getParent() != null; at = at.getParent()) {
+            if (at.getName().matches(".*[*?\\[{].*")) base = at.getParent();
+        }
+        return base;
     }
 
     /// A pattern that matches only this path: Spark takes every path for a pattern.

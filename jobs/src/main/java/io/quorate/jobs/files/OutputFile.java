@@ -15,6 +15,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,11 +26,10 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
-import org.apache.spark.api.java.function.MapFunction;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
-import org.jspecify.annotations.Nullable;
+import org.apache.spark.util.SerializableConfiguration;
 
 /// The file for a result: one file of CSV or of JSON lines, or a folder of Parquet files.
 ///
@@ -49,6 +51,7 @@ public final class OutputFile {
     private final boolean isParquet;
     private final boolean isCsv;
     private final boolean isCompressed;
+    private boolean guardsFormulas = true;
 
     /// @param name its ending names the format
     /// @param mayReplace whether an existing result is replaced
@@ -67,21 +70,38 @@ public final class OutputFile {
         if (!name.contains("://")) refuseObstacles(Locations.fileSystem(path, new Configuration()));
     }
 
+    /// Writes text that begins like a formula without an apostrophe in front.
+    ///
+    /// @throws Refusal if the file is no CSV
+    public void dropFormulaGuard() {
+        if (!isCsv) throw new Refusal("--no-formula-guard needs a CSV file as output");
+        guardsFormulas = false;
+    }
+
     /// Writes the rows, in their order.
     public Written write(Dataset<Row> rows, Run run) throws IOException {
         FileSystem system = Locations.fileSystem(path, run.context().hadoopConfiguration());
         refuseObstacles(system);
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (String column : rows.columns()) {
+            if (names.add(column)) continue;
+            String cause = name + ": two columns are named " + InputFile.quote(column);
+            // CSV keeps both values, and other programs read them by position.
+            if (!isCsv) throw new Refusal(cause + ": rename one with AS");
+            run.note(cause + ", so batch sql cannot read the file: rename one with AS");
+        }
         Figures before = run.figures();
         var scratch = new Path(path.getParent(), ".quorate-" + UUID.randomUUID());
         try {
             var parts = new Path(scratch, "parts");
-            Path result = parts;
+            Path result = isParquet ? parts : new Path(scratch, "result");
             if (isParquet) {
                 rows.write().parquet(parts.toString());
+            } else if (isCsv) {
+                writeCsv(rows, system, parts, result, run);
             } else {
-                (isCsv ? csv(rows) : json(rows)).write().text(parts.toString());
-                result = new Path(scratch, "result");
-                join(system, parts, isCsv ? CsvLines.of(rows.columns()) + "\n" : "", result);
+                json(rows).write().text(parts.toString());
+                join(system, parts, "", result);
             }
             long bytes = 0;
             for (FileStatus file : system.listStatus(result, each -> !Locations.isHidden(each))) bytes += file.getLen();
@@ -132,13 +152,13 @@ public final class OutputFile {
         }
     }
 
-    private static Dataset<String> csv(Dataset<Row> rows) {
-        MapFunction<Row, String> line = row -> {
-            @Nullable String[] cells = new String[row.size()];
-            for (int i = 0; i < cells.length; i++) cells[i] = row.getString(i);
-            return CsvLines.of(cells);
-        };
-        return Cells.asText(rows).map(line, Encoders.STRING());
+    private void writeCsv(Dataset<Row> rows, FileSystem system, Path parts, Path result, Run run) throws IOException {
+        var csv = new CsvExport(rows.schema(), guardsFormulas, run);
+        csv.lines(rows).write().text(parts.toString());
+        join(system, parts, csv.plainHeader() + "\n", result);
+        var hadoop = new SerializableConfiguration(run.context().hadoopConfiguration());
+        Optional<String> marked = csv.markedHeader(new InputFile(result, name, hadoop), run);
+        if (marked.isPresent()) join(system, parts, marked.get() + "\n", result);
     }
 
     private static Dataset<String> json(Dataset<Row> rows) {

@@ -52,6 +52,11 @@ public final class SqlCommand implements Callable<Integer> {
             description = "Write all rows to a file: .csv, .json or .jsonl (each also with .gz), or .parquet.")
     private @Nullable String output;
 
+    @Option(
+            names = "--no-formula-guard",
+            description = "With CSV output: put no apostrophe before text that a spreadsheet would run, such as =1+1.")
+    private boolean dropsFormulaGuard;
+
     @Option(names = "--into", paramLabel = "TABLE", description = "Write all rows to a table, as hashes.")
     private @Nullable String into;
 
@@ -71,6 +76,7 @@ public final class SqlCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
         OutputFile file = output == null ? null : new OutputFile(output, overwrites);
+        if (file != null && dropsFormulaGuard) file.dropFormulaGuard();
         if (into != null) inputs.store.connect().close(); // fails before the work, not after it
         try (Run run = Run.start(spark, spec.commandLine())) {
             var sources = new Sources(run, inputs);
@@ -88,6 +94,7 @@ public final class SqlCommand implements Callable<Integer> {
         refuseIf(output != null && into != null, "--output and --into exclude each other");
         refuseIf((into == null) != (keyColumn == null), "--into and --key-column need each other");
         refuseIf(overwrites && !writes, "--overwrite needs --output or --into");
+        refuseIf(dropsFormulaGuard && output == null, "--no-formula-guard needs a CSV file as output");
         refuseIf(limit != null && writes, "--limit is for the terminal: put LIMIT into the query");
         if (limit != null) Bounds.check(spec, "--limit", limit, Bounds.SHOWN_ROWS_MAX);
     }

@@ -1,7 +1,7 @@
 package io.quorate.jobs.run;
 
 /// A failure that the user can mend. Its message names the cause, and is shown without a stack trace.
-public final class Refusal extends RuntimeException {
+public class Refusal extends RuntimeException {
     public Refusal(String message) {
         super(message);
     }

@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 public final class SparkOptions {
     /// The jars of a job that a Spark cluster lacks.
     private static final Pattern SHIPPED = Pattern.compile(
-            "(quorate-|lettuce-|reactor-|reactive-streams-|redis-authx-|netty-(resolver|codec)-dns-|commons-csv-"
-                    + "|picocli-).*\\.jar");
+            "(quorate-|lettuce-|reactor-|reactive-streams-|redis-authx-|netty-(resolver|codec)-dns-|picocli-).*\\.jar");
 
     private static final int CONNECT_MILLIS = 10_000;
 

@@ -26,6 +26,7 @@ public final class FilesFuzz {
             if (Samples.objects(input).stream().anyMatch(row -> !row.startsWith("{") || row.contains("\n"))) {
                 throw new AssertionError("a row is not one line with an object");
             }
+            if (Samples.objects(input).stream().anyMatch(row -> !row.equals("{}"))) Samples.json(input);
         } catch (Refusal expected) {
             // A refusal is a correct answer.
         }

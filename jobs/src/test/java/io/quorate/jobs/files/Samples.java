@@ -32,7 +32,22 @@ final class Samples {
 
     static List<String> objects(InputFile file) throws IOException {
         try (Reader text = file.openText(Encodings.of(file, null))) {
-            return JsonRows.of(file, text).toList();
+            return JsonRows.of(file, text)
+                    .map(row -> JsonRows.text(row.fields()))
+                    .toList();
+        }
+    }
+
+    /// The type and the rows of a JSON file.
+    static String json(InputFile file) throws IOException {
+        var text = new TextFile(file, Encodings.of(file, null));
+        JsonType type = JsonTable.survey(text);
+        String schema = type.inSpark("", note -> {}).catalogString();
+        try (Reader reader = file.openText(text.encoding())) {
+            return schema + " "
+                    + JsonRows.of(file, reader)
+                            .map(row -> JsonTable.convert(row, type, file))
+                            .toList();
         }
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ import picocli.CommandLine;
 class TextFilesTest {
     private static final String PLAIN = "zip,city,total\n01067,Dresden,1234.50\n50667,Köln,7.25\n";
     private static final String READ = "[zip, city, total] [[01067,Dresden,1234.50], [50667,Köln,7.25]]";
+    private static final String INCHES =
+            "id\ttitle\tyear\n1\t\"Weird Al\t1999\n2\tPlain\t2000\n3\tSingle 12\"\t2001\n4\tLast\t2002\n";
 
     @TempDir
     private Path folder;
@@ -84,6 +87,20 @@ class TextFilesTest {
                 arguments("a,b\nx,1\ny,2\nTotal,3\n", "f, line 4: looks like a row of totals"),
                 arguments("a;b,c\nx;y,z\n", "f, line 1: the separator may be"),
                 arguments("a,b\nx,y\0\nmore,text\n", "f, line 2: has a zero byte"),
+                arguments("Pos;Artikel;Menge\n1.1;Schraube;1.250\n1.2;Mutter;800\n", "f, line 2: '1.250' may have"),
+                arguments("Pos,Menge\n1.1,1.250\n1.2,800\n", "f, line 2: '1.250' may have"),
+                arguments("sizes\tkg\n1,2\t1.255\n", "f, line 2: '1.255' may have"),
+                arguments("Menge\n1.255\n800\n", "f, line 2: '1.255' may have"),
+                arguments("k,v\na,1.1\nb,1.9\nc,1.10\n", "f, line 4: column v has 1.1 and 1.10"),
+                arguments(INCHES, "f, line 2: a quoted value spans lines that look like rows"),
+                arguments(INCHES.replace('\t', ','), "f, line 2: a quoted value spans lines that look like rows"),
+                arguments("k\tv\n1\t\"Heroes\"\n2\t12\" mix\n", "f, line 2: has a value in quotes, but line 3"),
+                arguments("k,v\n\"a\\\"\",\",b\"\n", "f, line 2: a backslash may be text"),
+                arguments("01067,Dresden\n10115,Berlin\n", "f, line 1: '01067' looks like data"),
+                arguments("1/2/2026,a\n12/11/2026,b\n", "f, line 1: '1/2/2026' looks like data"),
+                arguments("1999,Prince\n2000,Pulp\n", "f, line 1: '1999' looks like data"),
+                arguments("Ann,ann@example.org\nBob,bob@example.org\n", "f, line 1: 'ann@example.org' looks like"),
+                arguments("name\nDoe, Jane\nRoe, Ann\n", "f, line 1: may be a title"),
                 arguments("\n\n", "f: has no rows"));
     }
 
@@ -91,6 +108,67 @@ class TextFilesTest {
     @MethodSource("refusals")
     void aRefusalNamesTheCauseAndTheLine(String text, String message) {
         assertRefused(text.getBytes(UTF_8), message);
+    }
+
+    static Stream<Arguments> readings() {
+        return Stream.of(
+                arguments("zip,city\n01067,A\n10115,B\n80331,C\n", "[zip, city] [[01067,A], [10115,B], [80331,C]]"),
+                arguments("id,s\n1,\"say \\\"hi\\\"\"\n2,b\n", "[id, s] [[1,say \"hi\"], [2,b]]"),
+                arguments("a,b\n\"\\\"\\\\\",C:\\new\n", "[a, b] [[\"\\,C:\\new]]"),
+                arguments("a,b\n\"C:\\\",\"\\\\host\"\n", "[a, b] [[C:\\,\\\\host]]"),
+                arguments("k\tv\n1\t\"Weird\" Al\n2\t\"open\n", "[k, v] [[1,\"Weird\" Al], [2,\"open]]"),
+                arguments("k,v\n1,\"Hi\nyes, you\"\n", "[k, v] [[1,Hi\nyes, you]]"),
+                arguments("Preis;Menge\n2,50;1.250\n", "[Preis, Menge] [[2.50,1250]]"),
+                arguments("a\tb\n1,234.5\t1,250\n", "[a, b] [[1234.5,1250]]"),
+                arguments("land,2025,2026\nx,1,2\n", "[land, 2025, 2026] [[x,1,2]]"),
+                arguments("k,v\n1,'=1\n", "[k, v] [[1,'=1]]"),
+                arguments("\"unit price\",n\n\"1,234.5\",1\n", "[unit price, n] [[1234.5,1]]"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("readings")
+    void aGuessKeepsTheValues(String text, String rows) throws IOException {
+        assertThat(read(text.getBytes(UTF_8))).isEqualTo(rows);
+    }
+
+    @Test
+    void anOddValueAfterTheSampleCounts() throws IOException {
+        String start = "k,v\n" + "1,2\n".repeat(300);
+        assertThat(read((start + "1,\"a\\\"b\"\n").getBytes(UTF_8))).endsWith("[1,2], [1,a\"b]]");
+        assertThat(read((start + "007,2\n").getBytes(UTF_8))).endsWith("[007,2]]");
+        assertRefused((start + "1,\"a\n2,b\"\n").getBytes(UTF_8), "f, line 302: a quoted value spans lines");
+    }
+
+    @Test
+    void anOptionNamesTheQuotes() throws IOException {
+        assertThat(read(INCHES.getBytes(UTF_8), "--quotes=NONE"))
+                .endsWith("[[1,\"Weird Al,1999], [2,Plain,2000], [3,Single 12\",2001], [4,Last,2002]]");
+        assertThat(read(INCHES.getBytes(UTF_8), "--quotes=DOUBLED")).endsWith("Single 12,2001], [4,Last,2002]]");
+    }
+
+    @Test
+    void longIdentifiersBesideARoundedOneStayApart() throws IOException {
+        byte[] ids = "id,n\n123456789012345678,1\n123456789012345679,2\n1.23457E+17,3\n".getBytes(UTF_8);
+        assertThat(read(ids)).endsWith("[[123456789012345678,1], [123456789012345679,2], [1.23457E+17,3]]");
+        assertThat(survey(ids, options()).notes())
+                .containsExactly("f: column id is text, because of '1.23457E+17' in line 4");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"z":"01067","p":"12,50"}                 | struct<p:string,z:string> [[12,50,01067]]
+            {"a":"007"} {"a":""} {"a":null}           | struct<a:string> [[007], [], [null]]
+            {"a":{"b":["007"]}} {"a":{"c":1}}         | struct<a:struct<b:array<string>,c:bigint>> [[[List(007),null]], [[null,1]]]
+            {"a":1.10} {"a":""} {"a":[1e3]}           | struct<a:string> [[1.10], [], [[1e3]]]
+            {"a":9223372036854775807}                 | struct<a:bigint> [[9223372036854775807]]
+            {"a":9223372036854775808} {"a":1}         | struct<a:decimal(19,0)> [[9223372036854775808], [1]]
+            {"a":1e300} {"a":0.1}                     | struct<a:double> [[1.0E300], [0.1]]
+            {"a":1e-30} {"a":123456789012345679}      | struct<a:string> [[1e-30], [123456789012345679]]
+            {"a":{},"b":[],"c":true}                  | struct<a:string,b:array<string>,c:boolean> [[{},List(),true]]
+            """)
+    void aValueOfJsonKeepsItsKindAndItsDigits(String text, String read) throws IOException {
+        assertThat(Samples.json(Samples.input(Files.writeString(folder.resolve("f"), text))))
+                .isEqualTo(read);
     }
 
     @Test
@@ -108,6 +186,8 @@ class TextFilesTest {
         byte[] cyrillic = "a,b\n1,Москва\n".getBytes(Charset.forName("windows-1251"));
         assertRefused(cyrillic, "f, line 2: is neither UTF-8 nor western text");
         assertThat(read(cyrillic, "--encoding=windows-1251")).contains("Москва");
+
+        assertRefused("a,b\n1,Wrocław\n".getBytes(Charset.forName("windows-1250")), "f, line 2: is neither UTF-8");
 
         byte[] mixed = (PLAIN + "1,x,2\n").getBytes(UTF_8);
         mixed[mixed.length - 4] = (byte) 0xe9;
@@ -130,6 +210,10 @@ class TextFilesTest {
             12E3                            | string
             1.5 100 NA                      | decimal(4,1)
             1.5e-3 2                        | double
+            1.000000000000000056e-01 2      | double
+            1e-400                          | string
+            1e-5 12345678901234567.89       | string
+            2026-12-20T10:00:00.123456789Z  | string
             true FALSE                      | boolean
             2026-12-20                      | date
             2026-12-20 2026-12-20T10:00Z    | timestamp
@@ -167,8 +251,11 @@ class TextFilesTest {
 
     @Test
     void writtenTextIsNoFormula() {
-        assertThat(CsvLines.of(new String[] {"=1+1", "@a", "+49 30", "-2.5", "-2+3", "a,b"}))
-                .isEqualTo("'=1+1,'@a,'+49 30,-2.5,'-2+3,\"a,b\"");
+        String[] cells = {"=1+1", "@a", "+49 30", "-2.5", "-2+3", "a,b", "x;=1", "-2.5"};
+        var texts = new BitSet();
+        texts.set(0, cells.length - 1);
+        assertThat(new CsvLines(true).row(cells, texts))
+                .isEqualTo("'=1+1,'@a,'+49 30,\"-2.5\",'-2+3,\"a,b\",\"x;=1\",-2.5");
     }
 
     @Test
