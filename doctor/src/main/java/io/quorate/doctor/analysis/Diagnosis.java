@@ -56,13 +56,17 @@ public record Diagnosis(Outline run, Usage usage, Forecast forecast, boolean has
         var forecast = new Forecast(run.stages(), run.cores(), usage.driverMillis());
         List<Finding> findings = new ArrayList<>(ShuffledJoins.of(run));
         long lostMillisMin = Math.max(LOST_MILLIS_MIN, run.millis() / LOST_PARTS_MAX);
-        var slow = new SlowTasks(run.cores(), lostMillisMin);
+        var idle = new IdleCores(run);
+        var slow = new SlowTasks(run.cores(), idle, lostMillisMin);
         for (Stage stage : run.stages()) {
             collected(stage).ifPresent(findings::add);
+            ExecutorTrouble.spill(stage).ifPresent(findings::add);
             if (stage.isRetry()) continue;
             slow.of(stage).ifPresent(findings::add);
-            FewTasks.of(stage, run.cores(), lostMillisMin).ifPresent(findings::add);
+            FewTasks.of(stage, run.cores(), idle, lostMillisMin).ifPresent(findings::add);
         }
+        ExecutorTrouble.lost(run).ifPresent(findings::add);
+        ExecutorTrouble.garbageCollection(run, lostMillisMin).ifPresent(findings::add);
         Run.Losses losses = run.losses();
         open(losses.open()).ifPresent(findings::add);
         failed(losses, forecast).ifPresent(findings::add);
@@ -95,7 +99,8 @@ public record Diagnosis(Outline run, Usage usage, Forecast forecast, boolean has
 
     private static Optional<Finding> collected(Stage stage) {
         // A broadcast passes through the driver by design. The result of a shuffle's task is a list of its blocks.
-        if (stage.has("BroadcastExchange") || stage.sum(Task::shuffleBytesWritten) > 0) return Optional.empty();
+        boolean isBroadcast = stage.isBroadcast() || stage.has("BroadcastExchange");
+        if (isBroadcast || stage.sum(Task::shuffleBytesWritten) > 0) return Optional.empty();
         if (stage.sum(task -> Math.max(0, task.resultBytes() - METRICS_BYTES_MAX)) < COLLECTED_BYTES_MIN) {
             return Optional.empty();
         }

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds the reason why a stage has a single task, or too few for half of the cores.
+/// Finds the reason why a stage has too few tasks for half of the cores, while no other stage uses them.
 final class FewTasks {
     /// Least input of a single task that is worth splitting.
     private static final long INPUT_BYTES_MIN = 1_000_000;
@@ -29,10 +29,12 @@ final class FewTasks {
     private FewTasks() {}
 
     /// @param lostMillisMin least time that is worth a finding
-    static Optional<Finding> of(Stage stage, int cores, long lostMillisMin) {
+    static Optional<Finding> of(Stage stage, int cores, IdleCores idle, long lostMillisMin) {
         Task longest = stage.longest();
         long millis = longest.millis();
-        if (millis < lostMillisMin || stage.width() > Math.max(1, cores / 2)) return Optional.empty();
+        if (stage.width() > cores / 2) return Optional.empty();
+        // Stages side by side seldom end together, so a short rest is no finding.
+        if (idle.halfMillis(longest) < Math.max(lostMillisMin, millis / 2)) return Optional.empty();
         String evidence = "In " + stage.label() + ", " + count(stage.width(), "task") + " did all the work on "
                 + count(cores, "core") + ", for " + time(millis) + ".";
         if (PROBE.matcher(stage.name()).lookingAt()) {

@@ -9,11 +9,14 @@ public record Finding(Kind kind, long weight, String evidence, String advice) {
     /// The causes, in the order of a report.
     public enum Kind {
         OPEN_TASKS("Tasks that did not end"),
+        LOST_EXECUTORS("Lost executors"),
         SKEWED_KEYS("Skewed keys"),
         UNEVEN_INPUT("Uneven input"),
         STRAGGLER("Straggler"),
         UNSPLIT_INPUT("Input that was not split"),
         FEW_TASKS("Too few tasks"),
+        SPILL("Spill to disk"),
+        GARBAGE_COLLECTION("Garbage collection"),
         COLLECT("Data collected to the driver"),
         SHUFFLED_JOIN("Join that should be broadcast"),
         FAILED_TASKS("Failed tasks"),

@@ -21,11 +21,13 @@ final class SlowTasks {
     private static final int EXCESS_MIN = 2;
 
     private final int cores;
+    private final IdleCores idle;
     private final long lostMillisMin;
 
     /// @param lostMillisMin least time that is worth a finding
-    SlowTasks(int cores, long lostMillisMin) {
+    SlowTasks(int cores, IdleCores idle, long lostMillisMin) {
         this.cores = cores;
+        this.idle = idle;
         this.lostMillisMin = lostMillisMin;
     }
 
@@ -96,7 +98,7 @@ final class SlowTasks {
         long even = Math.max(
                 usual, stage.sum(Task::millis) / Math.min(cores, stage.tasks().size()));
         long millis = stage.endMillis() - stage.startMillis();
-        long lost = Math.min(millis - even, longest.millis() - usual);
+        long lost = Math.min(Math.min(millis - even, longest.millis() - usual), idle.anyMillis(longest));
         if (lost < lostMillisMin || 4 * lost < millis) return Optional.empty();
         String evidence = times + "It had no more data than they, and delayed the stage by " + time(lost)
                 + ". It ran on executor " + longest.executor() + ".";

@@ -1,7 +1,6 @@
 package io.quorate.doctor.analysis;
 
 import io.quorate.doctor.eventlog.Run;
-import io.quorate.doctor.eventlog.Stage;
 import io.quorate.doctor.eventlog.Task;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,10 +15,8 @@ public record Usage(long driverMillis, List<Double> busyCores) {
     public static final int SLICES = 72;
 
     static Usage of(Run run) {
-        List<Task> tasks = new ArrayList<>(run.losses().failed());
-        for (Run.Open open : run.losses().open()) tasks.add(open.task());
-        for (Stage stage : run.stages()) tasks.addAll(stage.tasks());
-        tasks.sort(Comparator.comparingLong(Task::startMillis));
+        List<Task> tasks =
+                run.tasks().sorted(Comparator.comparingLong(Task::startMillis)).toList();
         long busyMillis = 0;
         long busyUntil = run.startMillis();
         var slices = new double[SLICES];

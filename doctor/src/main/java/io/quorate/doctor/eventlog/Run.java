@@ -1,6 +1,8 @@
 package io.quorate.doctor.eventlog;
 
 import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// A run of a Spark application, read from its event log.
 ///
@@ -9,6 +11,7 @@ import java.util.List;
 /// @param startMillis milliseconds since 1970
 /// @param endMillis of an unfinished run, the time of its last event
 /// @param cores most tasks that could run at once, at least 1
+/// @param slots tasks that could run at once, from each time on at which that changed
 /// @param executors most executors at once, at least 1
 /// @param stages those with a task that has succeeded, by id
 /// @param losses work without a result
@@ -22,6 +25,7 @@ public record Run(
         long endMillis,
         boolean isFinished,
         int cores,
+        SortedMap<Long, Integer> slots,
         int executors,
         List<Stage> stages,
         Losses losses,
@@ -33,7 +37,14 @@ public record Run(
     /// @param reason the most frequent reason for that; empty if there is none
     /// @param open tasks that still ran when the log ended; they end with the run
     /// @param hasJobFailed whether Spark has given up a job
-    public record Losses(List<Task> failed, String reason, List<Open> open, boolean hasJobFailed) {}
+    public record Losses(
+            List<Task> failed, String reason, List<Open> open, List<LostExecutor> executors, boolean hasJobFailed) {}
+
+    /// An executor that ended although the driver still needed it.
+    ///
+    /// @param reason empty if the log has none
+    /// @param taskCount tasks that it was running
+    public record LostExecutor(String id, String reason, int taskCount) {}
 
     /// A task that has not ended.
     ///
@@ -48,6 +59,13 @@ public record Run(
     /// The duration in milliseconds, at least 1.
     public long millis() {
         return Math.max(1, endMillis - startMillis);
+    }
+
+    /// All attempts of tasks, also those that failed or did not end.
+    public Stream<Task> tasks() {
+        Stream<Task> lost =
+                Stream.concat(losses.failed().stream(), losses.open().stream().map(Open::task));
+        return Stream.concat(lost, stages.stream().flatMap(stage -> stage.tasks().stream()));
     }
 
     /// Bytes that all tasks have read from files, tables and the cache.

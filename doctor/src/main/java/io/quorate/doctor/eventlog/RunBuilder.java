@@ -3,10 +3,13 @@ package io.quorate.doctor.eventlog;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -15,6 +18,7 @@ import java.util.regex.Pattern;
 /// version of Spark has others.
 final class RunBuilder {
     private static final String SQL = "org.apache.spark.sql.execution.ui.";
+    private static final String BROADCAST = "broadcast exchange";
     private static final long NO_QUERY = -1;
     /// Longest run: ten years. Sums of longer times could overflow.
     private static final long RUN_MILLIS_MAX = 3_650 * 86_400_000L;
@@ -38,21 +42,17 @@ final class RunBuilder {
     private final SortedMap<Attempt, Gathered> stages =
             new TreeMap<>(Comparator.comparingInt(Attempt::stage).thenComparingInt(Attempt::number));
     private final Map<Integer, Long> queryOfStage = new HashMap<>();
+    private final Set<Integer> broadcastStages = new HashSet<>();
     private final Plans plans = new Plans();
     private final List<Task> failed = new ArrayList<>();
     private final SortedMap<String, Integer> reasons = new TreeMap<>();
     private final List<String> caveats = new ArrayList<>();
-    /// The cores of each executor that runs now.
-    private final Map<String, Integer> executors = new HashMap<>();
+    private final Executors executors = new Executors();
     /// The ids of executors, shared by their tasks: a log may have millions of tasks.
     private final Map<String, String> executorIds = new HashMap<>();
 
     private String name = "";
     private String sparkVersion = "";
-    private int coresOfTask = 1;
-    private int cores;
-    private int coresMax;
-    private int executorsMax = 1;
     private long startMillis = Long.MAX_VALUE;
     private long endMillis = Long.MIN_VALUE;
     private int startCount;
@@ -69,10 +69,8 @@ final class RunBuilder {
         switch (event.path("Event").asText()) {
             case "SparkListenerLogStart" ->
                 sparkVersion = Printable.name(event.path("Spark Version").asText(""));
-            case "SparkListenerEnvironmentUpdate" ->
-                coresOfTask = Math.max(
-                        1,
-                        event.path("Spark Properties").path("spark.task.cpus").asInt());
+            case "SparkListenerEnvironmentUpdate" -> executors.configured(event);
+            case "SparkListenerResourceProfileAdded" -> executors.profiled(event);
             case "SparkListenerApplicationStart" -> {
                 name = Printable.name(event.path("App Name").asText(""));
                 startCount++;
@@ -82,9 +80,14 @@ final class RunBuilder {
                 isFinished = true;
                 saw(event.path("Timestamp").asLong());
             }
-            case "SparkListenerExecutorAdded" ->
-                executor(event, event.path("Executor Info").path("Total Cores").asInt() / coresOfTask);
-            case "SparkListenerExecutorRemoved" -> executor(event, 0);
+            case "SparkListenerExecutorAdded" -> {
+                saw(event.path("Timestamp").asLong());
+                executors.added(event);
+            }
+            case "SparkListenerExecutorRemoved" -> {
+                saw(event.path("Timestamp").asLong());
+                executors.removed(event, isFinished);
+            }
             case "SparkListenerJobStart" -> jobStarted(event);
             case "SparkListenerStageSubmitted", "SparkListenerStageCompleted" -> described(event.path("Stage Info"));
             case "SparkListenerJobEnd" -> jobEnded(event);
@@ -102,20 +105,17 @@ final class RunBuilder {
         endMillis = Math.max(endMillis, millis);
     }
 
-    /// @param its tasks that the executor can run at once; 0 if it is gone
-    private void executor(JsonNode event, int its) {
-        saw(event.path("Timestamp").asLong());
-        String id = event.path("Executor ID").asText();
-        Integer before = its > 0 ? executors.put(id, its) : executors.remove(id);
-        cores += Math.max(0, its) - (before == null ? 0 : before);
-        coresMax = Math.max(coresMax, cores);
-        executorsMax = Math.max(executorsMax, executors.size());
-    }
-
     private void jobStarted(JsonNode event) {
-        long query = event.path("Properties").path("spark.sql.execution.id").asLong(NO_QUERY);
-        if (query == NO_QUERY) return;
-        for (JsonNode stage : event.path("Stage IDs")) queryOfStage.put(stage.asInt(), query);
+        JsonNode properties = event.path("Properties");
+        long query = properties.path("spark.sql.execution.id").asLong(NO_QUERY);
+        // Each version of Spark names a broadcast in another of these properties.
+        boolean isBroadcast = properties.path("spark.rdd.scope").asText("").contains("BroadcastExchange")
+                || properties.path("spark.job.tags").asText("").contains(BROADCAST)
+                || properties.path("spark.job.description").asText("").startsWith(BROADCAST);
+        for (JsonNode stage : event.path("Stage IDs")) {
+            if (query != NO_QUERY) queryOfStage.put(stage.asInt(), query);
+            if (isBroadcast) broadcastStages.add(stage.asInt());
+        }
     }
 
     /// Spark also cancels jobs that a better plan has made needless. That is no failure.
@@ -170,6 +170,7 @@ final class RunBuilder {
             stage.tasks.add(task(event));
         } else {
             failed.add(task(event));
+            if (reason.equals("ExecutorLostFailure")) executors.lostTask(ending);
             reasons.merge(Printable.name(ending.path("Class Name").asText(reason)), 1, Integer::sum);
         }
     }
@@ -197,7 +198,8 @@ final class RunBuilder {
                         figure(shuffled, "Remote Bytes Read") + figure(shuffled, "Local Bytes Read"),
                         figure(shuffled, "Total Records Read")),
                 figure(metrics.path("Shuffle Write Metrics"), "Shuffle Bytes Written"),
-                figure(metrics, "Result Size"));
+                figure(metrics, "Result Size"),
+                new Task.Spill(figure(metrics, "Memory Bytes Spilled"), figure(metrics, "Disk Bytes Spilled")));
     }
 
     private static long figure(JsonNode metrics, String name) {
@@ -220,7 +222,17 @@ final class RunBuilder {
             if (its.tasks.isEmpty()) return;
             int width = Math.max(stages.getOrDefault(new Attempt(id, 0), its).width, its.tasks.size());
             boolean isRetry = attempt.number() > 0;
-            done.add(new Stage(id, call, its.operations, plans.filesOf(query), its.parents, isRetry, width, its.tasks));
+            boolean isBroadcast = broadcastStages.contains(id);
+            done.add(new Stage(
+                    id,
+                    call,
+                    its.operations,
+                    plans.filesOf(query),
+                    its.parents,
+                    isRetry,
+                    isBroadcast,
+                    width,
+                    its.tasks));
         });
         String reason = reasons.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
@@ -236,7 +248,15 @@ final class RunBuilder {
         }
         if (startCount == 0) caveat("The log lacks the start of the run: times count from its first task.");
         if (!isFinished) caveat("The run has not finished, or was killed: the figures end with its last event.");
-        if (coresMax == 0) caveat("The log names no executor: cores are the most tasks that ran at once.");
+        SortedMap<Long, Integer> slots = executors.slots();
+        if (slots.values().stream().allMatch(count -> count == 0)) {
+            caveat("The log names no executor: cores are the most tasks that ran at once.");
+            slots = new TreeMap<>(Map.of(startMillis, mostAtOnce(done)));
+        }
+        if (executors.taskCores() > 1) {
+            caveat("Each task takes " + executors.taskCores()
+                    + " cores (spark.task.cpus), which this report counts as one.");
+        }
         return new Run(
                 source,
                 name.isEmpty() ? "unnamed" : name,
@@ -244,10 +264,11 @@ final class RunBuilder {
                 startMillis,
                 endMillis,
                 isFinished,
-                coresMax > 0 ? coresMax : mostAtOnce(done),
-                executorsMax,
+                Math.max(1, Collections.max(slots.values())),
+                slots,
+                executors.countMax(),
                 done,
-                new Run.Losses(failed, reason, open, hasJobFailed),
+                new Run.Losses(failed, reason, open, executors.lost(), hasJobFailed),
                 plans.queries(),
                 caveats);
     }

@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 /// @param files locations that the stage's query reads, as far as the log names them
 /// @param parents ids of the stages whose shuffle it reads
 /// @param isRetry whether it makes only the partitions again that an earlier attempt has lost
+/// @param isBroadcast whether its job gathers the small side of a join for a broadcast
 /// @param width number of tasks that its first attempt was to have; at least as many as have succeeded
 /// @param tasks those that have succeeded, at least one
 public record Stage(
@@ -19,6 +20,7 @@ public record Stage(
         List<String> files,
         List<Integer> parents,
         boolean isRetry,
+        boolean isBroadcast,
         int width,
         List<Task> tasks) {
     /// The sum of a figure over the tasks.

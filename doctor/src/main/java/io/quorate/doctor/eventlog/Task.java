@@ -10,6 +10,7 @@ package io.quorate.doctor.eventlog;
 /// @param shuffled read from the shuffle of earlier stages
 /// @param shuffleBytesWritten for later stages, compressed
 /// @param resultBytes sent to the driver
+/// @param spill moved to disk for lack of memory
 public record Task(
         int index,
         String executor,
@@ -19,14 +20,27 @@ public record Task(
         Amount input,
         Amount shuffled,
         long shuffleBytesWritten,
-        long resultBytes) {
+        long resultBytes,
+        Spill spill) {
     /// An amount of data.
     public record Amount(long bytes, long rows) {}
+
+    /// The size of spilled data in memory, and on disk.
+    public record Spill(long memoryBytes, long diskBytes) {}
 
     /// A copy with a later end, in milliseconds since 1970.
     Task until(long millis) {
         return new Task(
-                index, executor, startMillis, millis, gcMillis, input, shuffled, shuffleBytesWritten, resultBytes);
+                index,
+                executor,
+                startMillis,
+                millis,
+                gcMillis,
+                input,
+                shuffled,
+                shuffleBytesWritten,
+                resultBytes,
+                spill);
     }
 
     /// The duration in milliseconds.

@@ -100,7 +100,7 @@ public final class TextReport {
     private void findings(List<Finding> findings) {
         if (findings.isEmpty()) {
             heading("No findings");
-            say("No slow task, no large result for the driver and no join to broadcast was found.");
+            say("The log shows no slow task, lost executor, lack of memory, large result or join to broadcast.");
         }
         for (Finding.Kind kind : Finding.Kind.values()) {
             List<Finding> its =

@@ -49,7 +49,86 @@ class DiagnosisTest {
     @Test
     void aSlowTaskWithTheUsualRowsIsAStraggler() {
         log.stage(1_000, 9_000, 1_000, 1_000).with(SHUFFLED, 100, 110, 100, 100).with("JVM GC Time", 0, 6_000);
-        assertOnly(Kind.STRAGGLER, "executor 7", "Garbage collection took 6.0 s");
+        List<Finding> findings = findings();
+        assertThat(findings).extracting(Finding::kind).containsExactly(Kind.STRAGGLER, Kind.GARBAGE_COLLECTION);
+        assertThat(findings.getFirst().evidence()).contains("executor 7", "Garbage collection took 6.0 s");
+    }
+
+    @Test
+    void twoStagesThatFillTheCoresTogetherHaveEnoughTasks() {
+        log.even(2, 9_000).driver(-9_000).even(2, 11_000);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void aShortStageDoesNotExcuseALongOneBesideIt() {
+        log.even(3, 2_000).driver(-2_000).stage(9_000);
+        assertOnly(Kind.FEW_TASKS, "stage 1");
+    }
+
+    @Test
+    void aSlowTaskBesideAStageThatUsesTheOtherCoresIsNoStraggler() {
+        log.stage(9_000, 500, 500, 500).driver(-8_500).even(3, 8_500);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void coresThatCameLaterWereNotIdle() {
+        log.even(4, 9_000).executor("8", 12);
+        log.even(4, 500);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void tasksOfTwoCoresFillTwiceAsMany() {
+        log.event("SparkListenerEnvironmentUpdate")
+                .putObject("Spark Properties")
+                .put("spark.task.cpus", "2");
+        Diagnosis diagnosis = Diagnosis.of(log.even(2, 9_000).end().run());
+        assertThat(diagnosis.findings()).isEmpty();
+        assertThat(diagnosis.usage().meanCores() / diagnosis.run().cores()).isGreaterThan(0.99);
+        assertThat(diagnosis.run().caveats()).singleElement().asString().contains("spark.task.cpus");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Command exited with code 137,true",
+        "Executor heartbeat timed out after 130000 ms,true",
+        "Executor killed by driver.,false",
+        "Container c1 exited from explicit termination request.,false"
+    })
+    void anExecutorIsLostUnlessTheDriverHasStoppedIt(String reason, boolean isLost) {
+        log.executor("8", 1);
+        log.even(4, 500).executor("8", 0).put("Removed Reason", reason);
+        if (isLost) assertOnly(Kind.LOST_EXECUTORS, "1 executor", "executor 8: " + reason);
+        else assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void aSpillNamesItsStageAndItsSize() {
+        log.even(4, 500).with("Memory Bytes Spilled", 900 * MB).with("Disk Bytes Spilled", 200 * MB);
+        assertOnly(Kind.SPILL, "stage 0", "1 of 4 tasks", "900.0 MB", "200.0 MB");
+    }
+
+    @Test
+    void garbageCollectionAddsUpOverShortStages() {
+        log.even(4, 9_000).with("JVM GC Time", 800, 800, 800, 800);
+        for (int i = 0; i < 5; i++) log.even(4, 600).with("JVM GC Time", 300, 300, 300, 300);
+        assertOnly(Kind.GARBAGE_COLLECTION, "1.5 s, in 5 stages", "50 %");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spark.job.description,broadcast exchange (runId 1a)",
+        "spark.job.tags,'spark-session-1,broadcast exchange (runId 1a)'",
+        "spark.rdd.scope,{\"name\":\"BroadcastExchange\"}"
+    })
+    void aBroadcastThatOnlyItsJobNamesIsNoCollect(String property, String value) {
+        ObjectNode job = log.event("SparkListenerJobStart");
+        job.putArray("Stage IDs").add(0);
+        job.putObject("Properties").put(property, value);
+        log.even(4, 500).with("Result Size", 20 * MB);
+        assertThat(findings()).isEmpty();
     }
 
     @Test

@@ -38,6 +38,16 @@ public final class HandLog {
         return event;
     }
 
+    /// Adds an executor now, or removes it if it has no cores. Stages still use the cores of the first one.
+    public ObjectNode executor(String id, int its) {
+        ObjectNode event = event(its > 0 ? "SparkListenerExecutorAdded" : "SparkListenerExecutorRemoved");
+        event.put("Executor ID", id)
+                .put("Timestamp", now)
+                .putObject("Executor Info")
+                .put("Total Cores", its);
+        return event;
+    }
+
     /// Lets time pass without a task.
     public HandLog driver(long millis) {
         now += millis;

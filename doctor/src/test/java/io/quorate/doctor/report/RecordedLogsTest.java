@@ -57,7 +57,8 @@ class RecordedLogsTest {
     void aTaskForWhichSparkStartedASecondCopyIsAStraggler() throws IOException {
         assertThat(diagnosis("/spark-events/application_1628109047826_1317105").findings())
                 .extracting(Finding::kind)
-                .contains(Kind.STRAGGLER, Kind.FAILED_TASKS);
+                .contains(Kind.STRAGGLER, Kind.FAILED_TASKS)
+                .doesNotContain(Kind.LOST_EXECUTORS);
     }
 
     /// Spark 4.1.2 without automatic broadcasts, 2,000,000 rows and 1,000: an inner join, a left join of the small
