@@ -144,6 +144,17 @@ class SqlOverFilesTest {
     }
 
     @Test
+    void aFolderWithParquetExportsInItIsAColumn() throws IOException {
+        for (String day : List.of("2026-12-01", "2026-12-02")) {
+            Path part = Files.createDirectory(folder.resolve("day=" + day));
+            Batch.run("sql", "SELECT 1 AS id", "--output", part + "/p.parquet").lines();
+        }
+        assertThat(Batch.run("sql", "SELECT * FROM '" + folder + "' ORDER BY day")
+                        .lines())
+                .containsExactly("id day", "1 2026-12-01", "1 2026-12-02");
+    }
+
+    @Test
     void aMistakeIsOneLine() throws IOException {
         String good = write("good.csv", "a,b\n1,2\n");
         String bad = write("bad.csv", "a,b\n1,2\n3,4\n5\n");

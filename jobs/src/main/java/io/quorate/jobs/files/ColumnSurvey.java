@@ -25,6 +25,9 @@ final class ColumnSurvey {
     /// The form in which a spreadsheet saves a whole number of 12 digits or more, such as an identifier.
     private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+1[1-9]");
 
+    /// Fractions that are too long for a section or a version: 0.125 and 250.00.
+    private static final Pattern MEASURE = Pattern.compile("-?(\\d+[.,]\\d{3,}|\\d{3,}[.,]\\d\\d)");
+
     private static final int DATE_CHARS = 10;
 
     /// A value that a message names.
@@ -47,6 +50,7 @@ final class ColumnSurvey {
     private final boolean isMarkGiven;
     private boolean hasTypedValue;
     private boolean hasBothMarks;
+    private boolean hasMeasure;
     private boolean hasBareInteger;
     private boolean hasZeroAtEnd;
 
@@ -124,6 +128,8 @@ final class ColumnSurvey {
         boolean hasPoint = number.contains(".");
         boolean hasComma = number.contains(",");
         hasBothMarks |= hasPoint && hasComma;
+        hasMeasure =
+                hasMeasure || (hasPoint || hasComma) && MEASURE.matcher(number).matches();
         hasBareInteger |= !hasPoint && !hasComma && !number.equals("0");
         hasZeroAtEnd |= hasPoint && number.endsWith("0");
         if (shortened == null
@@ -163,6 +169,11 @@ final class ColumnSurvey {
     /// True if a number such as 1.234,5 leaves no doubt about the column's mark.
     boolean showsBothMarks() {
         return hasBothMarks && onlyMark().isPresent();
+    }
+
+    /// True if the column's mark is certain, and its values are no sections or versions.
+    boolean showsMeasures() {
+        return hasMeasure && onlyMark().isPresent();
     }
 
     /// True for 1.250 beside 800. A program that writes fractions gives 1.25, or 800.000.

@@ -152,6 +152,13 @@ record CsvFile(
                 .toList();
         if (shown.size() == 1 && all.stream().anyMatch(ColumnSurvey::showsBothMarks)) return shown.get(0);
         if (shown.equals(List.of(DecimalMark.COMMA)) && separator == ';') return DecimalMark.COMMA;
+        boolean isNeutral = separator != ',' && separator != ';';
+        if (isNeutral
+                && shown.size() == 1
+                && !column.looksGrouped()
+                && all.stream().anyMatch(ColumnSurvey::showsMeasures)) {
+            return shown.get(0);
+        }
         if (hasCommas && !shown.contains(DecimalMark.COMMA)) {
             boolean isPoint = example.value().contains(".") ? !column.looksGrouped() : !shown.isEmpty();
             if (isPoint) return DecimalMark.POINT;

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -19,6 +21,8 @@ import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.sql.DataFrameReader;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.functions;
+import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.SerializableConfiguration;
 
@@ -101,22 +105,43 @@ public final class DataFiles {
     private Dataset<Row> parquet(String name, Path base, List<InputFile> files, FolderColumns folders) {
         Path path = Locations.of(name);
         boolean isPattern = !base.equals(path);
-        // Spark takes folders for columns only if no other folder lies between them and the base.
         boolean isPartitioned = !folders.types().isEmpty() && files.stream().allMatch(folders::hasNoOtherFolder);
         DataFrameReader reader = run.spark()
                 .read()
-                .option("recursiveFileLookup", folders.types().isEmpty())
+                .option("recursiveFileLookup", !isPartitioned)
                 // Without merging, the columns that the first file lacks would be left out.
                 .option("mergeSchema", true);
         if (isPattern && isPartitioned) reader = reader.option("basePath", base.toString());
         String pattern = isPattern ? path.toString() : Locations.escaped(path);
         Dataset<Row> rows = reader.parquet(pattern);
+        if (!isPartitioned && !folders.types().isEmpty()) return parquetByFolder(files, rows.schema(), folders);
         StructType corrected = folders.corrected(rows.schema());
         if (!corrected.equals(rows.schema())) rows = reader.schema(corrected).parquet(pattern);
         if (rows.inputFiles().length < files.size()) {
             throw new Refusal(name + ": Spark would leave out some of its files: name each folder by itself");
         }
         return rows;
+    }
+
+    /// Parquet files below `day=2026-12-20/more`. Spark takes folders for columns only if all of them name one.
+    private Dataset<Row> parquetByFolder(List<InputFile> files, StructType schema, FolderColumns folders) {
+        FolderColumns added = folders.without(schema, run::note);
+        StructField[] fields = added.appendTo(new StructType()).fields();
+        Map<List<?>, List<String>> groups = new LinkedHashMap<>();
+        for (InputFile file : files) {
+            groups.computeIfAbsent(added.values(file), values -> new ArrayList<>())
+                    .add(Locations.escaped(file.path()));
+        }
+        List<Dataset<Row>> parts = new ArrayList<>();
+        groups.forEach((values, paths) -> {
+            Dataset<Row> part = run.spark().read().schema(schema).parquet(paths.toArray(String[]::new));
+            for (int i = 0; i < fields.length; i++) {
+                part = part.withColumn(
+                        fields[i].name(), functions.lit(values.get(i)).cast(fields[i].dataType()));
+            }
+            parts.add(part);
+        });
+        return parts.stream().reduce(Dataset::union).orElseThrow();
     }
 
     private JavaRDD<TextFile> texts(List<InputFile> files) {

@@ -120,6 +120,7 @@ class TextFilesTest {
                 arguments("k,v\n1,\"Hi\nyes, you\"\n", "[k, v] [[1,Hi\nyes, you]]"),
                 arguments("Preis;Menge\n2,50;1.250\n", "[Preis, Menge] [[2.50,1250]]"),
                 arguments("a\tb\n1,234.5\t1,250\n", "[a, b] [[1234.5,1250]]"),
+                arguments("a\tb\n250.00\t1.255\n", "[a, b] [[250.00,1.255]]"),
                 arguments("land,2025,2026\nx,1,2\n", "[land, 2025, 2026] [[x,1,2]]"),
                 arguments("k,v\n1,'=1\n", "[k, v] [[1,'=1]]"),
                 arguments("\"unit price\",n\n\"1,234.5\",1\n", "[unit price, n] [[1234.5,1]]"));
