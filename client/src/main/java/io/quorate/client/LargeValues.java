@@ -86,7 +86,7 @@ final class LargeValues {
         if (key.type().equals("string")) return Request.of("GET", key.key());
         if (key.type().equals("stream")) return Request.of("XRANGE", key.key(), "-", "+", "COUNT", PIECE);
         List<String> needed = projection.needed();
-        if (needed == null) return Request.of("HSCAN", key.key(), 0, "COUNT", PIECE);
+        if (needed == null) return scan(key, "0");
         if (needed.isEmpty()) return Request.of("HLEN", key.key());
         List<Object> arguments = new ArrayList<>(List.of(key.key()));
         arguments.addAll(needed);
@@ -102,6 +102,9 @@ final class LargeValues {
     private void takeHash(Piece piece) {
         List<String> needed = projection.needed();
         List<Reply> pairs = needed == null ? allFields(piece) : neededFields(needed, piece.reply());
+        if (projection.ignoresCase() && needed != null && pairs != null && pairs.size() < 2 * needed.size()) {
+            pairs = allFields(new Piece(piece.of(), read(scan(piece.of(), "0"))));
+        }
         Fields fields = pairs == null ? null : projection.apply(pairs);
         // HMGET does not tell a hash without these fields from a key that is gone.
         boolean isThere = pairs != null && (needed == null || needed.isEmpty() || !pairs.isEmpty() || exists(piece));
@@ -136,9 +139,12 @@ final class LargeValues {
             }
             String cursor = piece.get(0).text();
             if (cursor.equals("0")) return pairs.isEmpty() ? null : pairs;
-            piece = read(Request.of("HSCAN", first.of().key(), cursor, "COUNT", PIECE))
-                    .list();
+            piece = read(scan(first.of(), cursor)).list();
         }
+    }
+
+    private static Request scan(PageDecoder.Alone hash, String cursor) {
+        return Request.of("HSCAN", hash.key(), cursor, "COUNT", PIECE);
     }
 
     /// Takes a piece of a stream, and puts the next one in its place.
@@ -165,7 +171,7 @@ final class LargeValues {
     }
 
     /// Without a level each request is a transaction, which the leader runs.
-    private List<Reply> read(List<Request> requests) {
+    List<Reply> read(List<Request> requests) {
         List<Request> sent = new ArrayList<>();
         for (Request request : requests) {
             if (level != null) sent.add(request.at(level));

@@ -16,6 +16,8 @@ final class Pages {
     /// The cursor with which the leader confirms that the tables are unchanged. It is sent when all else is read.
     private static final byte[] END = {'e', 'n', 'd'};
 
+    private static final String ANY_CASE = "ANYCASE";
+
     /// Rows after which a reader gives way: some ten microseconds of a job's work.
     private static final int ROWS_PER_YIELD = 16;
 
@@ -25,6 +27,11 @@ final class Pages {
     private final Split split;
     private final int pageKeys;
     private final List<Object> options = new ArrayList<>();
+
+    /// The options that choose fields and rows.
+    private final List<Object> choice = new ArrayList<>();
+
+    private boolean isUnchosen;
 
     /// Null behind the last page.
     private byte @Nullable [] cursor = ZERO;
@@ -50,12 +57,19 @@ final class Pages {
                 split.selection().pattern()));
         List<String> fields = read.fields();
         if (!hasValues) {
-            options.add("NOVALUES");
+            choice.add("NOVALUES");
         } else if (fields != null) {
-            options.addAll(List.of("FIELDS", fields.size()));
-            options.addAll(fields);
+            choice.addAll(List.of("FIELDS", fields.size()));
+            choice.addAll(fields);
         }
-        read.equalities().forEach((field, value) -> options.addAll(List.of("WHERE", field, value)));
+        read.equalities().forEach((field, value) -> choice.addAll(List.of("WHERE", field, value)));
+        boolean hasNames = !read.equalities().isEmpty() || hasValues && fields != null && !fields.isEmpty();
+        if (read.ignoresCase() && hasNames) choice.add(ANY_CASE);
+    }
+
+    /// True once a node of an older release has refused `ANYCASE`. Pages have all hashes with all fields from then on.
+    boolean isUnchosen() {
+        return isUnchosen;
     }
 
     /// The rows of the next page; null behind the last.
@@ -99,12 +113,21 @@ final class Pages {
             }
         }
         Failover.pause(Duration.ofNanos(resumeNanos - System.nanoTime()));
-        return failover.read(request(from));
+        try {
+            return failover.read(request(from));
+        } catch (QuorateException refused) {
+            if (isUnchosen || !choice.contains(ANY_CASE) || !"ERR syntax error".equals(refused.getMessage())) {
+                throw refused;
+            }
+            isUnchosen = true;
+            return failover.read(request(from));
+        }
     }
 
     private Request request(byte[] from) {
         List<Object> arguments = new ArrayList<>(List.of("READ", split.token(), from, "COUNT", pageKeys));
         arguments.addAll(options);
+        if (!isUnchosen) arguments.addAll(choice);
         return Request.of("BULK", arguments);
     }
 }

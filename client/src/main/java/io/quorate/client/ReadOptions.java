@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param equalities values that fields of hashes and of stream entries must have, compared as UTF-8 bytes; keys of
 ///     other types pass
 /// @param pageKeys the most keys that a node looks at for one page; the node has a bound of its own
-public record ReadOptions(@Nullable List<String> fields, Map<String, String> equalities, int pageKeys)
+/// @param ignoresCase see [#inAnyCase]
+public record ReadOptions(
+        @Nullable List<String> fields, Map<String, String> equalities, int pageKeys, boolean ignoresCase)
         implements Serializable {
     /// All fields of all rows.
     public static final ReadOptions ALL = new ReadOptions(null, Map.of(), 2_000);
@@ -23,19 +25,30 @@ public record ReadOptions(@Nullable List<String> fields, Map<String, String> equ
         if (pageKeys < 1) throw new IllegalArgumentException("pageKeys: " + pageKeys + " (must be at least 1)");
     }
 
+    /// Options whose names match in their own case only.
+    public ReadOptions(@Nullable List<String> fields, Map<String, String> equalities, int pageKeys) {
+        this(fields, equalities, pageKeys, false);
+    }
+
+    /// Lets a name that a row lacks stand for the row's fields of that name in another case. An equality holds if one
+    /// of them has the value. If the name is a chosen one, the row has the matching fields under their own names.
+    public ReadOptions inAnyCase() {
+        return new ReadOptions(fields, equalities, pageKeys, true);
+    }
+
     /// Only these fields. With none, a row of a hash is just its key.
     public ReadOptions withFields(List<String> fields) {
-        return new ReadOptions(fields, equalities, pageKeys);
+        return new ReadOptions(fields, equalities, pageKeys, ignoresCase);
     }
 
     /// Only rows whose field has this value. A second value for the same field replaces the first.
     public ReadOptions where(String field, String value) {
         Map<String, String> more = new HashMap<>(equalities);
         more.put(field, value);
-        return new ReadOptions(fields, more, pageKeys);
+        return new ReadOptions(fields, more, pageKeys, ignoresCase);
     }
 
     public ReadOptions withPageKeys(int pageKeys) {
-        return new ReadOptions(fields, equalities, pageKeys);
+        return new ReadOptions(fields, equalities, pageKeys, ignoresCase);
     }
 }

@@ -14,6 +14,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
     private final Failover failover;
     private final Pages pages;
     private final PageDecoder decoder;
+    private final Projection projection;
     private final LargeValues large;
     private final Consumer<PageDecoder.Alone> onAlone;
     private @Nullable Row next;
@@ -21,7 +22,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
 
     SplitReader(Failover failover, Split split, ReadOptions options) {
         this.failover = failover;
-        var projection = new Projection(options);
+        projection = new Projection(options);
         pages = new Pages(failover, split, options, true);
         decoder = new PageDecoder(projection.chosen());
         large = new LargeValues(failover, split.level(), projection);
@@ -43,12 +44,19 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         for (byte[] page = pages.next(); page != null; page = pages.next()) {
             decoder.begin(page);
             for (Row row = decoder.next(onAlone); row != null; row = decoder.next(onAlone)) {
-                counts[kindOf(row)]++;
+                if (chosen(row, pages, projection) != null) counts[kindOf(row)]++;
                 pages.afterRow();
             }
             for (Row row = large.next(); row != null; row = large.next()) counts[kindOf(row)]++;
         }
         return new RowCounts(counts[0], counts[1], counts[2], counts[3]);
+    }
+
+    /// A row of a page, with the options applied that its node has not applied; null if they leave the row out.
+    private static @Nullable Row chosen(Row row, Pages pages, Projection projection) {
+        if (!pages.isUnchosen() || !(row instanceof Row.Hash hash)) return row;
+        Fields fields = projection.apply(hash.fields());
+        return fields == null ? null : new Row.Hash(row.key(), fields);
     }
 
     /// The place of a row's kind in [RowCounts].
@@ -61,8 +69,12 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
     @Override
     public boolean hasNext() {
         while (next == null) {
-            next = decoder.next(onAlone);
-            if (next == null) next = large.next();
+            Row row = decoder.next(onAlone);
+            if (row != null) {
+                next = chosen(row, pages, projection);
+                continue;
+            }
+            next = large.next();
             if (next != null) break;
             byte[] page = pages.next();
             if (page == null) return false;
@@ -79,6 +91,19 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         next = null;
         pages.afterRow();
         return row;
+    }
+
+    /// The times at which the keys of some rows expire, in one round trip, and as fresh as a page.
+    ///
+    /// @return for each row milliseconds since 1970; -1 if its key has no TTL, -2 if the key is gone
+    public long[] deadlines(List<Row> rows) {
+        return large
+                .read(rows.stream()
+                        .map(row -> Request.of("PEXPIRETIME", row.key()))
+                        .toList())
+                .stream()
+                .mapToLong(Reply::number)
+                .toArray();
     }
 
     /// Bytes of rows received so far.

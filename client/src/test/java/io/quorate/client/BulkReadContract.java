@@ -158,6 +158,34 @@ abstract class BulkReadContract {
     }
 
     @Test
+    void aNameThatARowLacksStandsForItsOtherCases() {
+        write(
+                Request.of("HSET", "{case}:exact", "Größe", "1", "größe", "2", "other", "x"),
+                Request.of("HSET", "{case}:small", "größe", "1", "other", "x"),
+                Request.of("HSET", "{case}:two", "GRÖßE", "2", "größe", "3"),
+                Request.of("HSET", "{case}:none", "größer", "1"),
+                hash("{case}:large", 300),
+                Request.of("HSET", "{case}:large", "gRÖße", "1"),
+                Request.of("XADD", "{case}:stream", "1-1", "größe", "1", "other", "x"));
+        Selection selection = Selection.keys("{case}:*");
+        ReadOptions sizes = ReadOptions.ALL.inAnyCase().withFields(List.of("Größe"));
+
+        assertThat(read(selection, sizes))
+                .containsExactlyInAnyOrder(
+                        "{case}:exact {Größe=1}",
+                        "{case}:small {größe=1}",
+                        "{case}:two {GRÖßE=2, größe=3}",
+                        "{case}:none {}",
+                        "{case}:large {gRÖße=1}",
+                        "{case}:stream 1-1 {größe=1}");
+        assertThat(read(selection, sizes.where("Größe", "2"))).containsExactly("{case}:two {GRÖßE=2, größe=3}");
+        assertThat(count(selection, sizes.where("Größe", "1"), RowCounts::total))
+                .isEqualTo(4);
+        assertThat(count(selection, sizes.where("OTHER", "x"), RowCounts::total))
+                .isEqualTo(3);
+    }
+
+    @Test
     void fieldsAreChosenAndComparedByTheNode() {
         fill("{chosen}:", 10);
         Selection selection = Selection.keys("{chosen}:*");

@@ -2,6 +2,7 @@ package io.quorate.core.bulk;
 
 import io.quorate.core.wire.ByteSink;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Copies the chosen fields out of one hash after another.
 ///
@@ -34,6 +35,29 @@ final class ChosenFields {
             places[field] = place;
             int value = starts[2 * place + 1];
             sink.putBytes(hash.bytes(), value, starts[2 * place + 2] - value);
+        }
+    }
+
+    /// True if the hash of the last [#copy] has a chosen field only in another case.
+    boolean hasOtherCase(Pairs hash) {
+        for (int field = 0; field < places.length; field++) {
+            if (placeOf(field, hash) >= 0) continue;
+            for (int place = 0; place < hash.count(); place++) {
+                if (hash.isInAnyCase(starts[2 * place], names.get(field))) return true;
+            }
+        }
+        return false;
+    }
+
+    /// Writes the number, the names and the values of the fields that are chosen in any case, for the hash of the last
+    /// [#copy].
+    void copyInAnyCase(Pairs hash, ByteSink sink) {
+        int[] found = IntStream.range(0, hash.count())
+                .filter(place -> names.stream().anyMatch(name -> hash.isInAnyCase(starts[2 * place], name)))
+                .toArray();
+        sink.putVarint(found.length);
+        for (int place : found) {
+            sink.putBytes(hash.bytes(), starts[2 * place], starts[2 * place + 2] - starts[2 * place]);
         }
     }
 

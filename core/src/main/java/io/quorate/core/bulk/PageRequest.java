@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param fields the chosen fields of hashes; empty for all
 /// @param conditions values that fields of hashes must have
 /// @param hasValues false if strings are returned without their values
+/// @param ignoresCase true if a name that a hash lacks stands for its fields of that name in another case
 public record PageRequest(
         Token token,
         Optional<RowKey> cursor,
@@ -27,7 +28,8 @@ public record PageRequest(
         int count,
         Optional<List<byte[]>> fields,
         List<Condition> conditions,
-        boolean hasValues) {
+        boolean hasValues,
+        boolean ignoresCase) {
     /// The name of the command.
     public static final String COMMAND = "bulk|read";
 
@@ -59,6 +61,7 @@ public record PageRequest(
         Optional<List<byte[]>> fields = Optional.empty();
         List<Condition> conditions = new ArrayList<>();
         boolean hasValues = true;
+        boolean ignoresCase = false;
         var words = new Words(arguments, 4);
         while (words.hasNext()) {
             switch (words.option()) {
@@ -71,6 +74,7 @@ public record PageRequest(
                 case "FIELDS" -> fields = Optional.of(words.next(words.number("the number of fields", 0, FIELDS_MAX)));
                 case "WHERE" -> conditions.add(new Condition(words.next(), words.next()));
                 case "NOVALUES" -> hasValues = false;
+                case "ANYCASE" -> ignoresCase = true;
                 default -> throw new Refusal(Errors.SYNTAX);
             }
         }
@@ -88,7 +92,8 @@ public record PageRequest(
                 count,
                 hasValues ? fields : Optional.of(List.of()),
                 conditions,
-                hasValues);
+                hasValues,
+                ignoresCase);
     }
 
     /// The row at which the page begins.
@@ -106,7 +111,10 @@ public record PageRequest(
     public boolean admits(Pairs hash) {
         for (Condition condition : conditions) {
             int at = hash.find(condition.field());
-            if (at < 0 || !hash.is(at, condition.value())) return false;
+            boolean holds = at >= 0
+                    ? hash.is(at, condition.value())
+                    : ignoresCase && hash.hasInAnyCase(condition.field(), condition.value());
+            if (!holds) return false;
         }
         return true;
     }

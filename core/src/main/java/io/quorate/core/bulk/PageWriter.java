@@ -18,6 +18,7 @@ import java.util.Optional;
 /// ```
 ///
 /// A key stands alone if its value is large, a stream, or of another type. The client fetches such a value itself.
+/// With `ANYCASE`, a hash that has a chosen field only in another case is a `hash` of the fields that match.
 public final class PageWriter {
     /// Bytes that complete a page: a tenth of a millisecond to copy and to send.
     public static final int BYTES_MAX = 256 * 1024;
@@ -71,8 +72,14 @@ public final class PageWriter {
             sink.putBytes(pairs.bytes(), pairs.from(), pairs.end() - pairs.from());
             return;
         }
+        int start = sink.size();
         begin(CHOSEN, key, from);
         chosen.copy(pairs, sink);
+        if (request.ignoresCase() && chosen.hasOtherCase(pairs)) {
+            sink.truncate(start);
+            begin(HASH, key, from);
+            chosen.copyInAnyCase(pairs, sink);
+        }
     }
 
     /// Adds a key without its value.

@@ -4,6 +4,7 @@ import io.quorate.core.collection.Members;
 import io.quorate.core.store.Head;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// The fields of a small hash, read in place.
@@ -42,6 +43,31 @@ public record Pairs(byte[] bytes, int from, int count) {
         if (lengthAt(at) != other.length) return false;
         int start = at + ByteSink.varintBytes(other.length);
         return Arrays.equals(bytes, start, start + other.length, other, 0, other.length);
+    }
+
+    /// True if a field has a name in any case, and a value.
+    boolean hasInAnyCase(byte[] name, byte[] value) {
+        int at = from;
+        for (int i = 0; i < count; i++) {
+            int its = behind(at);
+            if (isInAnyCase(at, name) && is(its, value)) return true;
+            at = behind(its);
+        }
+        return false;
+    }
+
+    /// As [#is], for UTF-8 in any case. Only text beyond ASCII is decoded.
+    boolean isInAnyCase(int at, byte[] other) {
+        int length = lengthAt(at);
+        int start = at + ByteSink.varintBytes(length);
+        for (int i = 0; i < Math.min(length, other.length); i++) {
+            if ((bytes[start + i] | other[i]) < 0) {
+                return new String(bytes, start, length, StandardCharsets.UTF_8)
+                        .equalsIgnoreCase(new String(other, StandardCharsets.UTF_8));
+            }
+            if (Character.toLowerCase(bytes[start + i]) != Character.toLowerCase(other[i])) return false;
+        }
+        return length == other.length;
     }
 
     /// The length of the sized bytes at an index.
