@@ -3,9 +3,11 @@ package io.quorate.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Request;
 import io.quorate.server.QuorateCluster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,6 +47,46 @@ class JobsOnTheStoreTest {
                         .lines())
                 .containsExactly("n m", "4 9");
         assertThat(run("sql", "SELECT * FROM sqares").refusal()).contains("there is no table 'sqares'", "squares");
+    }
+
+    @Test
+    void anOverwriteKeepsRareFieldsAndTheFormsOfNumbersAndWritesTtls() {
+        client.tables().create("users").orThrow();
+        client.writeAll(IntStream.range(0, 5_000)
+                .mapToObj(i -> Request.of("HSET", "users:" + i, "plan", "free", "version", i % 2 == 0 ? "1.9" : "1.10"))
+                .toList());
+        // The slot of {a} is one of the last that are read.
+        client.write("HSET", "users:{a}", "plan", "free", "version", "2", "rare", "x")
+                .orThrow();
+
+        String query = "SELECT * EXCEPT (plan), 'pro' AS plan FROM users";
+        Batch overwrite = run("sql", query, "--into", "users", "--key-column", "_key", "--overwrite", "--ttl", "1d");
+
+        assertThat(overwrite.err()).startsWith("5,001 rows written");
+        assertThat(client.read("HMGET", "users:{a}", "plan", "version", "rare").texts())
+                .containsExactly("pro", "2", "x");
+        assertThat(client.read("HGET", "users:0", "version").text()).isEqualTo("1.9");
+        assertThat(client.read("TTL", "users:0").number()).isBetween(80_000L, 86_400L);
+    }
+
+    @Test
+    void numbersOfTablesAreExactAndAGuessIsNoted() {
+        for (String table : List.of("acct", "coins", "empty"))
+            client.tables().create(table).orThrow();
+        client.write("HSET", "acct:1", "total", "8.50", "limit", "9").orThrow();
+        client.write("HSET", "acct:2", "total", "100.00", "limit", "n/a").orThrow();
+        client.write("HINCRBYFLOAT", "acct:1", "total", 1).orThrow();
+        client.write("HSET", "coins:1", "price", "0.00000040", "qty", "1.00000000")
+                .orThrow();
+
+        assertThat(run("sql", "SELECT max(total) m FROM acct").lines()).endsWith("100.00");
+        assertThat(run("sql", "SELECT price * 1 a, price * qty b FROM coins").lines())
+                .endsWith("0.00000040 0.0000004000000000");
+        assertThat(run("sql", "SELECT count(*) n FROM empty").lines()).endsWith("0");
+        assertThat(run("sql", "SELECT total FROM acct ORDER BY `limit`").err())
+                .contains(
+                        "column 'limit' is text, because of the value 'n/a'",
+                        "--option text-columns=total keeps the text");
     }
 
     @Test

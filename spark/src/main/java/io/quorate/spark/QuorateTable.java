@@ -2,6 +2,7 @@ package io.quorate.spark;
 
 import io.quorate.spark.read.Pushdown;
 import io.quorate.spark.read.Sample;
+import io.quorate.spark.store.Keys;
 import io.quorate.spark.store.Options;
 import io.quorate.spark.value.Values;
 import io.quorate.spark.write.Saving;
@@ -26,7 +27,7 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
     private final StructType schema;
     private final @Nullable Sample sample;
     private final CaseInsensitiveStringMap properties;
-    private final String name;
+    private final Keys keys;
 
     /// @param sample null if the schema is given
     QuorateTable(StructType schema, @Nullable Sample sample, Map<String, String> properties) {
@@ -34,18 +35,31 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
         this.schema = schema.asNullable(); // any row may lack any field
         this.sample = sample;
         this.properties = new CaseInsensitiveStringMap(properties);
-        name = Options.of(this.properties).keys().toString();
+        keys = Options.of(this.properties).keys();
     }
 
     @Override
     public String name() {
-        return name;
+        return keys.toString();
+    }
+
+    Keys keys() {
+        return keys;
+    }
+
+    boolean isInferred() {
+        return sample != null;
     }
 
     @Override
     public Column[] columns() {
         return Arrays.stream(schema.fields())
-                .map(field -> Column.create(field.name(), field.dataType()))
+                .map(field -> Column.create(
+                        field.name(),
+                        field.dataType(),
+                        true,
+                        null,
+                        isInferred() ? field.metadata().json() : null))
                 .toArray(Column[]::new);
     }
 
@@ -57,12 +71,35 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
     @Override
     public ScanBuilder newScanBuilder(CaseInsensitiveStringMap options) {
         Map<String, String> given = with(options);
-        return new Pushdown(sample == null ? Options.ofRead(given, schema) : Options.ofRead(given), schema, sample);
+        Scanned.add(this, options);
+        if (sample == null) return new Pushdown(Options.ofRead(given, schema), schema, null, false);
+        // After `* EXCEPT` or `drop`, Spark asks for some columns, although the query stands for all other fields.
+        var job = Lineage.ofRunningJob();
+        boolean isCopied = job.copies(this) && (sample.isPartial() || job.overwrites(keys));
+        return new Pushdown(Options.ofRead(given), schema, sample, isCopied);
     }
 
     @Override
     public WriteBuilder newWriteBuilder(LogicalWriteInfo write) {
-        return new Saving(Options.ofWrite(with(write.options())), write.schema(), false);
+        Options options = Options.ofWrite(with(write.options()));
+        return new Saving(options, write.schema(), new ReadsOf(options.keys()), false);
+    }
+
+    private record ReadsOf(Keys target) implements Saving.Reads {
+        @Override
+        public boolean mayReadTarget() {
+            return Lineage.ofRunningJob().mayRead(target);
+        }
+
+        @Override
+        public boolean readsTargetWithSchema() {
+            return Lineage.ofRunningJob().tablesWith(target).anyMatch(table -> !table.isInferred());
+        }
+
+        @Override
+        public void onWritten() {
+            Scanned.refreshCaches(target);
+        }
     }
 
     private Map<String, String> with(CaseInsensitiveStringMap options) {

@@ -1,7 +1,7 @@
 /// The connector for Apache Spark: the data source `quorate` (docs/spark.md).
 ///
 /// Begin at [QuorateSource]. Rooms: `store` has the options and the keys that they name, `value` converts values,
-/// `read` scans, `write` appends and overwrites.
+/// `read` scans, `write` appends and overwrites. [Lineage] and [Scanned] connect a write with the reads of its keys.
 ///
 /// May use `store`, `value`, `read` and `write`.
 @NullMarked

@@ -32,7 +32,7 @@ class ReadTest {
         Dataset<Row> people = rig.reader("people").load().select("_key", "zip", "parcel", "age", "paid", "adult");
 
         assertThat(people.schema().simpleString())
-                .isEqualTo("struct<_key:string,zip:string,parcel:string,age:bigint,paid:decimal(38,2),adult:boolean>");
+                .isEqualTo("struct<_key:string,zip:string,parcel:string,age:bigint,paid:decimal(12,2),adult:boolean>");
         assertThat(lines(people))
                 .containsExactly("01,00123,12345678901234567890,7,12.50,null", "2,10115,null,-30,3.99,true");
     }

@@ -11,9 +11,12 @@ import io.quorate.jobs.run.Run;
 import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Observation;
 import org.apache.spark.sql.Row;
@@ -34,6 +37,10 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true)
 public final class SqlCommand implements Callable<Integer> {
     private static final int SHOWN_ROWS = 100;
+    /// Rows that give a table its schema if the result is only shown: a look at a large table must not read all of it.
+    private static final int SHOWN_SAMPLE_ROWS = 100_000;
+    /// The words of a query that may stand for all columns but some, so that no scan would notice a missing one.
+    private static final Pattern ALL_BUT_SOME = Pattern.compile("(?i)\\bEXCEPT\\b|^\\s*DESC|\\|>");
 
     @Spec
     private CommandSpec spec;
@@ -63,8 +70,20 @@ public final class SqlCommand implements Callable<Integer> {
     @Option(names = "--key-column", paramLabel = "COLUMN", description = "With --into: the column with the keys.")
     private @Nullable String keyColumn;
 
-    @Option(names = "--overwrite", description = "Replace the file, or all rows of the table.")
+    @Option(names = "--overwrite", description = "Replace the file, or all rows of the table with their TTLs.")
     private boolean overwrites;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            description = "With --into: let each row expire after this time, such as 90s, 12h or 7d.")
+    private @Nullable String ttl;
+
+    @Option(
+            names = "--ttl-column",
+            paramLabel = "COLUMN",
+            description = "With --into: the column with each row's TTL, as seconds or as a timestamp.")
+    private @Nullable String ttlColumn;
 
     @Mixin
     private SourceOptions inputs;
@@ -80,8 +99,12 @@ public final class SqlCommand implements Callable<Integer> {
         if (into != null) inputs.store.connect().close(); // fails before the work, not after it
         try (Run run = Run.start(spark, spec.commandLine())) {
             var sources = new Sources(run, inputs);
-            Dataset<Row> rows = Query.rows(query, run.spark(), sources);
+            if (file == null && into == null && !ALL_BUT_SOME.matcher(query).find()) sources.sample(SHOWN_SAMPLE_ROWS);
+            Dataset<Row> rows = into == null
+                    ? Query.rows(query, run.spark(), sources)
+                    : Query.rowsToStore(query, run.spark(), sources);
             sources.refuseUnusedOptions();
+            new GuessedColumns(rows).notes(into != null).forEach(note -> run.note(TextTable.printable(note)));
             if (file != null) run.report(file.write(rows, run).line());
             else if (into != null) run.report(store(rows, into, Objects.requireNonNull(keyColumn)));
             else run.report(show(rows, run));
@@ -93,6 +116,8 @@ public final class SqlCommand implements Callable<Integer> {
         boolean writes = output != null || into != null;
         refuseIf(output != null && into != null, "--output and --into exclude each other");
         refuseIf((into == null) != (keyColumn == null), "--into and --key-column need each other");
+        refuseIf(into == null && (ttl != null || ttlColumn != null), "--ttl and --ttl-column need --into");
+        refuseIf(ttl != null && ttlColumn != null, "--ttl and --ttl-column exclude each other");
         refuseIf(overwrites && !writes, "--overwrite needs --output or --into");
         refuseIf(dropsFormulaGuard && output == null, "--no-formula-guard needs a CSV file as output");
         refuseIf(limit != null && writes, "--limit is for the terminal: put LIMIT into the query");
@@ -105,10 +130,13 @@ public final class SqlCommand implements Callable<Integer> {
 
     private String store(Dataset<Row> rows, String table, String key) throws InterruptedException {
         var observed = new Observation();
+        Map<String, String> options = new HashMap<>(inputs.store.forConnector());
+        if (ttl != null) options.put("ttl", ttl);
+        if (ttlColumn != null) options.put("ttl-column", ttlColumn);
         rows.observe(observed, count(lit(1)).as("rows"))
                 .write()
                 .format("quorate")
-                .options(inputs.store.forConnector())
+                .options(options)
                 .option("table", table)
                 .option("key-column", key)
                 .mode(overwrites ? "overwrite" : "append")

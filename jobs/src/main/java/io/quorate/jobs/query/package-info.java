@@ -1,6 +1,8 @@
 /// SQL over tables of the store and over files.
 ///
-/// Begin at [SqlCommand]; [Sources] turns a name into rows. May use `client`, `files` and `run`.
+/// Begin at [SqlCommand]; [Sources] turns a name into rows. [GuessedColumns] looks after inferred types.
+///
+/// May use `client`, `spark.store`, `files` and `run`.
 @NullMarked
 package io.quorate.jobs.query;
 

@@ -45,7 +45,7 @@ public final class TextTable {
         }
     }
 
-    static String printable(String text) {
+    public static String printable(String text) {
         return CONTROL.matcher(text).replaceAll(control -> switch (control.group()) {
             case "\n" -> "\\\\n";
             case "\r" -> "\\\\r";

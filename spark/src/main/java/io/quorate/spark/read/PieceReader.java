@@ -1,11 +1,13 @@
 package io.quorate.spark.read;
 
+import io.quorate.client.Row;
 import io.quorate.client.RowCounts;
 import io.quorate.client.Split;
 import io.quorate.client.SplitReader;
 import io.quorate.spark.store.Lease;
 import io.quorate.spark.store.RowKind;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.apache.spark.TaskContext;
@@ -17,9 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /// The task that reads one piece, a page at a time.
 final class PieceReader implements PartitionReader<InternalRow> {
+    /// Rows whose deadlines are fetched together.
+    private static final int DEADLINE_ROWS = 250;
+    /// The deadline of a key that has expired or was deleted since its row was read.
+    private static final long GONE = -2;
+
     private final Query query;
     private final Decoder decoder;
     private final Deque<Split> splits;
+    /// Rows that were decoded with their deadlines, and are not returned yet.
+    private final Deque<InternalRow> ready = new ArrayDeque<>();
     private final TaskContext task = TaskContext.get();
     private final Lease lease;
     private @Nullable SplitReader rows;
@@ -75,8 +84,16 @@ final class PieceReader implements PartitionReader<InternalRow> {
         while (true) {
             // Spark looks for a kill only between the rows that it gets, and a filter may pass none.
             task.killTaskIfInterrupted();
+            if (!ready.isEmpty()) {
+                current = ready.remove();
+                return true;
+            }
+            if (rows != null && rows.hasNext() && decoder.needsDeadlines()) {
+                decodeWithDeadlines(rows);
+                continue;
+            }
             if (rows != null && rows.hasNext()) {
-                InternalRow row = decoder.decode(rows.next());
+                InternalRow row = decoder.decode(rows.next(), -1);
                 if (row == null) continue;
                 current = row;
                 return true;
@@ -84,6 +101,16 @@ final class PieceReader implements PartitionReader<InternalRow> {
             closeSplit();
             if (splits.isEmpty()) return false;
             rows = lease.client().open(splits.remove(), decoder.request());
+        }
+    }
+
+    private void decodeWithDeadlines(SplitReader from) {
+        var some = new ArrayList<Row>();
+        while (some.size() < DEADLINE_ROWS && from.hasNext()) some.add(from.next());
+        long[] deadlines = from.deadlines(some);
+        for (int i = 0; i < deadlines.length; i++) {
+            InternalRow row = deadlines[i] == GONE ? null : decoder.decode(some.get(i), deadlines[i]);
+            if (row != null) ready.add(row);
         }
     }
 

@@ -25,6 +25,7 @@ public final class Pushdown
     private final Options options;
     private final StructType schema;
     private final @Nullable Sample sample;
+    private final boolean isCopied;
     private final List<Filter> pushed = new ArrayList<>();
     private final List<Condition> conditions = new ArrayList<>();
     private StructType columns;
@@ -32,7 +33,9 @@ public final class Pushdown
     private int countColumns;
 
     /// @param sample null if the schema is given
-    public Pushdown(Options options, StructType schema, @Nullable Sample sample) {
+    /// @param isCopied whether a row with a field that the sample lacks fails the query, whichever columns it needs
+    public Pushdown(Options options, StructType schema, @Nullable Sample sample, boolean isCopied) {
+        this.isCopied = isCopied;
         this.options = options;
         this.schema = schema;
         this.sample = sample;
@@ -84,6 +87,7 @@ public final class Pushdown
                 options,
                 schema,
                 sample != null,
+                isCopied,
                 sample == null ? options.row() : sample.kind(),
                 isCount ? new StructType() : columns,
                 List.copyOf(conditions),

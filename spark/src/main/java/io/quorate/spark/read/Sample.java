@@ -16,82 +16,133 @@ import io.quorate.spark.store.RowKind;
 import io.quorate.spark.value.Json;
 import io.quorate.spark.value.Misfit;
 import io.quorate.spark.value.Shape;
-import java.util.ArrayList;
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.spark.SparkContext;
+import org.apache.spark.TaskContext;
+import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.api.java.function.Function;
+import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.MetadataBuilder;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
-/// The first rows of a read, and the schema that they suggest. Keys lie in the order of their hash slots, so the first
-/// rows are a fair sample.
-public final class Sample {
+/// The rows that a schema is inferred from: all, or the first `sample-rows`. Keys lie in the order of their hash slots,
+/// so the first rows are a fair sample.
+public final class Sample implements Serializable {
     /// A hash with more fields is used as a map, and Spark could not plan a query with a column for each.
     private static final int COLUMNS_MAX = 10_000;
+    /// Rows among which a key that holds no row is refused. A later one is left to the scan, which may not need it.
+    private static final int CHECKED_ROWS = 1_000;
+    /// Rows that the driver reads itself, in less time than a job takes to start.
+    private static final int DRIVER_ROWS = 20_000;
+
+    /// The task that samples the whole of a split, behind the rows that the driver has checked.
+    private record OfSplit(Options options, @Nullable RowKind kind) implements Function<Split, Sample> {
+        @Override
+        public Sample call(Split split) {
+            var sample = new Sample(options, kind, CHECKED_ROWS);
+            try (Lease lease = Lease.of(options)) {
+                sample.read(lease.client(), split, Long.MAX_VALUE);
+            }
+            return sample;
+        }
+    }
 
     private final Options options;
     private final int prefixBytes;
     private final Shape key = new Shape();
-    private final Map<String, Shape> fields = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Shape> fields = new LinkedHashMap<>();
     private @Nullable RowKind kind;
-    private int rowCount;
+    private long rowCount;
+    private boolean isPartial;
 
-    private Sample(Options options) {
+    private Sample(Options options, @Nullable RowKind kind, long rowCount) {
         this.options = options;
         prefixBytes = options.keys().prefix().getBytes(UTF_8).length;
-        kind = options.row();
+        this.kind = kind;
+        this.rowCount = rowCount;
     }
 
-    /// @throws IllegalArgumentException if there are no rows, or a key holds none
+    /// Reads the first rows on the driver, and the others with a job.
+    ///
+    /// @throws IllegalArgumentException if one of the first keys holds no row
     public static Sample take(Options options) {
-        var sample = new Sample(options);
-        ReadOptions read = ReadOptions.ALL;
-        if (options.batch() != null) read = read.where(Names.BATCH, options.batch());
+        var sample = new Sample(options, options.row(), 0);
+        Integer wanted = options.sampleRows();
+        SparkContext spark = SparkSession.active().sparkContext();
+        List<Split> splits;
+        int done = 0;
         try (Lease lease = Lease.of(options)) {
             QuorateClient client = lease.client();
-            for (Split split : client.plan(Source.await(client, options), 1).splits()) {
-                if (sample.isFull()) break;
-                try (SplitReader rows = client.open(split, read)) {
-                    while (!sample.isFull() && rows.hasNext()) sample.add(rows.next());
-                }
+            splits = client.plan(Source.await(client, options), spark.defaultParallelism())
+                    .splits();
+            while (done < splits.size()
+                    && sample.read(client, splits.get(done), wanted == null ? DRIVER_ROWS : wanted)) {
+                done++;
             }
         }
-        if (sample.rowCount == 0) {
-            String batch = options.batch() == null ? "" : " in batch " + options.batch();
-            throw new IllegalArgumentException(
-                    options.keys() + ": no rows" + batch + " to infer a schema from; give a schema");
+        if (done == splits.size()) return sample;
+        if (wanted != null) {
+            sample.isPartial = true;
+            return sample;
         }
+        List<Split> rest = List.copyOf(splits.subList(done, splits.size()));
+        JavaSparkContext.fromSparkContext(spark)
+                .parallelize(rest, rest.size())
+                .map(new OfSplit(options, sample.kind))
+                .collect()
+                .forEach(sample::add);
         return sample;
     }
 
     /// The key column, the id and the time of a stream entry, then the fields in the order of their appearance.
     ///
-    /// @throws IllegalArgumentException if no row has the field that `event-time` names
+    /// @throws IllegalArgumentException if there are rows, and none has the field that `event-time` names
     public StructType schema() {
-        var types = new LinkedHashMap<String, DataType>();
-        boolean isText = options.keyColumn().equals(Names.KEY) && !key.type().equals(DataTypes.BinaryType);
-        types.put(options.keyColumn(), isText ? DataTypes.StringType : key.type());
+        var columns = new LinkedHashMap<String, StructField>();
+        // A key in another form would be another key.
+        boolean isText =
+                options.keyColumn().equals(Names.KEY) ? !key.type().equals(DataTypes.BinaryType) : key.changesForms();
+        put(columns, options.keyColumn(), isText ? DataTypes.StringType : key.type());
         if (kind == RowKind.STREAM) {
-            types.put(Names.ID, DataTypes.StringType);
-            types.put(Names.TIME, DataTypes.TimestampType);
+            put(columns, Names.ID, DataTypes.StringType);
+            put(columns, Names.TIME, DataTypes.TimestampType);
         }
-        fields.forEach(
-                (name, shape) -> types.put(name, name.equals(Names.BATCH) ? DataTypes.StringType : shape.type()));
+        fields.forEach((name, shape) -> columns.put(name, column(name, shape)));
+        if (fields.containsKey(Names.BATCH)) put(columns, Names.BATCH, DataTypes.StringType);
+        StructType found = structOf(columns);
+        for (String name : options.textColumns()) put(columns, options.column(found, name), DataTypes.StringType);
         String eventTime = options.eventTime();
-        if (eventTime != null && !(kind == RowKind.STREAM && eventTime.equals(Names.ID))) {
-            if (!types.containsKey(eventTime)) {
+        if (eventTime != null && !eventTime.equals(Names.ID) && rowCount == 0) {
+            put(columns, eventTime, DataTypes.TimestampType);
+        } else if (eventTime != null && rowCount > 0 && !(kind == RowKind.STREAM && eventTime.equals(Names.ID))) {
+            if (!columns.containsKey(options.column(found, eventTime))) {
                 throw new IllegalArgumentException("event-time: no row of the sample has a field '" + eventTime
-                        + "' (columns: " + String.join(", ", types.keySet()) + ")");
+                        + "' (columns: " + String.join(", ", columns.keySet()) + ")");
             }
-            types.put(eventTime, DataTypes.TimestampType);
+            put(columns, options.column(found, eventTime), DataTypes.TimestampType);
         }
-        var columns = new ArrayList<StructField>();
-        types.forEach((name, type) -> columns.add(DataTypes.createStructField(name, type, true)));
-        return DataTypes.createStructType(columns);
+        String ttlColumn = options.ttlColumn();
+        if (ttlColumn != null) {
+            if (columns.containsKey(options.column(found, ttlColumn))) {
+                throw new IllegalArgumentException(
+                        "ttl-column: there is a column '" + ttlColumn + "' already; choose another name");
+            }
+            put(columns, ttlColumn, DataTypes.TimestampType);
+        }
+        return structOf(columns);
+    }
+
+    /// Whether the table had rows or fields that the schema does not know of.
+    public boolean isPartial() {
+        return isPartial;
     }
 
     @Nullable
@@ -99,8 +150,40 @@ public final class Sample {
         return kind;
     }
 
-    private boolean isFull() {
-        return rowCount >= options.sampleRows();
+    private static StructField column(String name, Shape shape) {
+        var remarks = new MetadataBuilder();
+        if (shape.changesForms()) remarks.putString(Names.CHANGES_FORMS, name);
+        shape.oddValue().ifPresent(value -> remarks.putString(Names.ODD_VALUE, value));
+        return DataTypes.createStructField(name, shape.type(), true, remarks.build());
+    }
+
+    private static void put(Map<String, StructField> columns, String name, DataType type) {
+        columns.put(name, DataTypes.createStructField(name, type, true));
+    }
+
+    private static StructType structOf(Map<String, StructField> columns) {
+        return new StructType(columns.values().toArray(StructField[]::new));
+    }
+
+    /// @return false if the split has more rows than the sample takes
+    private boolean read(QuorateClient client, Split split, long rowCountMax) {
+        String batch = options.batch();
+        TaskContext task = TaskContext.get();
+        try (SplitReader rows =
+                client.open(split, batch == null ? ReadOptions.ALL : ReadOptions.ALL.where(Names.BATCH, batch))) {
+            while (rows.hasNext()) {
+                if (rowCount >= rowCountMax) return false;
+                if (task != null) task.killTaskIfInterrupted();
+                add(rows.next());
+            }
+        }
+        return true;
+    }
+
+    private void add(Sample other) {
+        key.add(other.key);
+        other.fields.forEach((name, shape) -> shapeOf(name).add(shape));
+        isPartial |= other.isPartial;
     }
 
     private void add(Row row) {
@@ -115,11 +198,12 @@ public final class Sample {
                 String batch = options.batch();
                 if (batch != null && !new Json.Text(batch).equals(members.get(Names.BATCH))) return;
                 members.forEach((name, value) -> {
-                    if (name.equals(options.keyColumn())) KeyField.check(options.keyColumn(), id, value);
-                    else shapeOf(name).add(value);
+                    if (!name.equals(options.keyColumn())) shapeOf(name).add(value);
+                    else if (isChecking()) KeyField.check(name, id, value);
                 });
             }
         } catch (Misfit misfit) {
+            if (!isChecking()) return;
             throw new IllegalArgumentException("key " + Misfit.quote(row.key()) + ": " + misfit.getMessage(), misfit);
         }
         key.add(id);
@@ -132,15 +216,30 @@ public final class Sample {
             byte[] value = row.values()[i];
             if (value == null) continue;
             if (!name.equals(options.keyColumn())) shapeOf(name).add(value);
-            else KeyField.check(name, id, value);
+            else if (isChecking()) KeyField.check(name, id, value);
         }
     }
 
+    private boolean isChecking() {
+        return rowCount < CHECKED_ROWS;
+    }
+
+    /// The shape of a field; one that belongs to no column if the field cannot have a column.
     private Shape shapeOf(String name) {
-        if (kind == RowKind.STREAM && List.of(Names.ID, Names.TIME).contains(name)) {
+        Shape shape = fields.get(name);
+        if (shape != null) return shape;
+        shape = new Shape();
+        boolean isHidden =
+                kind == RowKind.STREAM && List.of(Names.ID, Names.TIME).contains(name);
+        if (!isHidden && fields.size() <= COLUMNS_MAX) {
+            fields.put(name, shape);
+        } else if (!isChecking()) {
+            isPartial = true;
+        } else if (isHidden) {
             throw new Misfit("the id of the entry would hide it; give a schema").in(name);
+        } else {
+            throw new Misfit("more than " + COLUMNS_MAX + " columns; give a schema");
         }
-        if (fields.size() > COLUMNS_MAX) throw new Misfit("more than " + COLUMNS_MAX + " columns; give a schema");
-        return fields.computeIfAbsent(name, absent -> new Shape());
+        return shape;
     }
 }

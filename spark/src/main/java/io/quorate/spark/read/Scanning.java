@@ -3,6 +3,7 @@ package io.quorate.spark.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lettuce.core.cluster.SlotHash;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.Selection;
 import io.quorate.client.Split;
 import io.quorate.spark.store.Keys;
@@ -18,13 +19,15 @@ import org.apache.spark.sql.connector.read.Batch;
 import org.apache.spark.sql.connector.read.InputPartition;
 import org.apache.spark.sql.connector.read.PartitionReader;
 import org.apache.spark.sql.connector.read.PartitionReaderFactory;
-import org.apache.spark.sql.connector.read.Scan;
+import org.apache.spark.sql.connector.read.Statistics;
+import org.apache.spark.sql.connector.read.SupportsReportStatistics;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
+import org.jspecify.annotations.Nullable;
 
 /// Divides a query into pieces that follow the store's partitions, on the driver.
-final class Scanning implements Scan, Batch {
+final class Scanning implements SupportsReportStatistics, Batch {
     /// Types whose values print as the keys that they come from.
     private static final List<DataType> PRINTED = List.of(
             DataTypes.StringType, DataTypes.LongType, DataTypes.IntegerType, DataTypes.ShortType, DataTypes.ByteType);
@@ -37,6 +40,7 @@ final class Scanning implements Scan, Batch {
     }
 
     private final Query query;
+    private @Nullable Size size;
 
     Scanning(Query query) {
         this.query = query;
@@ -74,34 +78,48 @@ final class Scanning implements Scan, Batch {
     }
 
     @Override
-    public InputPartition[] planInputPartitions() {
-        List<Split> splits;
-        try (Lease lease = Lease.of(query.options())) {
-            Selection selection = Source.await(lease.client(), query.options());
-            Keys keys = query.options().keys();
-            Optional<Condition> start = onKey(Condition.Test.STARTS_WITH).filter(any -> keys.isPrefix());
-            if (start.isPresent()) {
-                selection = selection.matching(
-                        Selection.literal(keys.prefix() + start.get().values().get(0)) + "*");
+    public synchronized Statistics estimateStatistics() {
+        if (size == null) {
+            try (Lease lease = Lease.of(query.options())) {
+                List<Split> splits = pieces(lease.client(), Size.SPLITS).stream()
+                        .flatMap(piece -> piece.splits().stream())
+                        .toList();
+                size = Size.of(lease.client(), query, splits);
             }
+        }
+        return size;
+    }
+
+    @Override
+    public InputPartition[] planInputPartitions() {
+        try (Lease lease = Lease.of(query.options())) {
             int cores = SparkSession.active().sparkContext().defaultParallelism();
-            splits = lease.client().plan(selection, cores).splits();
+            return pieces(lease.client(), cores).toArray(InputPartition[]::new);
+        }
+    }
+
+    private List<Piece> pieces(QuorateClient client, int splitCountMin) {
+        Selection selection = Source.await(client, query.options());
+        Keys keys = query.options().keys();
+        Optional<Condition> start = onKey(Condition.Test.STARTS_WITH).filter(any -> keys.isPrefix());
+        if (start.isPresent()) {
+            selection = selection.matching(
+                    Selection.literal(keys.prefix() + start.get().values().get(0)) + "*");
         }
         Optional<Condition> lookup = onKey(Condition.Test.IN);
-        var pieces = new ArrayList<InputPartition>();
-        for (Split split : splits) {
+        var pieces = new ArrayList<Piece>();
+        for (Split split : client.plan(selection, splitCountMin).splits()) {
             List<Split> parts = lookup.isPresent() ? narrow(split, lookup.get()) : List.of(split);
             if (!parts.isEmpty()) pieces.add(new Piece(parts));
         }
         // Spark adds up the counts of the pieces, and the sum of none would be null.
         if (pieces.isEmpty()) pieces.add(new Piece(List.of()));
-        return pieces.toArray(InputPartition[]::new);
+        return pieces;
     }
 
     private Optional<Condition> onKey(Condition.Test test) {
         return query.conditions().stream()
-                .filter(each -> each.test() == test
-                        && each.column().equals(query.options().keyColumn()))
+                .filter(each -> each.test() == test && each.column().equals(query.keyColumn()))
                 .filter(each ->
                         PRINTED.contains(query.schema().apply(each.column()).dataType()))
                 .findFirst();

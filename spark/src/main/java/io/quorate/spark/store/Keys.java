@@ -69,9 +69,14 @@ public record Keys(@Nullable String table, String pattern, String start, String 
                 .toList();
     }
 
+    /// Whether some of these keys may begin with a text.
+    public boolean mayBeginWith(String text) {
+        return text.startsWith(start) || start.startsWith(text);
+    }
+
     /// Whether the pattern may match keys in which an overwrite stages its rows.
     public boolean mayHaveStaging() {
-        return Names.STAGING.startsWith(start) || start.startsWith(Names.STAGING);
+        return mayBeginWith(Names.STAGING);
     }
 
     /// Whether an overwrite stages its rows in this key.

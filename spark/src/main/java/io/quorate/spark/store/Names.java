@@ -13,5 +13,10 @@ public final class Names {
     /// The prefix of the keys in which an overwrite stages its rows. These keys are never rows.
     public static final String STAGING = "_spark-staging:";
 
+    /// The entry in the metadata of an inferred column that prints some of its numbers in another form: its name.
+    public static final String CHANGES_FORMS = "quorate.changes-forms";
+    /// The entry in the metadata of an inferred column that has numbers, but is text: the value that is the cause.
+    public static final String ODD_VALUE = "quorate.odd-value";
+
     private Names() {}
 }

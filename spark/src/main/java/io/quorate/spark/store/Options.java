@@ -1,6 +1,8 @@
 package io.quorate.spark.store;
 
 import io.quorate.client.ClientSettings;
+import io.quorate.spark.value.Misfit;
+import io.quorate.spark.value.Spelling;
 import io.quorate.spark.value.Times;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -13,11 +15,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.spark.sql.internal.SQLConf;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /// The options of one read or write (docs/spark.md). A null stands for an option that is not given.
+///
+/// @param ignoresCase true unless the session has set `spark.sql.caseSensitive`
 public record Options(
         ClientSettings client,
         Keys keys,
@@ -27,7 +32,11 @@ public record Options(
         @Nullable Instant completeUpTo,
         Duration completeTimeout,
         @Nullable String eventTime,
-        int sampleRows)
+        @Nullable Integer sampleRows,
+        List<String> textColumns,
+        @Nullable Duration ttl,
+        @Nullable String ttlColumn,
+        boolean ignoresCase)
         implements Serializable {
     private static final List<String> NAMES = List.of(
             "address",
@@ -46,9 +55,16 @@ public record Options(
             "complete-up-to",
             "complete-timeout",
             "event-time",
-            "sample-rows");
-    private static final List<String> OF_READS = List.of("complete-up-to", "complete-timeout", "sample-rows");
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) ?(ms|s|m|h)");
+            "sample-rows",
+            "text-columns",
+            "ttl",
+            "ttl-column");
+    private static final List<String> OF_READS =
+            List.of("complete-up-to", "complete-timeout", "sample-rows", "text-columns");
+    /// A long has room for so many days in nanoseconds.
+    private static final long TIMEOUT_DAYS_MAX = 100_000;
+
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9}) ?(ms|s|m|h|d)");
 
     /// Reads options whose names are in lower case.
     ///
@@ -63,8 +79,12 @@ public record Options(
             check(value != null && !value.isEmpty(), "option '" + name + "' is empty");
         });
         String completeUpTo = given.get("complete-up-to");
-        String sampleRows = given.getOrDefault("sample-rows", "1000");
-        check(sampleRows.matches("[1-9]\\d{0,8}"), "sample-rows: '" + sampleRows + "' (must be from 1 to 999999999)");
+        String sampleRows = given.get("sample-rows");
+        String textColumns = given.get("text-columns");
+        String ttl = given.get("ttl");
+        check(
+                sampleRows == null || sampleRows.matches("[1-9]\\d{0,8}"),
+                "sample-rows: '" + sampleRows + "' (must be from 1 to 999999999)");
         check(
                 completeUpTo != null || !given.containsKey("complete-timeout"),
                 "option 'complete-timeout' is given without 'complete-up-to'");
@@ -75,9 +95,22 @@ public record Options(
                 row(given.get("row")),
                 given.get("batch"),
                 completeUpTo == null ? null : time(completeUpTo),
-                duration(given.getOrDefault("complete-timeout", "60s")),
+                duration("complete-timeout", given.getOrDefault("complete-timeout", "60s")),
                 given.get("event-time"),
-                Integer.parseInt(sampleRows));
+                sampleRows == null ? null : Integer.valueOf(sampleRows),
+                textColumns == null ? List.of() : List.of(textColumns.strip().split(" *, *")),
+                ttl == null ? null : duration("ttl", ttl.matches("\\d+") ? ttl + "s" : ttl),
+                given.get("ttl-column"),
+                !SQLConf.get().caseSensitiveAnalysis());
+        check(!options.textColumns.contains(""), "text-columns: '" + textColumns + "' (a name is empty)");
+        check(
+                options.completeTimeout.toDays() < TIMEOUT_DAYS_MAX,
+                "complete-timeout: must be below " + TIMEOUT_DAYS_MAX + "d");
+        check(options.ttl == null || !options.ttl.isZero(), "ttl: '" + ttl + "' (must be above 0)");
+        check(ttl == null || options.ttlColumn == null, "options 'ttl' and 'ttl-column' contradict each other");
+        check(
+                !options.keyColumn.equals(options.ttlColumn),
+                "options 'key-column' and 'ttl-column' name the same column");
         check(
                 !options.keyColumn.equals(options.eventTime),
                 "options 'key-column' and 'event-time' name the same column");
@@ -90,6 +123,7 @@ public record Options(
     /// As [#of], for a read.
     public static Options ofRead(Map<String, String> given) {
         Options options = of(given);
+        check(options.ttl == null, "option 'ttl' is for writes only");
         check(
                 !Names.ID.equals(options.eventTime) || options.row == null || options.row == RowKind.STREAM,
                 "event-time=" + Names.ID + " is the id of a stream entry, and contradicts row=" + options.row);
@@ -99,13 +133,13 @@ public record Options(
     /// As [#of], for a read with a given schema.
     public static Options ofRead(Map<String, String> given, StructType schema) {
         Options options = ofRead(given);
-        check(!given.containsKey("sample-rows"), "option 'sample-rows' contradicts a given schema");
+        for (String name : List.of("sample-rows", "text-columns")) {
+            check(!given.containsKey(name), "option '" + name + "' contradicts a given schema");
+        }
+        if (options.ttlColumn != null) options.checkTimestamp(schema, "ttl-column", options.ttlColumn);
         String eventTime = options.eventTime;
         if (eventTime != null && !eventTime.equals(Names.ID) && options.completeUpTo == null) {
-            check(
-                    schema.getFieldIndex(eventTime).isDefined()
-                            && schema.apply(eventTime).dataType().equals(DataTypes.TimestampType),
-                    "event-time: the given schema has no timestamp column '" + eventTime + "'");
+            options.checkTimestamp(schema, "event-time", eventTime);
         }
         return options;
     }
@@ -116,6 +150,9 @@ public record Options(
         for (String name : OF_READS) check(!given.containsKey(name), "option '" + name + "' is for reads only");
         boolean isStream = options.row == RowKind.STREAM;
         check(options.eventTime == null || isStream, "option 'event-time' of a write needs row=stream");
+        check(
+                options.ttlColumn == null || !isStream,
+                "option 'ttl-column' contradicts row=stream: a stream expires as a whole, so use 'ttl'");
         Keys keys = options.keys;
         if (isStream && keys.rest().isEmpty()) {
             check(!given.containsKey("key-column"), "option 'key-column' contradicts " + keys + ", one stream");
@@ -125,6 +162,25 @@ public record Options(
                     "cannot write to " + keys + ": name a table other than default, or a prefix such as keys=report:*");
         }
         return options;
+    }
+
+    /// The spelling that a schema has for the name of a column; the name itself if there is no such column.
+    ///
+    /// @throws IllegalArgumentException if the name is ambiguous
+    public String column(StructType schema, String name) {
+        try {
+            return ignoresCase ? Spelling.among(List.of(schema.fieldNames()), name) : name;
+        } catch (Misfit ambiguous) {
+            throw new IllegalArgumentException(ambiguous.getMessage(), ambiguous);
+        }
+    }
+
+    private void checkTimestamp(StructType schema, String option, String name) {
+        String column = column(schema, name);
+        check(
+                schema.getFieldIndex(column).isDefined()
+                        && schema.apply(column).dataType().equals(DataTypes.TimestampType),
+                option + ": the given schema has no timestamp column '" + name + "'");
     }
 
     private static ClientSettings client(Map<String, String> given) {
@@ -184,15 +240,16 @@ public record Options(
         }
     }
 
-    private static Duration duration(String text) {
+    private static Duration duration(String option, String text) {
         Matcher parts = DURATION.matcher(text);
-        check(parts.matches(), "complete-timeout: '" + text + "' (must be a number with ms, s, m or h)");
+        check(parts.matches(), option + ": '" + text + "' (must be a number with ms, s, m, h or d)");
         long number = Long.parseLong(parts.group(1));
         return switch (parts.group(2)) {
             case "ms" -> Duration.ofMillis(number);
             case "s" -> Duration.ofSeconds(number);
             case "m" -> Duration.ofMinutes(number);
-            default -> Duration.ofHours(number);
+            case "h" -> Duration.ofHours(number);
+            default -> Duration.ofDays(number);
         };
     }
 

@@ -28,7 +28,9 @@ final class Numbers {
     private Numbers() {}
 
     static boolean isPlain(String text) {
-        return text.length() <= LENGTH_MAX && PLAIN.matcher(text).matches();
+        if (text.isEmpty() || text.charAt(0) > '9') return false;
+        return isShortAndPlain(text)
+                || text.length() <= LENGTH_MAX && PLAIN.matcher(text).matches();
     }
 
     /// @param exact whether only the text that the number prints as is accepted

@@ -1,6 +1,7 @@
 /// Values: the conversion between Spark's types and the bytes in the store, and the inference of types.
 ///
 /// Begin at [Values]. [Scalars] has the text of each simple type, [Json] that of nested ones. [Shape] infers a type.
+/// [Spelling] matches names.
 /// A conversion never changes a value: it throws a [Misfit] instead.
 ///
 /// May use nothing. Used by `store`, `read` and `write`.

@@ -1,5 +1,7 @@
 package io.quorate.spark.write;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.client.Request;
 import io.quorate.spark.store.RowKind;
 import java.util.ArrayList;
@@ -10,20 +12,30 @@ import java.util.List;
 /// @param arguments of the command that writes it, behind the key: fields and values, a text of JSON, or the id of an
 ///     entry with its fields and values
 /// @param nulls the fields of a hash whose columns are null
-record Change(byte[] key, List<byte[]> arguments, List<byte[]> nulls) {
+/// @param expiry the command that sets or removes the TTL of the key, and its arguments behind the key; empty for none
+record Change(byte[] key, List<byte[]> arguments, List<byte[]> nulls, List<byte[]> expiry) {
     /// The commands that write the row.
     ///
     /// @param replaces whether all that the key holds is deleted first
     List<Request> requests(RowKind kind, boolean replaces) {
-        if (kind == RowKind.JSON) return List.of(request("SET", arguments));
-        Request write = request(kind == RowKind.HASH ? "HSET" : "XADD", arguments);
-        if (replaces) return List.of(Request.of("DEL", key), write);
-        return nulls.isEmpty() ? List.of(write) : List.of(write, request("HDEL", nulls));
+        var requests = new ArrayList<Request>(4);
+        if (replaces && kind != RowKind.JSON) requests.add(Request.of("DEL", key));
+        requests.add(request(kind == RowKind.JSON ? "SET" : kind == RowKind.HASH ? "HSET" : "XADD", arguments));
+        if (!replaces && !nulls.isEmpty()) requests.add(request("HDEL", nulls));
+        if (!expiry.isEmpty()) {
+            requests.add(request(new String(expiry.get(0), UTF_8), expiry.subList(1, expiry.size())));
+        }
+        return requests;
     }
 
     long byteCount() {
-        long count = key.length;
-        for (byte[] argument : arguments) count += argument.length + Integer.BYTES;
+        long count = expiry.isEmpty() ? key.length : 2L * key.length + bytesOf(expiry);
+        return count + bytesOf(arguments);
+    }
+
+    static long bytesOf(List<byte[]> words) {
+        long count = 0;
+        for (byte[] word : words) count += word.length + Integer.BYTES;
         return count;
     }
 

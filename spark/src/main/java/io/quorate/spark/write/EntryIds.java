@@ -74,7 +74,7 @@ final class EntryIds {
             next = number + 1;
             var arguments = new ArrayList<>(List.of(id.getBytes(UTF_8)));
             arguments.addAll(change.arguments());
-            sink.add(new Change(change.key(), arguments, List.of()));
+            sink.add(new Change(change.key(), arguments, List.of(), change.expiry()));
         }
         group.clear();
         groupBytes = 0;

@@ -64,7 +64,7 @@ final class Replacement {
             boolean isSmall = isSmall(rowCount + stale.keyCount(), stagedBytes + stale.byteCount());
             if (!(isSmall && target.hasTransactions() && replaceAtOnce(stale))) replaceKeyByKey(stale);
         }
-        Staging.clear(client, options);
+        Staging.clear(client, target);
     }
 
     private static boolean isSmall(long rowCount, long byteCount) {
@@ -161,7 +161,7 @@ final class Replacement {
 
     private void forEachStaged(Consumer<Change> then) {
         lastKey = new byte[0];
-        for (Staged task : tasks) Staging.read(client, options, task, then);
+        for (Staged task : tasks) Staging.read(client, target, task, then);
     }
 
     /// Whether a key differs from the one before it. The entries of a stream follow each other.

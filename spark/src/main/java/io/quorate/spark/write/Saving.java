@@ -1,5 +1,6 @@
 package io.quorate.spark.write;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.spark.store.Lease;
 import io.quorate.spark.store.Options;
 import io.quorate.spark.write.Staging.Staged;
@@ -24,17 +25,31 @@ import org.apache.spark.sql.types.StructType;
 /// One `save()`, on the driver. Spark brings the rows of a key to one task, and sorts them: so duplicates show, and the
 /// entries of a stream are in order.
 public final class Saving implements SupportsTruncate, RequiresDistributionAndOrdering {
+    /// The reads of the application, as far as a write depends on them.
+    public interface Reads {
+        /// Whether the job may compute its rows from the keys that it writes.
+        boolean mayReadTarget();
+
+        /// Whether the job reads these keys with a given schema, whose names may differ in case from their fields.
+        boolean readsTargetWithSchema();
+
+        /// Called when the keys may have changed.
+        void onWritten();
+    }
+
+    private final Reads reads;
     private final Options options;
     private final StructType schema;
     private final boolean overwrites;
     private final SortOrder[] order;
 
     /// @throws IllegalArgumentException if the schema lacks a column that the options name
-    public Saving(Options options, StructType schema, boolean overwrites) {
+    public Saving(Options options, StructType schema, Reads reads, boolean overwrites) {
+        this.reads = reads;
         this.options = options;
         this.schema = schema;
         this.overwrites = overwrites;
-        order = new Encoder(options, schema)
+        order = new Encoder(options, schema, List.of(schema.fieldNames()))
                 .order().stream()
                         .map(name -> Expressions.column("`" + name.replace("`", "``") + "`"))
                         .map(column -> Expressions.sort(column, SortDirection.ASCENDING))
@@ -43,7 +58,7 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
 
     @Override
     public WriteBuilder truncate() {
-        return new Saving(options, schema, true);
+        return new Saving(options, schema, reads, true);
     }
 
     @Override
@@ -71,11 +86,18 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
         try (Lease lease = Lease.of(options)) {
             // An overwrite creates its table once it knows how many rows there are.
             if (!overwrites) Target.create(lease.client(), options, false);
-            return new Job(new TaskWriter.Factory(Target.of(lease.client(), options), schema, overwrites));
+            boolean isReadBySchema = reads.readsTargetWithSchema();
+            List<String> fields = options.ignoresCase() && (!overwrites || isReadBySchema)
+                    ? FieldNames.of(lease.client(), options, List.of(schema.fieldNames()), isReadBySchema)
+                    : List.of(schema.fieldNames());
+            // Spark reads the input again after the loss of an executor, and must not find rows of this job there.
+            boolean stages = overwrites || reads.mayReadTarget();
+            Target target = Target.of(lease.client(), options, overwrites);
+            return new Job(new TaskWriter.Factory(target, schema, fields, stages), overwrites, reads);
         }
     }
 
-    private record Job(TaskWriter.Factory plan) implements BatchWrite {
+    private record Job(TaskWriter.Factory plan, boolean overwrites, Reads reads) implements BatchWrite {
         @Override
         public DataWriterFactory createBatchWriterFactory(PhysicalWriteInfo tasks) {
             return plan;
@@ -89,18 +111,28 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
 
         @Override
         public void commit(WriterCommitMessage[] messages) {
-            if (!plan.overwrites()) return;
             try (Lease lease = Lease.of(plan.target().options())) {
-                new Replacement(lease.client(), plan.target(), staged(messages)).run();
+                if (overwrites) new Replacement(lease.client(), plan.target(), staged(messages)).run();
+                else if (plan.stages()) append(lease.client(), staged(messages));
+            } finally {
+                reads.onWritten();
             }
         }
 
         @Override
         public void abort(WriterCommitMessage[] messages) {
-            Options options = plan.target().options();
-            try (Lease lease = Lease.of(options)) {
-                for (Staged task : staged(messages)) Staging.discard(lease.client(), options, task);
+            if (!plan.stages()) reads.onWritten();
+            try (Lease lease = Lease.of(plan.target().options())) {
+                for (Staged task : staged(messages)) Staging.discard(lease.client(), plan.target(), task);
             }
+        }
+
+        private void append(QuorateClient client, List<Staged> tasks) {
+            try (Sink sink = plan.target().open(client, false)) {
+                for (Staged task : tasks) Staging.read(client, plan.target(), task, sink::add);
+                sink.finish();
+            }
+            Staging.clear(client, plan.target());
         }
 
         private static List<Staged> staged(WriterCommitMessage[] messages) {

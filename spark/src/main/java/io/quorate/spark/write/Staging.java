@@ -6,8 +6,6 @@ import io.quorate.client.Outcome;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Reply;
 import io.quorate.client.Request;
-import io.quorate.spark.store.Names;
-import io.quorate.spark.store.Options;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -17,10 +15,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.spark.sql.connector.write.WriterCommitMessage;
 
-/// Keeps the rows of one task of an overwrite in the store, until the driver replaces the old rows.
+/// Keeps the rows of one task in the store, until all tasks have succeeded and the driver writes the rows.
 ///
-/// Rows are packed into chunks, which are fields of a few hashes. The names of these hashes depend on the target alone.
-/// So a run that succeeds also deletes the chunks of runs that were killed.
+/// Rows are packed into chunks, which are fields of a few hashes.
 final class Staging implements Sink {
     /// Several hashes, so that the nodes share the chunks.
     private static final int HASH_COUNT = 16;
@@ -38,14 +35,15 @@ final class Staging implements Sink {
     }
 
     private final QuorateClient client;
-    private final Options options;
+    private final Target target;
     private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
     private Staged staged;
     private long rowCount;
+    private long byteCount;
 
-    Staging(QuorateClient client, Options options, int partition) {
+    Staging(QuorateClient client, Target target, int partition) {
         this.client = client;
-        this.options = options;
+        this.target = target;
         staged = new Staged(UUID.randomUUID().toString(), partition, 0, 0, 0);
     }
 
@@ -53,15 +51,19 @@ final class Staging implements Sink {
         return staged;
     }
 
-    // row in a chunk:  | key | number of arguments i32 | arguments |, and each text is | length i32 | bytes |
+    // row in a chunk:  | key | arguments | nulls | expiry |
+    // list:  | number of texts i32 | texts |, and each text is | length i32 | bytes |
     @Override
     public void add(Change change) {
-        var row = ByteBuffer.allocate(Math.toIntExact(change.byteCount() + 2 * Integer.BYTES));
-        row.putInt(change.key().length)
-                .put(change.key())
-                .putInt(change.arguments().size());
-        for (byte[] argument : change.arguments()) row.putInt(argument.length).put(argument);
-        chunk.writeBytes(row.array());
+        var row = ByteBuffer.allocate(
+                Math.toIntExact(change.byteCount() + Change.bytesOf(change.nulls()) + 4 * Integer.BYTES));
+        row.putInt(change.key().length).put(change.key());
+        for (List<byte[]> texts : List.of(change.arguments(), change.nulls(), change.expiry())) {
+            row.putInt(texts.size());
+            for (byte[] text : texts) row.putInt(text.length).put(text);
+        }
+        chunk.write(row.array(), 0, row.position());
+        byteCount += change.byteCount() + 2 * Integer.BYTES;
         rowCount++;
         if (chunk.size() >= CHUNK_BYTES) finish();
     }
@@ -70,9 +72,8 @@ final class Staging implements Sink {
     public void finish() {
         if (chunk.size() == 0) return;
         int index = staged.chunkCount();
-        staged = new Staged(
-                staged.attempt(), staged.partition(), index + 1, rowCount, staged.byteCount() + chunk.size());
-        String hash = hash(options, staged.partition() + index);
+        staged = new Staged(staged.attempt(), staged.partition(), index + 1, rowCount, byteCount);
+        String hash = hash(target, staged.partition() + index);
         transaction(
                 client,
                 hash,
@@ -87,50 +88,50 @@ final class Staging implements Sink {
     /// Reads the rows of a task in their order.
     ///
     /// @throws IllegalStateException if a chunk is gone
-    static void read(QuorateClient client, Options options, Staged staged, Consumer<Change> then) {
+    static void read(QuorateClient client, Target target, Staged staged, Consumer<Change> then) {
         for (int index = 0; index < staged.chunkCount(); index++) {
-            String hash = hash(options, staged.partition() + index);
+            String hash = hash(target, staged.partition() + index);
             // A transaction, because its leader answers it at any level of the table.
             Reply chunk = transaction(client, hash, Request.of("HGET", hash, staged.field(index)))
                     .get(0);
             if (chunk.isNil()) {
-                throw new IllegalStateException("the staged rows for " + options.keys()
-                        + " are gone: another job has overwritten the same keys meanwhile");
+                throw new IllegalStateException("the staged rows for "
+                        + target.options().keys() + " are gone: another job has overwritten the same keys meanwhile");
             }
             ByteBuffer rows = ByteBuffer.wrap(chunk.bytes());
-            while (rows.hasRemaining()) {
-                byte[] key = text(rows);
-                var arguments = new ArrayList<byte[]>();
-                for (int left = rows.getInt(); left > 0; left--) arguments.add(text(rows));
-                then.accept(new Change(key, arguments, List.of()));
-            }
+            while (rows.hasRemaining()) then.accept(new Change(text(rows), texts(rows), texts(rows), texts(rows)));
         }
     }
 
     /// Deletes the chunks of a task that has failed. Gives up at the first failure: the chunks expire anyway.
-    static void discard(QuorateClient client, Options options, Staged staged) {
+    static void discard(QuorateClient client, Target target, Staged staged) {
         for (int index = 0; index < staged.chunkCount(); index++) {
-            Outcome outcome = client.write("HDEL", hash(options, staged.partition() + index), staged.field(index));
+            Outcome outcome = client.write("HDEL", hash(target, staged.partition() + index), staged.field(index));
             if (!(outcome instanceof Outcome.Applied)) return;
         }
     }
 
     /// Deletes the chunks of all runs for a target. A failure is harmless: the chunks expire anyway.
-    static void clear(QuorateClient client, Options options) {
+    static void clear(QuorateClient client, Target target) {
         var hashes = new ArrayList<String>();
-        for (int i = 0; i < HASH_COUNT; i++) hashes.add(hash(options, i));
+        for (int i = 0; i < HASH_COUNT; i++) hashes.add(hash(target, i));
         client.write(Request.of("DEL", hashes)); // not repeated: a late attempt could delete the next run's chunks
     }
 
-    private static String hash(Options options, int number) {
-        String target = options.keys().pattern() + (options.batch() == null ? "" : "\0" + options.batch());
-        return Names.STAGING + UUID.nameUUIDFromBytes(target.getBytes(UTF_8)) + ":" + number % HASH_COUNT;
+    private static String hash(Target target, int number) {
+        return target.staging() + ":" + number % HASH_COUNT;
     }
 
     private static List<Reply> transaction(QuorateClient client, String hash, Request... requests) {
         Outcome outcome = Writes.ofAll(client.repeat(() -> client.transaction(List.of(requests))));
         if (outcome instanceof Outcome.Applied applied) return applied.reply().list();
         throw Writes.failure(hash.getBytes(UTF_8), outcome);
+    }
+
+    private static List<byte[]> texts(ByteBuffer rows) {
+        var texts = new ArrayList<byte[]>();
+        for (int left = rows.getInt(); left > 0; left--) texts.add(text(rows));
+        return texts;
     }
 
     private static byte[] text(ByteBuffer rows) {

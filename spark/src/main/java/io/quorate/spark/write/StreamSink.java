@@ -54,12 +54,16 @@ final class StreamSink implements Sink {
         if (entries.isEmpty()) return;
         var requests = new ArrayList<Request>();
         if (replaces && isFirstOfKey) requests.add(Request.of("DEL", key));
-        int first = requests.size();
-        for (Change entry : entries) requests.addAll(entry.requests(RowKind.STREAM, false));
-        List<Reply> replies = first > 0 && isFull() ? deletion(requests) : transaction(requests);
+        boolean deletes = !requests.isEmpty();
+        int[] places = new int[entries.size()]; // of each XADD
+        for (int i = 0; i < places.length; i++) {
+            places[i] = requests.size();
+            requests.addAll(entries.get(i).requests(RowKind.STREAM, false));
+        }
+        List<Reply> replies = deletes && isFull() ? deletion(requests) : transaction(requests);
         var refused = new ArrayList<Change>();
         for (int i = 0; i < entries.size(); i++) {
-            String error = replies.get(first + i).error().orElse(null);
+            String error = replies.get(places[i]).error().orElse(null);
             if (error == null) continue;
             if (!error.contains("equal or smaller")) throw Writes.failure(key, new Outcome.NotApplied(error, false));
             refused.add(entries.get(i));

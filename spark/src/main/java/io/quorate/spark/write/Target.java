@@ -1,15 +1,20 @@
 package io.quorate.spark.write;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.client.Outcome;
 import io.quorate.client.QuorateClient;
+import io.quorate.spark.store.Names;
 import io.quorate.spark.store.Options;
 import io.quorate.spark.store.RowKind;
 import java.io.Serializable;
+import java.util.UUID;
 
 /// The keys that a job writes, and the abilities of their table.
 ///
 /// @param hasTransactions false for a table without leaders
-record Target(Options options, boolean hasTransactions) implements Serializable {
+/// @param staging the start of the keys in which the job stages its rows
+record Target(Options options, boolean hasTransactions, String staging) implements Serializable {
     /// Creates the table if it is missing.
     ///
     /// @param isWhole whether a new table gets a single partition, in which one transaction can replace all rows
@@ -25,11 +30,15 @@ record Target(Options options, boolean hasTransactions) implements Serializable 
     }
 
     /// Looks at the tables that have the keys.
-    static Target of(QuorateClient client, Options options) {
+    static Target of(QuorateClient client, Options options, boolean overwrites) {
         boolean hasTransactions = options.keys().among(client.tables().list()).stream()
                 .noneMatch(
                         name -> "quorum".equals(client.tables().describe(name).get("replication")));
-        return new Target(options, hasTransactions);
+        String name = options.keys().pattern() + (options.batch() == null ? "" : "\0" + options.batch());
+        // Overwrites of the same keys share a name, so one that succeeds also deletes the chunks of killed ones.
+        // Appends may run at once, and must not.
+        UUID id = overwrites ? UUID.nameUUIDFromBytes(name.getBytes(UTF_8)) : UUID.randomUUID();
+        return new Target(options, hasTransactions, Names.STAGING + id);
     }
 
     static RowKind kindOf(Options options) {

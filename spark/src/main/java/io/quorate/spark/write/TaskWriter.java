@@ -4,6 +4,7 @@ import io.quorate.spark.store.Lease;
 import io.quorate.spark.store.RowKind;
 import io.quorate.spark.value.Misfit;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.spark.sql.catalyst.InternalRow;
 import org.apache.spark.sql.connector.write.DataWriter;
 import org.apache.spark.sql.connector.write.DataWriterFactory;
@@ -13,7 +14,9 @@ import org.apache.spark.sql.types.StructType;
 /// The task that writes or stages one partition of Spark. Its rows arrive in the order of their keys.
 final class TaskWriter implements DataWriter<InternalRow> {
     /// The plan that the driver sends to the executors.
-    record Factory(Target target, StructType schema, boolean overwrites) implements DataWriterFactory {
+    ///
+    /// @param fields the name of the field for each column
+    record Factory(Target target, StructType schema, List<String> fields, boolean stages) implements DataWriterFactory {
         @Override
         public DataWriter<InternalRow> createWriter(int partition, long task) {
             return new TaskWriter(this, partition);
@@ -31,11 +34,9 @@ final class TaskWriter implements DataWriter<InternalRow> {
 
     private TaskWriter(Factory plan, int partition) {
         target = plan.target();
-        encoder = new Encoder(target.options(), plan.schema());
+        encoder = new Encoder(target.options(), plan.schema(), plan.fields());
         lease = Lease.of(target.options());
-        sink = plan.overwrites()
-                ? new Staging(lease.client(), target.options(), partition)
-                : target.open(lease.client(), false);
+        sink = plan.stages() ? new Staging(lease.client(), target, partition) : target.open(lease.client(), false);
         entryIds = new EntryIds(sink);
     }
 
@@ -64,7 +65,7 @@ final class TaskWriter implements DataWriter<InternalRow> {
 
     @Override
     public void abort() {
-        if (sink instanceof Staging staging) Staging.discard(lease.client(), target.options(), staging.staged());
+        if (sink instanceof Staging staging) Staging.discard(lease.client(), target, staging.staged());
     }
 
     @Override

@@ -33,6 +33,8 @@ class OptionsTest {
             table=t complete-up-to=2026-02-30      | must be an ISO time
             table=t complete-timeout=5s            | without 'complete-up-to'
             table=t sample-rows=0                  | must be from 1
+            table=t ttl=1h                         | is for writes only
+            table=t text-columns=a,,b              | a name is empty
             table=t row=stream batch=1             | contradicts row=stream
             table=t row=hash event-time=_id        | contradicts row=hash
             table=t key-column=at event-time=at    | name the same column
@@ -47,6 +49,11 @@ class OptionsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             table=t complete-up-to=2026-12-20      | is for reads only
             table=t event-time=at                  | needs row=stream
+            table=t ttl=0                          | must be above 0
+            table=t ttl=soon                       | must be a number with
+            table=t ttl=1h ttl-column=a            | contradict each other
+            table=t ttl-column=a row=stream        | expires as a whole
+            table=t text-columns=a                 | is for reads only
             table=default                          | cannot write to table default
             keys=*                                 | cannot write to keys *
             keys=t:*:x                             | cannot write to keys t:*:x

@@ -16,13 +16,19 @@ class ValuesTest {
             +4930123                   | string
             -0                         | string
             1234567890123456789        | string
-            1.5 1234567890123456789    | decimal(38,1)
+            1.5 1234567890123456789    | decimal(23,1)
             12e4                       | string
             1 2.5 1.0E-7 NaN           | double
             0.30000000000000004        | double
-            0.12345678901234567890123  | decimal(38,23)
-            12.50 3.99 10              | decimal(38,2)
-            1.10 1.9                   | string
+            0.12345678901234567890123  | decimal(27,23)
+            12.50 3.99 10              | decimal(12,2)
+            9.5 100.00                 | decimal(12,2)
+            0.00000040                 | decimal(12,8)
+            -123456789012.50 1         | decimal(17,2)
+            1.5 0.1234567890123456789  | decimal(23,19)
+            1e-07 12.50                | double
+            NaN 12.50                  | double
+            9.5 100.00 n/a             | string
             true false                 | boolean
             true 1                     | string
             2026-12-20                 | string
@@ -32,6 +38,13 @@ class ValuesTest {
         for (String text : texts.split(" ", -1)) shape.add(text.getBytes(UTF_8));
 
         assertThat(shape.type().simpleString()).isEqualTo(type);
+        var merged = new Shape();
+        for (String text : texts.split(" ", -1)) {
+            var one = new Shape();
+            one.add(text.getBytes(UTF_8));
+            merged.add(one);
+        }
+        assertThat(merged.type()).isEqualTo(shape.type());
         for (String text : texts.split(" ", -1)) {
             assertThat(Values.fromField(text.getBytes(UTF_8), shape.type(), true))
                     .isNotNull();

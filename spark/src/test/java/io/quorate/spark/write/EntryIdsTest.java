@@ -26,7 +26,8 @@ class EntryIdsTest {
     });
 
     private static Change entry(int valueBytes) {
-        return new Change("s".getBytes(UTF_8), List.of("f".getBytes(UTF_8), new byte[valueBytes]), List.of());
+        return new Change(
+                "s".getBytes(UTF_8), List.of("f".getBytes(UTF_8), new byte[valueBytes]), List.of(), List.of());
     }
 
     @Test

@@ -1,0 +1,101 @@
+package io.quorate.jobs.query;
+
+import io.quorate.spark.store.Names;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.catalyst.expressions.Alias;
+import org.apache.spark.sql.catalyst.expressions.Attribute;
+import org.apache.spark.sql.catalyst.expressions.Expression;
+import org.apache.spark.sql.catalyst.plans.logical.Aggregate;
+import org.apache.spark.sql.catalyst.plans.logical.Filter;
+import org.apache.spark.sql.catalyst.plans.logical.GlobalLimit;
+import org.apache.spark.sql.catalyst.plans.logical.Join;
+import org.apache.spark.sql.catalyst.plans.logical.LocalLimit;
+import org.apache.spark.sql.catalyst.plans.logical.LogicalPlan;
+import org.apache.spark.sql.catalyst.plans.logical.Project;
+import org.apache.spark.sql.catalyst.plans.logical.Sort;
+import org.apache.spark.sql.catalyst.plans.logical.SubqueryAlias;
+import org.apache.spark.sql.catalyst.plans.logical.View;
+import org.apache.spark.sql.types.DecimalType;
+import org.apache.spark.sql.types.StructField;
+import scala.jdk.javaapi.CollectionConverters;
+
+/// The columns of tables whose inferred type may surprise, and the use that a query makes of them. The connector marks
+/// them in their metadata.
+final class GuessedColumns {
+    /// Steps of a plan that look at no column but those in their expressions. Others, such as `DISTINCT`, may look at
+    /// all.
+    private static final List<Class<?>> SIMPLE_STEPS = List.of(
+            Project.class,
+            Aggregate.class,
+            Filter.class,
+            Sort.class,
+            Join.class,
+            GlobalLimit.class,
+            LocalLimit.class,
+            SubqueryAlias.class,
+            View.class);
+
+    private final List<StructField> result;
+    /// The columns that the query compares or computes with.
+    private final List<Attribute> used = new ArrayList<>();
+
+    GuessedColumns(Dataset<Row> rows) {
+        result = List.of(rows.schema().fields());
+        visit(rows.queryExecution().analyzed());
+    }
+
+    /// The fields that the query only passes on, and whose numbers would get another form on the way.
+    Set<String> onlyCopied() {
+        var names = new HashSet<String>();
+        changingForms().forEach(column -> names.add(column.metadata().getString(Names.CHANGES_FORMS)));
+        for (Attribute column : used) {
+            if (column.metadata().contains(Names.CHANGES_FORMS))
+                names.remove(column.metadata().getString(Names.CHANGES_FORMS));
+        }
+        return names;
+    }
+
+    /// @param isStored whether the result goes to a table, where `1.0` in place of `1` is a change, too
+    List<String> notes(boolean isStored) {
+        Stream<String> texts = used.stream()
+                .filter(column -> column.metadata().contains(Names.ODD_VALUE))
+                .map(column -> "column '" + column.name() + "' is text, because of the value "
+                        + column.metadata().getString(Names.ODD_VALUE) + ": try_cast makes numbers of it");
+        Stream<String> forms = changingForms()
+                .filter(column -> isStored || column.dataType() instanceof DecimalType)
+                .map(column -> "column '" + column.name() + "' has numbers in several forms, which all get that of "
+                        + column.dataType().simpleString() + ": --option text-columns="
+                        + column.metadata().getString(Names.CHANGES_FORMS) + " keeps the text");
+        return Stream.concat(texts, forms).distinct().toList();
+    }
+
+    private Stream<StructField> changingForms() {
+        return result.stream().filter(column -> column.metadata().contains(Names.CHANGES_FORMS));
+    }
+
+    private void visit(LogicalPlan step) {
+        List<LogicalPlan> inputs = CollectionConverters.asJava(step.children());
+        if (!inputs.isEmpty()) {
+            for (Expression expression : CollectionConverters.asJava(step.expressions())) {
+                Expression value = expression instanceof Alias alias ? alias.child() : expression;
+                if (step instanceof Project && value instanceof Attribute) continue;
+                used.addAll(CollectionConverters.asJava(value.references().toSeq()));
+            }
+        }
+        boolean isSimple = SIMPLE_STEPS.contains(step.getClass());
+        for (LogicalPlan input : inputs) {
+            if (!isSimple) used.addAll(CollectionConverters.asJava(input.output()));
+            visit(input);
+        }
+        for (LogicalPlan subquery : CollectionConverters.asJava(step.subqueries())) {
+            used.addAll(CollectionConverters.asJava(subquery.output()));
+            visit(subquery);
+        }
+    }
+}

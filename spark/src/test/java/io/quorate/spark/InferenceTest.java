@@ -1,0 +1,137 @@
+package io.quorate.spark;
+
+import static io.quorate.spark.Rig.lines;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.client.Request;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// An inferred schema loses no field and changes no number.
+@ExtendWith(Rig.Shared.class)
+class InferenceTest {
+    private final Rig rig;
+
+    InferenceTest(Rig rig) {
+        this.rig = rig;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hash", "json", "stream"})
+    void aFieldBehindTheFirstThousandRowsSurvivesAnOverwrite(String kind) {
+        String table = "rare-" + kind;
+        rig.create(table);
+        // Keys are read in the order of their slots, and the slot of {b} is before that of {a}.
+        rig.client.writeAll(IntStream.range(0, 1_100)
+                .mapToObj(i -> switch (kind) {
+                    case "hash" -> Request.of("HSET", table + ":{b}" + i, "plan", "free");
+                    case "json" -> Request.of("SET", table + ":{b}" + i, "{\"plan\":\"free\"}");
+                    default -> Request.of("XADD", table + ":{b}", "1-" + i, "plan", "free");
+                })
+                .toList());
+        switch (kind) {
+            case "hash" -> rig.run("HSET", table + ":{a}", "plan", "free", "rare", "x");
+            case "json" -> rig.run("SET", table + ":{a}", "{\"plan\":\"free\",\"rare\":\"x\"}");
+            default -> rig.run("XADD", table + ":{a}", "1-1", "plan", "free", "rare", "x");
+        }
+
+        rig.writer(rig.reader(table).load().selectExpr("* except (plan)", "'pro' plan"))
+                .options(Map.of("table", table, "key-column", "_key", "row", kind))
+                .save();
+
+        assertThat(lines(rig.reader(table)
+                        .schema("_key string, plan string, rare string")
+                        .load()
+                        .where("rare is not null")))
+                .containsExactly("{a},pro,x");
+    }
+
+    @Test
+    @Tag("essential")
+    void aJobInfersTheSchemaOfALargeTable() {
+        rig.run("TABLE", "CREATE", "long");
+        for (String stream : List.of("long:{b}", "long:{c}")) {
+            rig.client.writeAll(IntStream.range(0, 10_500)
+                    .mapToObj(i -> Request.of("XADD", stream, "1-" + i, "n", i))
+                    .toList());
+        }
+        rig.run("XADD", "long:{a}", "1-1", "n", "0.50", "rare", "x");
+
+        assertThat(rig.reader("long").load().schema().simpleString())
+                .isEqualTo("struct<_key:string,_id:string,_time:timestamp,n:decimal(12,2),rare:string>");
+    }
+
+    @Test
+    @Tag("essential")
+    void aCopyFromAPartialSampleIsRefusedWithTheField(@TempDir Path folder) {
+        rig.create("sampled");
+        rig.run("HSET", "sampled:{b}", "plan", "free", "n", "1");
+        rig.run("HSET", "sampled:{a}", "plan", "free", "n", "2", "rare", "x");
+        Dataset<Row> rows =
+                rig.reader("sampled").option("sample-rows", 1).load().drop("plan");
+
+        String refusal =
+                "field 'rare': no row of the sample has it (the schema was inferred: give one, or raise sample-rows)";
+        assertThatThrownBy(rig.writer(rows).option("table", "sampled-copy").option("key-column", "_key")::save)
+                .hasStackTraceContaining(refusal);
+        assertThatThrownBy(() -> rows.write().json(folder.resolve("out").toString()))
+                .hasStackTraceContaining(refusal);
+        assertThat(lines(rows.select("n"))).containsExactly("1", "2");
+        rig.writer(rows.selectExpr("sum(n) id")).option("table", "sampled-sum").save();
+        assertThat(rig.keys("sampled-*")).containsExactly("sampled-sum:3");
+    }
+
+    @Test
+    void anOverwriteDoesNotDeleteAFieldThatIsNewerThanItsSchema() {
+        rig.create("newer");
+        rig.run("HSET", "newer:1", "plan", "free", "n", "1");
+        Dataset<Row> rows =
+                rig.reader("newer").option("key-column", "id").load().drop("plan");
+        rig.run("HSET", "newer:1", "rare", "x");
+
+        assertThatThrownBy(rig.writer(rows).option("table", "newer")::save)
+                .hasStackTraceContaining("field 'rare'")
+                .hasStackTraceContaining("load the table again");
+        assertThat(rig.hash("newer:1")).containsKeys("plan", "rare");
+    }
+
+    @Test
+    void numbersInSeveralFormsAreNumbersUnlessTheyAreKeysOrNamedAsText() {
+        rig.create("forms");
+        rig.run("HSET", "forms:1.10", "total", "9.5", "version", "1.9", "price", "0.00000004", "n", "3");
+        rig.run("HSET", "forms:1.1", "total", "100.00", "version", "1.10", "price", "0.00000040", "n", "1");
+
+        Dataset<Row> rows = rig.reader("forms")
+                .option("key-column", "id")
+                .option("text-columns", "VERSION")
+                .load();
+
+        assertThat(lines(rows.select("id", "version"))).containsExactly("1.1,1.10", "1.10,1.9");
+        assertThat(lines(rows.selectExpr("max(total)", "string(sum(price * n))", "string(max(price * 1))")))
+                .containsExactly("100.00,0.00000052,0.00000040");
+    }
+
+    @Test
+    void noRowsCountAsZero() {
+        rig.create("void");
+
+        assertThat(rig.reader("void").load().count()).isZero();
+        assertThat(rig.reader()
+                        .option("keys", "void:a*")
+                        .option("event-time", "at")
+                        .load()
+                        .columns())
+                .containsExactly("_key", "at");
+    }
+}

@@ -1,0 +1,84 @@
+package io.quorate.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// TTLs that a write sets, keeps and removes.
+@ExtendWith(Rig.Shared.class)
+class TtlTest {
+    private final Rig rig;
+
+    TtlTest(Rig rig) {
+        this.rig = rig;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hash", "json", "stream"})
+    void theOptionGivesEachKeyATtlAndAnOverwriteWithoutItRemovesIt(String kind) {
+        String table = "brief-" + kind;
+        rig.create(table);
+        String sql =
+                "select id % 2 id, timestamp_millis(id + 1) _time from range(" + (kind.equals("stream") ? 4 : 2) + ")";
+
+        rig.writer(sql, table).option("row", kind).option("ttl", "2h").save();
+        assertThat(ttl(table + ":1")).isBetween(3_600L, 7_200L);
+        rig.writer(sql, table)
+                .option("row", kind)
+                .option("ttl", "7d")
+                .mode("append")
+                .save();
+        assertThat(ttl(table + ":1")).isBetween(6 * 86_400L, 7 * 86_400L);
+        rig.writer(sql, table).option("row", kind).save();
+        assertThat(ttl(table + ":1")).isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partition=one", "replication=quorum conflict=crdt"})
+    void aColumnCarriesTheDeadlinesThroughAnOverwrite(String options) {
+        String table = "kept-" + options.length();
+        rig.client.tables().create(table, options.split(" ", -1)).orThrow();
+        rig.run("HSET", table + ":1", "n", "1");
+        rig.run("HSET", table + ":2", "n", "2");
+        rig.run("PEXPIREAT", table + ":1", 4_000_000_000_123L);
+        Dataset<Row> rows = rig.reader(table)
+                .option("key-column", "id")
+                .option("ttl-column", "until")
+                .load();
+
+        rig.writer(rows.selectExpr("id", "n + 1 n", "until"))
+                .option("table", table)
+                .option("ttl-column", "until")
+                .save();
+
+        assertThat(rig.hash(table + ":1")).isEqualTo(Map.of("id", "1", "n", "2"));
+        assertThat(rig.client.read("PEXPIRETIME", table + ":1").number()).isEqualTo(4_000_000_000_123L);
+        assertThat(ttl(table + ":2")).isEqualTo(-1);
+    }
+
+    @Test
+    void anAppendKeepsTheTtlOfAHashUnlessAColumnHasAnother() {
+        rig.create("seconds");
+        String sql = "select id, nullif(id * 7200, 0) left from range(2)";
+        rig.writer(sql, "seconds").option("ttl", "86400").save();
+
+        rig.writer(sql, "seconds").mode("append").save();
+        assertThat(ttl("seconds:0")).isBetween(80_000L, 86_400L);
+        rig.writer(sql, "seconds").mode("append").option("ttl-column", "left").save();
+        assertThat(ttl("seconds:0")).isEqualTo(-1);
+        assertThat(ttl("seconds:1")).isBetween(3_600L, 7_200L);
+        assertThatThrownBy(rig.writer("select 1 id, 0 left", "seconds").option("ttl-column", "left")::save)
+                .hasStackTraceContaining("key 'seconds:1': ttl-column 'left' is 0");
+    }
+
+    private long ttl(String key) {
+        return rig.client.read("TTL", key).number();
+    }
+}
