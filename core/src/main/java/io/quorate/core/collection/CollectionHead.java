@@ -86,6 +86,11 @@ final class CollectionHead {
         traits |= more;
     }
 
+    /// True if the collection has had at least one of some [Traits].
+    boolean has(int any) {
+        return (traits & any) != 0;
+    }
+
     // ---- Elements in the head row or in rows of their own ----
 
     /// True if the elements lie in the head row.
@@ -94,8 +99,12 @@ final class CollectionHead {
     }
 
     /// True if the elements are few enough for the head row.
+    ///
+    /// A hash or set of short elements stays there whatever their bytes, 16 KiB at most. Only the head row keeps the order
+    /// of arrival, which Redis shows for these.
     boolean isSmall() {
-        return count <= COMPACT_COUNT_MAX && bytes <= COMPACT_BYTES_MAX;
+        boolean keepsOrder = (type == Head.HASH || type == Head.SET) && !has(Traits.LONG | Traits.MANY);
+        return count <= COMPACT_COUNT_MAX && (bytes <= COMPACT_BYTES_MAX || keepsOrder);
     }
 
     /// The rows of the elements, if they are not in the head row.

@@ -11,12 +11,15 @@ import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a set, or the fields of a hash with their values. Names are unique and have no meaningful order.
+/// The members of a set, or the fields of a hash with their values. Names are unique.
+///
+/// Members in the head row are listed in the order of their arrival, and a small set of integers by value, as in Redis.
 ///
 /// ```
 /// rest of the head: | traits u8 | count varint | bytes varint |
@@ -47,6 +50,8 @@ public final class Members {
     private static final int DRAWN_SHARE = 8;
 
     private static final byte[] NO_BYTES = new byte[0];
+
+    private static final Comparator<Member> BY_VALUE = Comparator.comparing(Member::name, IntegerOrder::compare);
 
     /// Most fields past their deadlines that a request deletes before it reads a large hash. The sweep deletes the
     /// others, which stay hidden until then.
@@ -222,7 +227,13 @@ public final class Members {
 
     /// Sets a [Traits] bit that only the caller can determine.
     public void mark(int trait) {
+        if (trait == Traits.TEXT && few != null && isByValue()) few.sort(BY_VALUE); // the order so far stays
         head.mark(trait);
+    }
+
+    /// True for a set that Redis keeps as an `intset`.
+    private boolean isByValue() {
+        return isSet && !head.has(Traits.TEXT | Traits.VERY_MANY);
     }
 
     /// Gives each member a row of its own.
@@ -274,6 +285,7 @@ public final class Members {
     /// @throws TooLargeException if they are more than a transaction may read
     public List<Member> all() {
         List<Member> all = stored();
+        if (isByValue()) return all.stream().sorted(BY_VALUE).toList();
         if (times == null || !hidesSome) return all;
         Set<byte[]> hidden = new TreeSet<>(Arrays::compareUnsigned);
         hidden.addAll(times.before(transaction.nowMillis(), all.size()));
@@ -297,7 +309,7 @@ public final class Members {
     /// @param countMax number wanted, at least 1; more are returned if they share a place, or if the collection is
     ///     small
     public Portion from(long place, int countMax) {
-        if (few != null) return new Portion(all(), 0);
+        if (few != null || isByValue()) return new Portion(all(), 0);
         // A field at the last place has moved if the hash got its first deadline since the portion before.
         long from = times != null && place == Places.LAST ? place - 1 : place;
         Places.Portion portion = Places.from(rows(), NO_BYTES, end(), from, head.portion(countMax));

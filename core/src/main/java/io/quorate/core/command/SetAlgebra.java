@@ -10,12 +10,14 @@ import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Filling;
+import io.quorate.core.collection.IntegerOrder;
 import io.quorate.core.collection.Walk;
 import io.quorate.core.command.MemberSelection.Operation;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Unions, intersections and differences of sets.
 final class SetAlgebra {
@@ -73,9 +75,15 @@ final class SetAlgebra {
                 .complexity(complexity)
                 .summary(summary)
                 .syntax("key [key ...]")
-                .does(run -> new Reply.Members(selected(run, operation, keys(run, 1, run.count())).stream()
+                .does(run -> new Reply.Members(inOrder(operation, selected(run, operation, keys(run, 1, run.count())))
                         .map(Reply::bulk)
                         .toList()));
+    }
+
+    /// A union of a few integers is sorted, as in Redis. Other results have the order of the set that is walked through.
+    private static Stream<byte[]> inOrder(Operation operation, List<byte[]> members) {
+        boolean isByValue = operation == Operation.UNION && members.size() <= IntegerOrder.COUNT_MAX && members.stream().allMatch(Sets::isInteger);
+        return isByValue ? members.stream().sorted(IntegerOrder::compare) : members.stream();
     }
 
     private static Command storing(

@@ -155,14 +155,25 @@ final class Sets {
     }
 
     private static void markText(Members members, byte[] member) {
-        if (!Numbers.isInteger(member, 0, member.length)) members.mark(Traits.TEXT);
+        if (!isInteger(member)) members.mark(Traits.TEXT);
+    }
+
+    static boolean isInteger(byte[] member) {
+        return Numbers.isInteger(member, 0, member.length);
+    }
+
+    private static long putAll(Members members, List<byte[]> names) {
+        return members.putAll(names, Collections.nCopies(names.size(), NO_BYTES));
     }
 
     private static Reply add(Execution execution) {
         Members members = toWrite(execution, execution.key(1));
         List<byte[]> names = Arrays.asList(execution.arguments()).subList(2, execution.count());
-        for (byte[] name : names) markText(members, name);
-        long count = members.putAll(names, Collections.nCopies(names.size(), NO_BYTES));
+        // Integers that come before the set's first text are put in order, as in Redis.
+        int integers = (int) names.stream().takeWhile(Sets::isInteger).count();
+        long count = putAll(members, names.subList(0, integers));
+        if (integers < names.size()) members.mark(Traits.TEXT);
+        count += putAll(members, names.subList(integers, names.size()));
         members.save();
         return Reply.integer(count);
     }
