@@ -93,6 +93,7 @@ final class DiskReads implements AutoCloseable {
             byte[] value = valueLength <= room.length ? Arrays.copyOf(room, valueLength) : iterator.value();
             bytes += run.prefix().length + scan.keep(run.rowOf(key), value, rows);
             iterator.next();
+            if (rows.size() == scan.filter().keptCountMax()) break;
         }
         return pageUpTo(iterator, run, rows);
     }

@@ -20,9 +20,11 @@ import java.util.TreeSet;
 /// So the result equals that of a listing in one piece at the end. Invariant: [#found] holds the matching keys before
 /// [#next] that exist, and some whose deadline has passed since they were found; the next piece removes these.
 final class KeyListing implements Continuation {
-    /// Most rows that a listing inside `MULTI` reads: it must be done in one piece, about ten milliseconds of the
-    /// shard's time.
+    /// Keys that a listing inside `MULTI` or a script may return on any node, however little memory the node has.
     static final int ROWS_IN_TRANSACTION_MAX = 100_000;
+
+    /// Memory that such a listing takes for a key of some dozen bytes, in its page and in the reply.
+    private static final int LISTED_BYTES = 256;
 
     /// Memory that a key takes besides its bytes: a tree entry, a key object, an array header, rounding.
     private static final int KEY_BYTES = 112;
@@ -63,20 +65,32 @@ final class KeyListing implements Continuation {
         this.limits = limits;
     }
 
-    /// Lists all keys at once, inside `MULTI`.
-    Reply runWhole(Execution execution) {
-        Page page = page(execution.transaction(), ROWS_IN_TRANSACTION_MAX);
-        if (page.next().isPresent()) {
-            throw new Refusal("ERR KEYS inside MULTI reads at most " + ROWS_IN_TRANSACTION_MAX
-                    + " keys: use it outside MULTI, or use SCAN");
+    /// The keys that a listing in one piece wants. A reader's thread passes over any number of others.
+    private record Matching(HeadFilter heads, int keptCountMax) implements Scan.Filter {
+        @Override
+        public Scan.Keep keep(byte[] key, byte[] value) {
+            return heads.keep(key, value);
         }
-        return LivingKeys.reply(LivingKeys.of(execution.transaction(), page.rows()));
+    }
+
+    /// Lists all keys at once, inside `MULTI` or a script.
+    Reply runWhole(Execution execution) {
+        Transaction transaction = execution.transaction();
+        long bytesMax = Math.min(limits.listingBytesMax(), transaction.readBytesMax());
+        int countMax = Math.clamp(bytesMax / LISTED_BYTES, ROWS_IN_TRANSACTION_MAX, Integer.MAX_VALUE - 1);
+        var matching = new Matching(filter, countMax + 1);
+        Page page = transaction.scan(new Scan(firstKey, behindAllKeys, Scan.UNBOUNDED, matching));
+        if (page.next().isPresent() || page.rows().size() > countMax) {
+            throw new Refusal("ERR KEYS inside MULTI or a script returns at most " + countMax
+                    + " keys: use a narrower pattern, or SCAN");
+        }
+        return LivingKeys.reply(LivingKeys.of(transaction, page.rows()));
     }
 
     @Override
     public Reply run(Execution execution) {
         Transaction transaction = execution.transaction();
-        Page page = page(transaction, limits.rowsPerTurnMax());
+        Page page = transaction.scan(new Scan(next, behindAllKeys, limits.rowsPerTurnMax(), filter));
         List<Page.Row> living = LivingKeys.of(transaction, page.rows());
         List<RowKey> past = past(transaction);
         LivingKeys.delete(transaction, past);
@@ -91,10 +105,6 @@ final class KeyListing implements Continuation {
         });
         boolean isAtEnd = page.next().isEmpty() && past.size() < limits.rowsPerTurnMax();
         return isAtEnd ? Reply.array(new Listed()) : new Reply.Continued(this);
-    }
-
-    private Page page(Transaction transaction, int rowCountMax) {
-        return transaction.scan(new Scan(next, behindAllKeys, rowCountMax, filter));
     }
 
     /// Found keys whose deadline has passed, at most one turn's rows of them.

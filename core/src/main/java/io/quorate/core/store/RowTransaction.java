@@ -253,7 +253,8 @@ abstract sealed class RowTransaction permits Transaction {
         if (readBytes > readBytesMax()) throw TooLargeException.read(readBytesMax());
     }
 
-    final long readBytesMax() {
+    /// Most bytes that the transaction may read.
+    public final long readBytesMax() {
         return rows.memory().readBytesMax();
     }
 

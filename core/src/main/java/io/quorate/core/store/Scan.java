@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param from first possible key
 /// @param to end of the range, exclusive
-/// @param rowCountMax most rows that are read, at least 1; [#UNBOUNDED] only if the filter keeps few of them
+/// @param rowCountMax most rows that are read, at least 1; [#UNBOUNDED] only if the filter keeps few of them, or
+///     has a [bound][Filter#keptCountMax]
 /// @param filter selects the part of each row to keep; has value equality
 public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     /// No limit to the number of rows that are read.
@@ -23,6 +24,11 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
         /// @param key the row key's bytes
         /// @param value the row's value
         Keep keep(byte[] key, byte[] value);
+
+        /// Number of kept rows after which a page from the store may end.
+        default int keptCountMax() {
+            return UNBOUNDED;
+        }
 
         /// The kept part of a value in the form in which the page has it.
         ///

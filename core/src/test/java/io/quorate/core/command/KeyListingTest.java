@@ -90,9 +90,10 @@ class KeyListingTest {
         });
         assertThat(texts(run(runner, "KEYS", "*"))).hasSize(100);
         for (int i = 100; i <= KeyListing.ROWS_IN_TRANSACTION_MAX; i++) run(runner, "SET", "k" + i, "v");
-        assertThat(Transcript.print(run(runner, "KEYS", "k1")))
-                .isEqualTo(
-                        "(error) ERR KEYS inside MULTI reads at most 100000 keys: use it outside MULTI, or use SCAN");
+        assertThat(texts(run(runner, "KEYS", "k1?"))).hasSize(10);
+        assertThat(Transcript.print(run(runner, "KEYS", "k*")))
+                .isEqualTo("(error) ERR KEYS inside MULTI or a script returns at most 100000 keys: use a narrower"
+                        + " pattern, or SCAN");
     }
 
     /// All keys have expired when the search begins, and new ones are written in the part already covered.
