@@ -50,6 +50,7 @@ import io.quorate.server.net.WallClock;
 import io.quorate.server.script.LateInterpreter;
 import io.quorate.server.script.LibraryFile;
 import io.quorate.server.script.LongScripts;
+import io.quorate.server.script.ScriptBounds;
 import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.LatencyMonitor;
 import io.quorate.server.stats.Rates;
@@ -98,15 +99,14 @@ final class ShardHost implements Figures {
     private final LatencyMonitor latency = new LatencyMonitor();
     private final SlowTurns slowTurns;
     private final Rates rates = new Rates();
-    private final long takenBytesMax = MemoryPlan.ofThisProcess().readBytesMax();
-    private final LateInterpreter interpreter = new LateInterpreter(takenBytesMax);
-    private final LongScripts longScripts = new LongScripts(this::inTurn, takenBytesMax);
+    private final LateInterpreter interpreter;
+    private final LongScripts longScripts;
     private final NativeBlocks cacheBlocks;
     private final Surroundings surroundings = new ScriptSurroundings();
     private final ScriptCache scriptCache = new ScriptCache();
     private final ScriptSpread scriptSpread =
             new ScriptSpread(scriptCache, this::forgetScripts, this::libraries, surroundings::longScript);
-    private final ScriptCommands scripts = new ScriptCommands(surroundings, interpreter, scriptCache, scriptSpread);
+    private final ScriptCommands scripts;
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
     private boolean isDiskFull;
@@ -137,6 +137,12 @@ final class ShardHost implements Figures {
             Runnable stop) {
         this.loop = loop;
         this.storage = storage;
+        var scriptBounds = new ScriptBounds(
+                configuration.get(Keys.SCRIPTS_MEMORY_BYTES),
+                MemoryPlan.ofThisProcess().readBytesMax());
+        interpreter = new LateInterpreter(storage.folder(), scriptBounds);
+        longScripts = new LongScripts(this::inTurn, scriptBounds);
+        scripts = new ScriptCommands(surroundings, interpreter, scriptCache, scriptSpread);
         LibraryFile libraryFile = new LibraryFile(storage.folder());
         libraries = new Libraries(interpreter, libraryFile::write);
         libraryFile.readInto(libraries);

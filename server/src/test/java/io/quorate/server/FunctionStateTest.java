@@ -82,6 +82,15 @@ class FunctionStateTest {
         assertThat(client.ask(count(""), 1)).isEqualTo(":4");
     }
 
+    /// A listing of keys is always fetched, so its first run is dropped like one with a cold read.
+    @Test
+    void aCallThatWaitsForRowsCountsOnce() throws IOException {
+        String list = "redis.call('keys', 'a*') ";
+        assertThat(client.ask(count(list), 1)).isEqualTo(":1");
+        assertThat(client.ask(count(list + SLOW + " redis.call('keys', 'b*')"), 1)).isEqualTo(":2");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":3");
+    }
+
     @Test
     void aCallThatFailsCountsAsInRedis() throws IOException {
         assertThat(client.ask(count("error('x')"), 1)).startsWith("-ERR");

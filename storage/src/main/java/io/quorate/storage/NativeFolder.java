@@ -11,7 +11,7 @@ import java.util.List;
 /// only other place that a node can write to.
 public final class NativeFolder {
     /// Prefix of the names of unpacked files. A crash may leave such a file in a data folder.
-    static final String PREFIX = "native-";
+    public static final String PREFIX = "native-";
 
     private NativeFolder() {}
 

@@ -242,6 +242,11 @@ public final class Keys {
                 Memory for each of RocksDB's two write buffers, outside the heap. Larger buffers make fewer \
                 files.\
                 """);
+    public static final Key<Long> SCRIPTS_MEMORY_BYTES =
+            fixed("scripts.memory-bytes", new Bytes(8 * MIB, 64 * GIB), 256 * MIB, """
+                Memory for the values of one Lua interpreter, outside the heap. A script that needs more is ended. \
+                Short scripts, the long script and libraries with variables have an interpreter each.\
+                """);
     public static final Key<Long> STORE_READERS = fixed("store.readers", new Count(1, 64), 2L, """
         Threads that read rows from the disk.\
         """);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Divides a node's memory between caches, clients and writes on their way to the disk, for the keys that are not
+/// Divides a node's memory between caches, clients, scripts and writes on their way to the disk, for the keys that are not
 /// set.
 ///
 /// The row cache has no fixed share. It takes what the rest of the node does not use: see [#spare].
@@ -36,6 +36,9 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     private static final long CLUSTER_READ_BYTES_MAX = 128 * MIB;
     /// Maximum size of the rows that one command may write, with enough memory: twice the largest value.
     private static final long WRITE_BYTES_MAX = 128 * MIB;
+
+    /// Most memory of one Lua interpreter, with enough memory.
+    private static final long SCRIPT_BYTES_MAX = 256 * MIB;
 
     /// The plan of this process. Without a start script the heap is assumed to be two fifths of the memory.
     ///
@@ -88,7 +91,9 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                 "block-cache",
                 fitted.get(Keys.STORE_BLOCK_CACHE_BYTES),
                 "write-buffers",
-                2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES));
+                2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES),
+                "scripts",
+                fitted.get(Keys.SCRIPTS_MEMORY_BYTES));
     }
 
     private void warn(Configuration fitted) {
@@ -110,6 +115,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         long all = heapBytes
                 + FIXED_BYTES / 2
                 + (isCacheSet(fitted) ? fitted.get(Keys.ROWS_CACHE_BYTES) : 0)
+                + Math.max(0, fitted.get(Keys.SCRIPTS_MEMORY_BYTES) - scriptBytes())
                 + fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)
                 + 2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES);
         if (all > memoryBytes) {
@@ -120,20 +126,21 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                     "wanted",
                     all,
                     "why",
-                    "the heap, rows.cache-bytes if it is set, store.block-cache-bytes and two of"
-                            + " store.write-buffer-bytes",
+                    "the heap, rows.cache-bytes and scripts.memory-bytes if they are set, store.block-cache-bytes"
+                            + " and two of store.write-buffer-bytes",
                     "effect",
                     "the operating system may kill the node under load: lower them");
         }
     }
 
-    /// The memory for the row cache. Three of the largest values fit beside it, because the cache shrinks only after
-    /// the heap has grown.
+    /// The memory for the row cache. Three of the largest values fit beside it, or the largest script, because the cache
+    /// shrinks only after the rest of the node has grown.
     public SpareMemory spare(Configuration fitted) {
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
         // Twice a size that is set: more than the rows and their index ever take.
         long certain = isCacheSet(fitted) ? 2 * fitted.get(Keys.ROWS_CACHE_BYTES) : oldBytes() / 6;
-        return new SpareMemory(Path.of("/proc"), memoryBytes - Math.max(3 * largest, MARGIN_BYTES_MIN), certain);
+        long burst = Math.max(3 * largest, fitted.get(Keys.SCRIPTS_MEMORY_BYTES));
+        return new SpareMemory(Path.of("/proc"), memoryBytes - Math.max(burst, MARGIN_BYTES_MIN), certain);
     }
 
     /// True if the size of the row cache is not the plan's. Such a cache does not shrink.
@@ -144,6 +151,10 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
 
     private long cacheBytesMax() {
         return memoryBytes / 4 * 3;
+    }
+
+    private long scriptBytes() {
+        return Math.min(memoryBytes / 6 / MIB * MIB, SCRIPT_BYTES_MAX);
     }
 
     /// The part of the heap that certainly is old generation.
@@ -183,6 +194,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         long blocks = Math.max(memoryBytes / 64, (memoryBytes - 1024 * MIB) / 6);
         values.put(Keys.STORE_BLOCK_CACHE_BYTES, Math.min(blocks, (memoryBytes - heapBytes - FIXED_BYTES) / 3));
         values.put(Keys.STORE_WRITE_BUFFER_BYTES, Math.min(memoryBytes / 48, 64 * MIB));
+        values.put(Keys.SCRIPTS_MEMORY_BYTES, scriptBytes());
         return values;
     }
 }

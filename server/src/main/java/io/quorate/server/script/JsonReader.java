@@ -228,7 +228,7 @@ final class JsonReader {
         }
         if (matches(place, "nan", true)) {
             next = place + 3;
-            number = Double.NaN;
+            number = isNegative ? Math.copySign(Double.NaN, -1) : Double.NaN;
             return Token.NUMBER;
         }
         if (at(place) == '0' && (at(place + 1) | 0x20) == 'x' && Character.digit(at(place + 2), 16) >= 0) {

@@ -8,6 +8,7 @@ import io.quorate.core.script.Interpreter;
 import io.quorate.core.script.Library;
 import io.quorate.core.script.Script;
 import io.quorate.server.log.NodeLog;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// The Lua interpreter, made on a thread of its own: loading and linking the library takes some hundred milliseconds.
 /// A script that comes earlier waits.
 public final class LateInterpreter implements Interpreter {
-    /// Most memory of all values of Lua. A script that needs more is ended.
-    static final long MEMORY_BYTES_MAX = 256L << 20;
-
     /// Longest run on the shard's thread, which does nothing else meanwhile. A script that needs more runs again beside
     /// that thread: see [LongScripts].
     private static final long TURN_NANOS = 10_000_000;
@@ -30,10 +28,13 @@ public final class LateInterpreter implements Interpreter {
     private final FutureTask<LuaInterpreter> made;
     private final StatefulLibraries stateful;
 
-    /// @param takenBytesMax most bytes that a script may hand to a command, or return
-    public LateInterpreter(long takenBytesMax) {
-        made = new FutureTask<>(() -> new LuaInterpreter(MEMORY_BYTES_MAX, takenBytesMax));
-        stateful = new StatefulLibraries(() -> new LuaInterpreter(MEMORY_BYTES_MAX, takenBytesMax, true));
+    /// @param data the node's data folder: see [LuaBinary#load]
+    public LateInterpreter(Path data, ScriptBounds bounds) {
+        made = new FutureTask<>(() -> {
+            LuaBinary.load(data);
+            return bounds.newInterpreter(false);
+        });
+        stateful = new StatefulLibraries(() -> bounds.newInterpreter(true));
     }
 
     /// Begins to make the interpreter.

@@ -29,15 +29,14 @@ public final class LongScripts implements Aside {
     private static final long STACK_BYTES = 64L << 20;
 
     private final Consumer<Runnable> shard;
-    private final long takenBytesMax;
+    private final ScriptBounds bounds;
     /// The work that was started last. Used on the shard's thread, and after its end.
     private @Nullable Work last;
 
     /// @param shard runs a task on the shard's thread, and never from inside the call; any thread may call it
-    /// @param takenBytesMax as for [LateInterpreter]
-    public LongScripts(Consumer<Runnable> shard, long takenBytesMax) {
+    public LongScripts(Consumer<Runnable> shard, ScriptBounds bounds) {
         this.shard = shard;
-        this.takenBytesMax = takenBytesMax;
+        this.bounds = bounds;
     }
 
     @Override
@@ -222,7 +221,7 @@ public final class LongScripts implements Aside {
         private LuaInterpreter interpreter() {
             LuaInterpreter own = interpreter;
             if (own == null) {
-                own = new LuaInterpreter(LateInterpreter.MEMORY_BYTES_MAX, takenBytesMax);
+                own = bounds.newInterpreter(false);
                 own.limit(limit());
                 interpreter = own;
             }

@@ -375,6 +375,7 @@ final class LuaInterpreter implements Interpreter {
             return result == 0 ? values.pop(main, running.protocol) : values.errorOf(main, name);
         } finally {
             end();
+            if (running.end != null) memory.drop();
         }
     }
 

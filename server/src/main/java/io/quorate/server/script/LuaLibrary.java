@@ -1,8 +1,5 @@
 package io.quorate.server.script;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -11,10 +8,7 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Locale;
 
 /// The native library of Lua: finds its functions, and makes functions of C that call Java.
 @SuppressWarnings("restricted") // the library is our own choice, and the start script allows it
@@ -26,28 +20,10 @@ final class LuaLibrary {
     static final Linker.Option SHORT = Linker.Option.critical(false);
 
     private static final Linker LINKER = Linker.nativeLinker();
-    private static final SymbolLookup LIBRARY = load();
+    /// A node has loaded the library before, because only the node knows its data folder.
+    private static final SymbolLookup LIBRARY = LuaBinary.load(Path.of(System.getProperty("java.io.tmpdir")));
 
     private LuaLibrary() {}
-
-    /// Takes the library for this machine out of its jar.
-    private static SymbolLookup load() {
-        boolean isArm = System.getProperty("os.arch").equals("aarch64");
-        boolean isMac = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("mac");
-        String name = (isArm ? "liblua51arm64" : "liblua5164") + (isMac ? ".dylib" : ".so");
-        try (InputStream library = LuaLibrary.class.getResourceAsStream("/" + name)) {
-            if (library == null) throw new IllegalStateException("no jar has " + name);
-            Path file = Files.createTempFile("quorate-", "-" + name);
-            try {
-                Files.copy(library, file, StandardCopyOption.REPLACE_EXISTING);
-                return SymbolLookup.libraryLookup(file, Arena.global());
-            } finally {
-                Files.delete(file); // the process keeps what it has mapped
-            }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-    }
 
     /// Address of a function of C.
     static long address(String name) {

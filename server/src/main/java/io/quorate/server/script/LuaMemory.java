@@ -29,7 +29,7 @@ final class LuaMemory {
     static final int TABLE_BYTES = 64;
 
     /// Bytes that are allocated between two looks at the time: some milliseconds.
-    private static final long LOOK_BYTES = 16L << 20;
+    private static final long LOOK_BYTES = 4L << 20;
 
     /// Larger blocks take microseconds to move, and must not hold up Java's own garbage collector.
     private static final long SHORT_BYTES_MAX = 1L << 20;
@@ -127,6 +127,14 @@ final class LuaMemory {
         restBytes = Math.min(restBytes, usedBytes);
         lowestBytes = restBytes; // the values of the last run are garbage now
         if (!hasGarbage()) return;
+        collect(main);
+        restBytes = usedBytes;
+    }
+
+    /// Ends a run that was ended from outside. Its values are freed if they are many: the run may begin again in another
+    /// interpreter, and take as much there.
+    void drop() {
+        if (count() - restBytes <= bytesMax / 8) return;
         collect(main);
         restBytes = usedBytes;
     }

@@ -122,8 +122,11 @@ final class RedisFunctions {
         return null;
     }
 
+    /// A number as an argument. A whole number is written as an integer, which has no sign at 0.
     private static byte[] bytes(double number) {
-        return RealText.of(number).getBytes(StandardCharsets.US_ASCII);
+        boolean isNegativeNan = Double.isNaN(number) && Double.doubleToRawLongBits(number) < 0;
+        String text = isNegativeNan ? "-nan" : RealText.of(number == 0 ? 0 : number);
+        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     private int isAllowed(long thread) {

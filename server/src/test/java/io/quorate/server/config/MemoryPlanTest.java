@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryPlanTest {
@@ -29,6 +30,15 @@ class MemoryPlanTest {
                 .isLessThan(plan.memoryBytes() - plan.heapBytes());
         assertThat(plan.clusterReadBytesMax()).isBetween(largest, 128 * MIB).isLessThan(plan.heapBytes() / 9);
         assertThat(plan.writeBytesMax()).isGreaterThanOrEqualTo(largest);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"320, 53", "512, 85", "1024, 170", "2048, 256", "262144, 256"})
+    void theRowCacheLeavesRoomForAScript(long memoryMib, long scriptMib) {
+        MemoryPlan plan = of(memoryMib);
+        Configuration fitted = plan.fit(Configuration.defaults());
+        assertThat(fitted.get(Keys.SCRIPTS_MEMORY_BYTES)).isEqualTo(scriptMib * MIB);
+        assertThat(plan.spare(fitted).residentBytesMax()).isLessThanOrEqualTo((memoryMib - scriptMib) * MIB);
     }
 
     @Test
