@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +47,7 @@ class FunctionStateTest {
     void start(@TempDir Path folder) throws Exception {
         node = RunningNode.start(folder, "busy-reply-threshold=1ms");
         client = new LineClient(node.port());
-        load(LIBRARY);
+        load(client, LIBRARY);
     }
 
     @AfterEach
@@ -53,7 +56,7 @@ class FunctionStateTest {
         node.close();
     }
 
-    private void load(String library) throws IOException {
+    private static void load(LineClient client, String library) throws IOException {
         assertThat(client.ask("FUNCTION LOAD REPLACE \"" + library.replace("\n", "\\n") + "\"", 2))
                 .startsWith("$");
     }
@@ -87,8 +90,32 @@ class FunctionStateTest {
     void aCallThatWaitsForRowsCountsOnce() throws IOException {
         String list = "redis.call('keys', 'a*') ";
         assertThat(client.ask(count(list), 1)).isEqualTo(":1");
-        assertThat(client.ask(count(list + SLOW + " redis.call('keys', 'b*')"), 1)).isEqualTo(":2");
+        assertThat(client.ask(count(list + SLOW + " redis.call('keys', 'b*')"), 1))
+                .isEqualTo(":2");
         assertThat(client.ask(count(""), 1)).isEqualTo(":3");
+    }
+
+    /// Calls wait for room in memory, and for the long calls of other partitions.
+    @Test
+    void callsOfManyClientsAndPartitionsCountOnceEach(@TempDir Path folder) throws Exception {
+        List<String> settings = List.of("rows.backlog-bytes=1mb", "busy-reply-threshold=10m");
+        List<String> replies = new ArrayList<>();
+        try (var cluster = QuorateCluster.start(1, folder, _ -> settings);
+                var one = new LineClient(cluster.port(0));
+                var other = new LineClient(cluster.port(0))) {
+            load(one, LIBRARY);
+            for (int i = 0; i < 20; i++) {
+                for (LineClient each : List.of(one, other)) {
+                    String key = (each.equals(one) ? "a" : "b") + i;
+                    String write = "redis.call('set', '" + key + "', ('x'):rep(400000)) ";
+                    each.send("FCALL count 1 " + key + " \"" + write + (i % 5 == 0 ? SLOW : "") + "\"");
+                }
+            }
+            for (int i = 0; i < 20; i++) replies.addAll(List.of(one.read(1), other.read(1)));
+        }
+        assertThat(replies)
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.rangeClosed(1, 40).mapToObj(n -> ":" + n).toList());
     }
 
     @Test
@@ -124,10 +151,12 @@ class FunctionStateTest {
     @Test
     void onlyALibraryThatIsReplacedBeginsAnew() throws IOException {
         assertThat(client.ask(count(""), 1)).isEqualTo(":1");
-        load("#!lua name=other\nlocal n = 10 redis.register_function('other', function() n = n + 1 return n end)");
+        load(
+                client,
+                "#!lua name=other\nlocal n = 10 redis.register_function('other', function() n = n + 1 return n end)");
         assertThat(client.ask("FCALL other 0", 1)).isEqualTo(":11");
         assertThat(client.ask(count(""), 1)).isEqualTo(":2");
-        load(LIBRARY);
+        load(client, LIBRARY);
         assertThat(client.ask(count(""), 1)).isEqualTo(":1");
         assertThat(client.ask("FCALL other 0", 1)).isEqualTo(":12");
     }

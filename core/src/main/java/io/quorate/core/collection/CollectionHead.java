@@ -100,8 +100,8 @@ final class CollectionHead {
 
     /// True if the elements are few enough for the head row.
     ///
-    /// A hash or set of short elements stays there whatever their bytes, 16 KiB at most. Only the head row keeps the order
-    /// of arrival, which Redis shows for these.
+    /// A hash or set of short elements stays there whatever their bytes, 16 KiB at most. Only the head row
+    /// keeps the order of arrival, which Redis shows for these.
     boolean isSmall() {
         boolean keepsOrder = (type == Head.HASH || type == Head.SET) && !has(Traits.LONG | Traits.MANY);
         return count <= COMPACT_COUNT_MAX && (bytes <= COMPACT_BYTES_MAX || keepsOrder);

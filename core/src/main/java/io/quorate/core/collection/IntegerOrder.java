@@ -13,7 +13,8 @@ public final class IntegerOrder {
     public static int compare(byte[] one, byte[] other) {
         boolean isNegative = isNegative(one);
         if (isNegative != isNegative(other)) return isNegative ? -1 : 1;
-        int bySize = one.length != other.length ? Integer.compare(one.length, other.length) : Arrays.compare(one, other);
+        int bySize =
+                one.length != other.length ? Integer.compare(one.length, other.length) : Arrays.compare(one, other);
         return isNegative ? -bySize : bySize;
     }
 

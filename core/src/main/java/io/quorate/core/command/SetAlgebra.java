@@ -80,9 +80,12 @@ final class SetAlgebra {
                         .toList()));
     }
 
-    /// A union of a few integers is sorted, as in Redis. Other results have the order of the set that is walked through.
+    /// A union of a few integers is sorted, as in Redis. Other results have the order of the set that is walked
+    /// through.
     private static Stream<byte[]> inOrder(Operation operation, List<byte[]> members) {
-        boolean isByValue = operation == Operation.UNION && members.size() <= IntegerOrder.COUNT_MAX && members.stream().allMatch(Sets::isInteger);
+        boolean isByValue = operation == Operation.UNION
+                && members.size() <= IntegerOrder.COUNT_MAX
+                && members.stream().allMatch(Sets::isInteger);
         return isByValue ? members.stream().sorted(IntegerOrder::compare) : members.stream();
     }
 

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Divides a node's memory between caches, clients, scripts and writes on their way to the disk, for the keys that are not
-/// set.
+/// Divides a node's memory between caches, clients, scripts and writes on their way to the disk, for the keys that are
+/// not set.
 ///
 /// The row cache has no fixed share. It takes what the rest of the node does not use: see [#spare].
 ///
@@ -133,8 +133,8 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         }
     }
 
-    /// The memory for the row cache. Three of the largest values fit beside it, or the largest script, because the cache
-    /// shrinks only after the rest of the node has grown.
+    /// The memory for the row cache. Three of the largest values fit beside it, or the largest script, because the
+    /// cache shrinks only after the rest of the node has grown.
     public SpareMemory spare(Configuration fitted) {
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
         // Twice a size that is set: more than the rows and their index ever take.

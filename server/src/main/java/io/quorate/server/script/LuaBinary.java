@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The file with Lua's native library: takes it out of its jar, corrects its hash of strings, and loads it.
 ///
-/// Lua 5.1 keeps one copy of each string, found by a hash of every `(length >> 5) + 1`-th byte. Strings that differ only
-/// in the other bytes collide, and each new one is compared with all of them. Redis hashes every byte. So does this
-/// library, once the shift by 5 in `luaS_newlstr` is one by 63.
+/// Lua 5.1 keeps one copy of each string, found by a hash of every `(length >> 5) + 1`-th byte. Strings that differ
+/// only in the other bytes collide, and each new one is compared with all of them. Redis hashes every byte. So does
+/// this library, once the shift by 5 in `luaS_newlstr` is one by 63.
 final class LuaBinary {
     /// The replacement of one instruction.
     ///

@@ -131,8 +131,8 @@ final class LuaMemory {
         restBytes = usedBytes;
     }
 
-    /// Ends a run that was ended from outside. Its values are freed if they are many: the run may begin again in another
-    /// interpreter, and take as much there.
+    /// Ends a run that was ended from outside. Its values are freed if they are many: the run may begin again in
+    /// another interpreter, and take as much there.
     void drop() {
         if (count() - restBytes <= bytesMax / 8) return;
         collect(main);

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The libraries that keep variables between calls. They share one interpreter, which short and long runs use in turn.
 ///
 /// The changes of a run stay in the [Journal] until the next run begins, which keeps or undoes them. While a long run
-/// is
-/// open, other calls are cut short, and so wait for its end.
+/// is open, other calls are cut short, and so wait for its end.
 ///
 /// Methods are called on the shard's thread, or in a turn of a long script.
 final class StatefulLibraries {
