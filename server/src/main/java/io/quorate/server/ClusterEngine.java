@@ -49,7 +49,9 @@ record ClusterEngine(ClusterNode node) implements Engine {
 
     @Override
     public Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
-        return Optional.of(node.connect(exchange, tracking, scripts));
+        WholeCluster whole = node.connect(exchange, tracking, scripts);
+        scripts.commitLibraries(node.node().libraries());
+        return Optional.of(whole);
     }
 
     @Override

@@ -67,10 +67,20 @@ class FunctionBackupTest {
                 assertThat(client.ask("BACKUP " + folder.resolve("none"), 1)).contains("functions cannot be written");
             }
             assertThat(ask(cluster.port(1), "FUNCTION", "LOAD", "REPLACE", LIBRARY))
-                    .asString()
-                    .contains("UNCERTAIN the functions are changed");
+                    .as("the log has the change")
+                    .isEqualTo("answers");
             Files.delete(obstacle);
             assertThat(backUp(cluster.port(1)).resolve("FUNCTIONS")).exists();
+        }
+    }
+
+    @Test
+    void aSingleNodeThatCannotWriteTheFunctionsSaysSo() throws Exception {
+        try (var node = RunningNode.start(folder.resolve("data"))) {
+            Files.createDirectory(folder.resolve("data/FUNCTIONS.next"));
+            assertThat(ask(node.port(), "FUNCTION", "LOAD", LIBRARY))
+                    .asString()
+                    .contains("UNCERTAIN the functions are changed");
         }
     }
 

@@ -209,6 +209,25 @@ public sealed interface Change extends Versioned {
         }
     }
 
+    /// Loads and deletes libraries of functions, all at once.
+    ///
+    /// @param version version of the libraries that the change was computed from
+    /// @param next their version afterwards
+    /// @param wish see [TableCreated]
+    record LibrariesChanged(
+            long version, long next, SortedMap<String, LibraryList.Code> written, List<String> removed, long wish)
+            implements Change {
+        public LibrariesChanged {
+            written = Sorted.copyOf(written);
+            removed = List.copyOf(removed);
+        }
+
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.LIBRARIES;
+        }
+    }
+
     /// Raises the cluster to a feature level that all its nodes know. From now on changes may need that level, and
     /// older programs are refused.
     record Raised(int level) implements Change {

@@ -36,6 +36,7 @@ public final class ChangeCodec {
     private static final int SEAT_FILLED = 23;
     private static final int TABLE_LEFT = 24;
     private static final int USERS_CHANGED = 25;
+    private static final int LIBRARIES_CHANGED = 26;
 
     private ChangeCodec() {}
 
@@ -154,6 +155,14 @@ public final class ChangeCodec {
                 sink.putByte(changed.areAllInReach() ? 1 : 0);
                 sink.putLong(changed.wish());
             }
+            case Change.LibrariesChanged changed -> {
+                sink.putByte(LIBRARIES_CHANGED);
+                sink.putVarint(changed.version());
+                sink.putVarint(changed.next());
+                LibraryList.putCodes(sink, changed.written());
+                Fields.put(sink, changed.removed(), (name, to) -> to.putText(name));
+                sink.putLong(changed.wish());
+            }
             case Change.Raised raised -> {
                 sink.putByte(RAISED);
                 sink.putVarint(raised.level());
@@ -225,6 +234,13 @@ public final class ChangeCodec {
                         rulesByName(source),
                         Fields.list(source, 1, ByteSource::getText),
                         Fields.flag(source),
+                        source.getLong());
+            case LIBRARIES_CHANGED ->
+                new Change.LibrariesChanged(
+                        source.getVarint(),
+                        source.getVarint(),
+                        LibraryList.codes(source),
+                        Fields.list(source, 1, ByteSource::getText),
                         source.getLong());
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);

@@ -16,8 +16,8 @@ import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
 
-/// Everything that a cluster has decided about itself: its members, its tables, its users, and the replicas and leader
-/// of each partition.
+/// Everything that a cluster has decided about itself: its members, its tables, its users, its libraries of functions,
+/// and the replicas and leader of each partition.
 ///
 /// The metadata changes only by [#apply], a pure function of the metadata and the change, so all nodes that have
 /// applied the same log of `system` hold the same metadata. The replica set of `system` itself is not included: it is
@@ -38,7 +38,8 @@ public record Metadata(
         Placements placements,
         LeaderlessPlacements leaderless,
         int level,
-        UserList users) {
+        UserList users,
+        LibraryList libraries) {
 
     /// The metadata before the cluster is formed, which is the only change that it allows.
     public static final Metadata EMPTY = new Metadata(
@@ -50,7 +51,8 @@ public record Metadata(
             Placements.NONE,
             LeaderlessPlacements.NONE,
             FeatureLevel.FIRST,
-            UserList.NONE);
+            UserList.NONE,
+            LibraryList.NONE);
 
     /// First byte of the encoding: its version.
     private static final int VERSION = 1;
@@ -116,6 +118,7 @@ public record Metadata(
                 with(leaderless.changed(
                         filled.partition(), seating -> seating.filled(filled.version(), filled.node())));
             case Change.UsersChanged changed -> with(users.changed(changed));
+            case Change.LibrariesChanged changed -> with(libraries.changed(changed, rules));
             case Change.Raised raised -> raised(raised.level());
         };
     }
@@ -132,7 +135,8 @@ public record Metadata(
     private Metadata raised(int to) {
         unless(to > level, "the cluster is at level " + level + " already");
         unless(to <= members.level(), "a node knows only level " + members.level() + ": upgrade it first");
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, leaderless, to, users);
+        return new Metadata(
+                index + 1, clusterId, partitioning, members, tables, placements, leaderless, to, users, libraries);
     }
 
     /// True if a process may lead a partition in an epoch: the epoch must be the newest, and have been given to
@@ -183,7 +187,7 @@ public record Metadata(
                 needed <= founders.level(),
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
-        int known = Math.min(founders.level(), FeatureLevel.KEPT_ROWS);
+        int known = Math.min(founders.level(), FeatureLevel.LIBRARIES);
         return new Metadata(
                 index + 1,
                 formed.clusterId(),
@@ -193,7 +197,8 @@ public record Metadata(
                 placed,
                 seated,
                 Math.max(needed, known),
-                awaited);
+                awaited,
+                libraries);
     }
 
     /// The first replica sets of a placement.
@@ -252,7 +257,8 @@ public record Metadata(
                 placements.reclassified(left.get(), table.placement()),
                 leaderless,
                 level,
-                users);
+                users,
+                libraries);
     }
 
     /// Refuses to open a table before its partitions have leaders.
@@ -287,7 +293,8 @@ public record Metadata(
     }
 
     private Metadata with(Members changed) {
-        return new Metadata(index + 1, clusterId, partitioning, changed, tables, placements, leaderless, level, users);
+        return new Metadata(
+                index + 1, clusterId, partitioning, changed, tables, placements, leaderless, level, users, libraries);
     }
 
     private Metadata with(Tables changed) {
@@ -300,20 +307,28 @@ public record Metadata(
                 placements,
                 leaderless.retained(changed),
                 level,
-                users);
+                users,
+                libraries);
     }
 
     private Metadata with(Placements changed) {
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, changed, leaderless, level, users);
+        return new Metadata(
+                index + 1, clusterId, partitioning, members, tables, changed, leaderless, level, users, libraries);
     }
 
     private Metadata with(LeaderlessPlacements changed) {
-        return new Metadata(index + 1, clusterId, partitioning, members, tables, placements, changed, level, users);
+        return new Metadata(
+                index + 1, clusterId, partitioning, members, tables, placements, changed, level, users, libraries);
     }
 
     private Metadata with(UserList changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, changed);
+                index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, changed, libraries);
+    }
+
+    private Metadata with(LibraryList changed) {
+        return new Metadata(
+                index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, users, changed);
     }
 
     /// Appends the encoded metadata to a sink.
@@ -328,10 +343,14 @@ public record Metadata(
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
-        boolean hasTimes = users.isUsed() || !tables.times().equals(TableTimes.NONE);
+        boolean hasTimes =
+                libraries.isUsed() || users.isUsed() || !tables.times().equals(TableTimes.NONE);
         if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink);
         if (hasTimes) tables.times().encode(sink);
+        // From this level on a flag says whether there are users, so that more can follow them.
+        if (hasTimes && level >= FeatureLevel.LIBRARIES) sink.putByte(users.isUsed() ? 1 : 0);
         if (users.isUsed()) users.encode(sink);
+        if (libraries.isUsed()) libraries.encode(sink);
     }
 
     /// Reads what [#encode(ByteSink)] wrote.
@@ -351,8 +370,11 @@ public record Metadata(
             LeaderlessPlacements leaderless =
                     source.remaining() > 0 ? LeaderlessPlacements.decode(source) : LeaderlessPlacements.NONE;
             if (source.remaining() > 0) tables = tables.with(TableTimes.decode(source));
-            UserList users = source.remaining() > 0 ? UserList.decode(source) : UserList.NONE;
-            return new Metadata(index, clusterId, partitioning, members, tables, placements, leaderless, level, users);
+            boolean hasUsers = source.remaining() > 0 && (level < FeatureLevel.LIBRARIES || Fields.flag(source));
+            UserList users = hasUsers ? UserList.decode(source) : UserList.NONE;
+            LibraryList libraries = source.remaining() > 0 ? LibraryList.decode(source) : LibraryList.NONE;
+            return new Metadata(
+                    index, clusterId, partitioning, members, tables, placements, leaderless, level, users, libraries);
         } catch (IllegalArgumentException impossible) {
             // Well-formed numbers may be out of a record's range, such as the size of an empty replica set.
             throw new MalformedException(String.valueOf(impossible.getMessage()));

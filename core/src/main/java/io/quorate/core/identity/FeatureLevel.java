@@ -63,6 +63,10 @@ public final class FeatureLevel {
     /// founded with users has it; the first change of users raises others.
     public static final int USERS = 3;
 
+    /// The level that a cluster needs for libraries of functions in its log. A new cluster has it; the first change of
+    /// libraries that all nodes are there for raises others.
+    public static final int LIBRARIES = 4;
+
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;

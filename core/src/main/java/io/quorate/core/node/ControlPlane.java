@@ -48,6 +48,7 @@ final class ControlPlane {
     private final TableRequests tables;
     private final MemberRequests members;
     private final UserRequests users;
+    private final LibraryRequests libraries;
     private final MetadataReach reach;
     private final Marks marks;
     private final LossSurvey losses;
@@ -99,6 +100,7 @@ final class ControlPlane {
         tables = new TableRequests(system::metadata, reach, this::propose, losses, discards, figures, random, env);
         members = new MemberRequests(system::metadata, this::isAlive, this::propose, env);
         users = new UserRequests(self.node(), system::metadata, reach, this::isHeard, this::propose, random, env);
+        libraries = new LibraryRequests(new LibrarySide(), reach, random, env);
         marks = new Marks(self, env, replicas, messenger::send);
         retirees = new Retirees(env, replicas, system::hasAllUntil);
         replicas.reachedIf(this::isAlive);
@@ -128,6 +130,35 @@ final class ControlPlane {
 
     UserRequests users() {
         return users;
+    }
+
+    LibraryRequests libraries() {
+        return libraries;
+    }
+
+    private final class LibrarySide implements LibraryRequests.Cluster {
+        @Override
+        public Metadata metadata() {
+            return system.metadata();
+        }
+
+        @Override
+        public boolean confirms(long nanos) {
+            if (system.hasAllUntil(nanos)) return true;
+            marks.hurry();
+            marks.tick();
+            return false;
+        }
+
+        @Override
+        public boolean hearsAll() {
+            return present(system.metadata()).stream().allMatch(node -> node.equals(self.node()) || isHeard(node));
+        }
+
+        @Override
+        public void propose(Change change) {
+            ControlPlane.this.propose(change);
+        }
     }
 
     /// See [Node#knowsUsers].
@@ -200,6 +231,7 @@ final class ControlPlane {
         tables.tick();
         members.tick();
         users.advance();
+        libraries.advance();
         marks.tick();
         losses.tick();
         discards.tick();
@@ -311,7 +343,10 @@ final class ControlPlane {
             }
             case ControlMessage.Noted noted -> sender.noted(noted);
             case ControlMessage.MarksAsked question -> marks.asked(from, question);
-            case ControlMessage.MarksTold told -> marks.told(from, told);
+            case ControlMessage.MarksTold told -> {
+                marks.told(from, told);
+                if (system.leader().filter(from::equals).isPresent()) libraries.advance();
+            }
             case ControlMessage.LossesAsked question -> losses.asked(from, question);
             case ControlMessage.LossesTold told -> losses.told(from, told);
             case ControlMessage.DiscardsAsked question -> discards.asked(from, question);
@@ -325,6 +360,7 @@ final class ControlPlane {
                 reach.told(from, told);
                 tables.changed();
                 users.confirmed();
+                libraries.reached();
             }
             case ControlMessage.HandOver(PartitionId partition, long epoch, NodeId successor) -> {
                 HostedReplica hosted = replicas.replica(partition.code());
@@ -366,6 +402,7 @@ final class ControlPlane {
         tables.changed();
         members.changed();
         users.advance();
+        libraries.changed();
         if (!before.members().equals(after.members())) {
             SortedSet<NodeId> members = present(after);
             meet(members);

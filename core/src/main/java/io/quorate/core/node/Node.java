@@ -162,6 +162,11 @@ public final class Node {
         return control.users();
     }
 
+    /// Requests to change the cluster's libraries of functions.
+    public LibraryRequests libraries() {
+        return control.libraries();
+    }
+
     public Replicas replicas() {
         return replicas;
     }

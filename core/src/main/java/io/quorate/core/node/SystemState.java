@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of `system`, which is the cluster's metadata: on this node's disk, and in snapshots.
 ///
-/// Since it is small, the store keeps it in the partition's mark, and a snapshot is gathered in memory. Format: `|
-/// coverage | metadata |`. of them is gathered in memory. `| coverage | metadata |`.
+/// Since its size is bounded, the store keeps it in the partition's mark, and a snapshot is gathered in memory. Format:
+/// `| coverage | metadata |`.
 final class SystemState implements Snapshots {
     /// Metadata, and the part of the log that it results from.
     record Kept(Coverage coverage, Metadata metadata) {
@@ -60,6 +60,10 @@ final class SystemState implements Snapshots {
     /// Delay before a write that the store refused for lack of space is tried again.
     private static final long RETRY_NANOS = 500_000_000;
 
+    /// Pause after a write for each byte of libraries of functions, which are written again with every other change:
+    /// at most 4 MB a second. The commit log has the changes meanwhile.
+    private static final long PAUSE_NANOS_PER_BYTE = 250;
+
     private final OrderedStore store;
     private final NodeEnv env;
     private final Owner owner;
@@ -72,6 +76,8 @@ final class SystemState implements Snapshots {
     private long receiptCount;
     /// Offset up to which the store contains the log.
     private long storedOffset;
+    /// True during the pause after a write.
+    private boolean isPausing;
     /// True while the store is writing the state.
     private boolean isWriting;
     /// True while a received snapshot replaces the state, which is then no longer stored.
@@ -99,10 +105,14 @@ final class SystemState implements Snapshots {
 
     /// Stores the state if it has changed, unless a write is under way.
     void store() {
-        if (isWriting || isInstalling) return;
+        if (isWriting || isInstalling || isPausing) return;
         Kept now = owner.now();
         long offset = now.coverage().last().offset();
-        if (offset > storedOffset) write(now, () -> storedOffset = offset);
+        if (offset <= storedOffset) return;
+        write(now, () -> storedOffset = offset);
+        long pauseNanos = now.metadata().libraries().bytes() * PAUSE_NANOS_PER_BYTE;
+        isPausing = pauseNanos > 0;
+        if (isPausing) env.schedule(pauseNanos, () -> isPausing = false);
     }
 
     private void write(Kept kept, Runnable then) {

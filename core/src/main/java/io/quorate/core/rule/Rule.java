@@ -89,6 +89,8 @@ public enum Rule {
     CAUGHT_UP_BEFORE_COUNTING(Part.CONTROL, "promote a learner that is behind"),
     /// A table opens only after all partitions that held its keys have closed them.
     TABLE_OPENS_AFTER_CLOSE(Part.CONTROL, "a table opened before every old partition has closed"),
+    /// A change of the libraries of functions is made only on the version that it was computed from.
+    LIBRARIES_CHANGE_IN_TURN(Part.CONTROL, "libraries are changed from an outdated version"),
 
     // ---- Log replication ----
 

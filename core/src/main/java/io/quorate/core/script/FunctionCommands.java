@@ -24,12 +24,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /// `FUNCTION`, `FCALL` and `FCALL_RO`.
 public final class FunctionCommands {
-    private static final Reply UNSAVED = Reply.error("UNCERTAIN the functions are changed, but a restart may take that"
-            + " back: they cannot be written to the disk, see the node's log");
-
     private static final String HELP = """
         FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
         LOAD [REPLACE] <FUNCTION CODE>
@@ -124,10 +122,10 @@ public final class FunctionCommands {
                         .tips(ONE_PART, ALL_SUCCEEDED)
                         .summary("Deletes a library and its functions.")
                         .syntax("library-name")
-                        .does(execution -> {
-                            libraries.delete(text(execution, 2));
-                            return changed(execution, Reply.OK);
-                        }))
+                        .does(execution -> change(execution, set -> {
+                            set.delete(text(execution, 2));
+                            return Reply.OK;
+                        })))
                 .subcommand(named("flush")
                         .arity(-2)
                         .flags(WRITE, NOSCRIPT)
@@ -149,7 +147,7 @@ public final class FunctionCommands {
                         .flags(NOSCRIPT)
                         .complexity("O(N) where N is the number of functions")
                         .summary("Dumps all libraries into a serialized binary payload.")
-                        .does(_ -> Reply.bulk(libraries.dump())))
+                        .does(execution -> read(execution, set -> Reply.bulk(set.dump()))))
                 .subcommand(named("restore")
                         .arity(-3)
                         .flags(WRITE, DENYOOM, NOSCRIPT)
@@ -163,7 +161,7 @@ public final class FunctionCommands {
                         .flags(NOSCRIPT, ALLOW_BUSY)
                         .tips("nondeterministic_output", ONE_PART, "response_policy:special")
                         .summary("Returns information about a function during execution.")
-                        .does(_ -> stats()))
+                        .does(execution -> read(execution, this::stats)))
                 .subcommand(named("kill")
                         .arity(2)
                         .flags(NOSCRIPT, ALLOW_BUSY)
@@ -184,9 +182,18 @@ public final class FunctionCommands {
         return new String(execution.argument(place), StandardCharsets.UTF_8);
     }
 
-    private Reply changed(Execution execution, Reply reply) {
-        boolean isSaved = libraries.commit(execution.nowMillis());
-        return spread.share(libraries, isSaved ? reply : UNSAVED, execution.isAlone());
+    private Reply change(Execution execution, Function<LibrarySet, Reply> edit) {
+        ClusterLibraries cluster = spread.clusterLibraries();
+        return cluster == null
+                ? libraries.change(edit, execution.nowMillis())
+                : LibraryEdits.of(execution, cluster).add(edit);
+    }
+
+    /// Reads the libraries, with the changes of the earlier commands of a transaction.
+    private Reply read(Execution execution, Function<LibrarySet, Reply> question) {
+        return execution.drafted() instanceof LibraryEdits edits
+                ? edits.add(question)
+                : question.apply(libraries.present());
     }
 
     // ---- Changes ----
@@ -199,8 +206,9 @@ public final class FunctionCommands {
             }
             mayReplace = true;
         }
-        String name = libraries.load(execution.argument(execution.count() - 1), mayReplace);
-        return changed(execution, Reply.bulk(name));
+        boolean replaces = mayReplace;
+        byte[] source = execution.argument(execution.count() - 1);
+        return change(execution, set -> Reply.bulk(set.load(source, replaces)));
     }
 
     private Reply flush(Execution execution) {
@@ -208,9 +216,10 @@ public final class FunctionCommands {
         if (execution.count() == 3 && !execution.says(2, "ASYNC") && !execution.says(2, "SYNC")) {
             throw new Refusal("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
         }
-        if (libraries.all().isEmpty()) return Reply.OK;
-        libraries.clear();
-        return changed(execution, Reply.OK);
+        return change(execution, set -> {
+            set.clear();
+            return Reply.OK;
+        });
     }
 
     private static Refusal unknown(Execution execution) {
@@ -233,8 +242,10 @@ public final class FunctionCommands {
         } catch (MalformedException malformed) {
             throw new Refusal("ERR " + malformed.getMessage());
         }
-        libraries.restore(sources, isFlush, isReplace);
-        return changed(execution, Reply.OK);
+        return change(execution, set -> {
+            set.restore(sources, isFlush, isReplace);
+            return Reply.OK;
+        });
     }
 
     // ---- Reading ----
@@ -255,8 +266,13 @@ public final class FunctionCommands {
             }
         }
         Glob glob = new Glob(pattern);
+        boolean showsCode = hasCode;
+        return read(execution, set -> list(set, glob, showsCode));
+    }
+
+    private static Reply list(LibrarySet set, Glob glob, boolean hasCode) {
         List<Reply> all = new ArrayList<>();
-        for (Library library : libraries.all()) {
+        for (Library library : set.all()) {
             byte[] name = library.name().getBytes(StandardCharsets.UTF_8);
             if (glob.matches(name, 0, name.length)) all.add(describe(library, hasCode));
         }
@@ -297,10 +313,10 @@ public final class FunctionCommands {
                 Reply.integer(script.duration().toMillis())));
     }
 
-    private Reply stats() {
+    private Reply stats(LibrarySet set) {
         Reply wrong = node.longScript().wrongKind(true);
         if (wrong != null) return wrong;
-        int count = libraries.all().size();
+        int count = set.all().size();
         return new Reply.Pairs(List.of(
                 Reply.bulk("running_script"),
                 node.longScript().running().map(FunctionCommands::describe).orElse(Reply.NULL),
@@ -311,12 +327,15 @@ public final class FunctionCommands {
                                 Reply.bulk("libraries_count"),
                                 Reply.integer(count),
                                 Reply.bulk("functions_count"),
-                                Reply.integer(libraries.functionCount())))))));
+                                Reply.integer(set.functionCount())))))));
     }
 
     // ---- Calls ----
 
     private Reply call(Execution execution, boolean isReadOnly) {
+        if (execution.drafted() instanceof LibraryEdits) {
+            throw new Refusal("ERR a cluster changes functions at the end of a transaction: call them after EXEC");
+        }
         String name = text(execution, 1);
         Library library = libraries.withFunction(name);
         if (library == null) throw new Refusal("ERR Function not found");

@@ -1,63 +1,144 @@
 package io.quorate.core.script;
 
-import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.LibraryList;
 import io.quorate.core.rdb.FunctionDump;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The libraries of functions: the same on all nodes, each of which keeps them on its disk.
+/// A node's libraries of functions, with their version and their copy on the node's disk.
 ///
-/// They change as a whole, and each change has a version: the later one wins everywhere. So of two changes at the same
-/// time through different nodes, one may be lost.
+/// A single node changes them itself. In a cluster they follow the log of `system` ([ClusterLibraries]) or, until that
+/// log has libraries, the node with the highest version ([ScriptSpread]). Versions only grow, in all three cases.
 public final class Libraries {
-    private final Interpreter interpreter;
+    private static final Reply UNSAVED = Reply.error("UNCERTAIN the functions are changed, but a restart may take that"
+            + " back: they cannot be written to the disk, see the node's log");
+
     private final BiPredicate<Long, byte[]> disk;
-    private final Map<String, Library> byName = new TreeMap<>();
-    private final Map<String, Library> byFunction = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private LibrarySet present;
     private long version;
-    /// Libraries that another node or the disk has given, and that were not needed yet; null if there are none.
-    private byte @Nullable [] unread;
+    /// The newest libraries of the log that this node knows.
+    private LibraryList followed = LibraryList.NONE;
 
     /// True if the disk has refused the last change.
     private boolean isUnsaved;
 
     /// @param disk keeps the libraries, given their version and their dump; false if it cannot
     public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk) {
-        this.interpreter = interpreter;
+        present = new LibrarySet(interpreter);
         this.disk = disk;
     }
 
-    // ---- All of them ----
+    // ---- Reading ----
 
-    long version() {
+    public long version() {
         return version;
     }
 
     /// The payload of `FUNCTION DUMP`.
-    byte[] dump() {
-        return unread != null
-                ? unread
-                : FunctionDump.of(byName.values().stream().map(Library::source).toList());
+    public byte[] dump() {
+        return present.dump();
     }
+
+    /// Not to be changed, or kept.
+    LibrarySet present() {
+        return present;
+    }
+
+    /// See [LibrarySet#withFunction].
+    @Nullable
+    Library withFunction(String function) {
+        return present.withFunction(function);
+    }
+
+    /// Number of libraries.
+    public int count() {
+        return present.sources().size();
+    }
+
+    /// Number of functions in all libraries.
+    public int functionCount() {
+        present.loadRest();
+        return present.functionCount();
+    }
+
+    // ---- Libraries from elsewhere ----
 
     /// Takes the libraries that the node has kept on its disk.
     public void recover(long itsVersion, byte[] dump) {
-        version = itsVersion;
-        unread = dump;
+        SortedMap<String, byte[]> sources = new TreeMap<>();
+        for (byte[] source : FunctionDump.libraries(dump)) sources.put(Library.nameIn(source), source);
+        become(itsVersion, present.draft(sources));
     }
 
-    /// Takes the libraries of another node, if they are newer.
+    /// Takes the libraries of another node, if they are newer and the log has none.
     void take(long itsVersion, byte[] dump) {
-        if (itsVersion <= version) return;
+        if (itsVersion <= version || areInLog()) return;
+        recover(itsVersion, dump);
+        saveChange();
+    }
+
+    /// Takes the libraries of the log, unless this node's are newer. They are after a restart, until the node has
+    /// caught up with the log, and if they stem from a time before the log.
+    @SuppressWarnings("ReferenceEquality") // other changes of the metadata keep the object
+    void follow(LibraryList list) {
+        if (list == followed) return;
+        followed = list;
+        if (!list.isUsed() || list.version() < version) return;
+        boolean isNews = list.version() > version;
+        become(list.version(), present.draft(sourcesOf(list)));
+        if (isNews) saveChange();
+    }
+
+    static SortedMap<String, byte[]> sourcesOf(LibraryList list) {
+        SortedMap<String, byte[]> sources = new TreeMap<>();
+        list.byName().forEach((name, code) -> sources.put(name, code.bytes()));
+        return sources;
+    }
+
+    /// True if this node knows that the log of its cluster has the libraries.
+    boolean areInLog() {
+        return followed.isUsed();
+    }
+
+    // ---- Changes at this node ----
+
+    /// Changes the libraries of this node, and writes them to its disk.
+    ///
+    /// @param edit changes a draft, and returns the client's reply
+    /// @param nowMillis the time, so that later changes win also over those of a node that was away
+    Reply change(Function<LibrarySet, Reply> edit, long nowMillis) {
+        LibrarySet draft = draft(present.sources());
+        boolean isMade = false;
+        try {
+            Reply reply = edit.apply(draft);
+            isMade = draft.isChanged();
+            if (!isMade) return reply;
+            become(Math.max(version + 1, nowMillis), draft);
+            return saveChange() ? reply : UNSAVED;
+        } finally {
+            if (!isMade) draft.discard();
+        }
+    }
+
+    /// See [LibrarySet#draft].
+    LibrarySet draft(SortedMap<String, byte[]> sources) {
+        present.loadRest(); // once for all drafts
+        return present.draft(sources);
+    }
+
+    private void become(long itsVersion, LibrarySet next) {
+        next.succeed(present);
+        present = next;
         version = itsVersion;
-        unread = dump;
+    }
+
+    private boolean saveChange() {
         isUnsaved = true;
-        save();
+        return save();
     }
 
     /// Writes the libraries to the disk, unless they are there.
@@ -66,114 +147,5 @@ public final class Libraries {
     public boolean save() {
         if (isUnsaved) isUnsaved = !disk.test(version, dump());
         return !isUnsaved;
-    }
-
-    private void read() {
-        byte[] dump = unread;
-        if (dump == null) return;
-        unread = null;
-        clear();
-        for (byte[] source : FunctionDump.libraries(dump)) link(interpreter.load(Library.nameIn(source), source));
-    }
-
-    /// Gives the libraries a new version after a change.
-    ///
-    /// @param nowMillis the time, so that later changes win also over those of a node that was away
-    /// @return false if the disk has refused them
-    boolean commit(long nowMillis) {
-        version = Math.max(version + 1, nowMillis);
-        isUnsaved = true;
-        return save();
-    }
-
-    // ---- Reading ----
-
-    Collection<Library> all() {
-        read();
-        return Collections.unmodifiableCollection(byName.values());
-    }
-
-    /// The library that has a function; null if there is none.
-    @Nullable
-    Library withFunction(String function) {
-        read();
-        return byFunction.get(function);
-    }
-
-    /// Number of libraries.
-    public int count() {
-        return byName.size();
-    }
-
-    /// Number of functions in all libraries.
-    public int functionCount() {
-        return byFunction.size();
-    }
-
-    // ---- Changing ----
-
-    /// Loads a library.
-    ///
-    /// @return its name
-    /// @throws Refusal if it is invalid, or has the name of a library or a function that exists
-    String load(byte[] source, boolean mayReplace) {
-        read();
-        String name = Library.nameIn(source);
-        Library former = byName.get(name);
-        if (former != null && !mayReplace) throw new Refusal("ERR Library '" + name + "' already exists");
-        Library library = interpreter.load(name, source);
-        for (String function : library.functions().keySet()) {
-            Library its = byFunction.get(function);
-            if (its == null || its.name().equals(name)) continue;
-            interpreter.forget(library);
-            throw new Refusal("ERR Function " + function + " already exists");
-        }
-        if (former != null) unlink(former);
-        link(library);
-        return name;
-    }
-
-    private void link(Library library) {
-        byName.put(library.name(), library);
-        for (String function : library.functions().keySet()) byFunction.put(function, library);
-    }
-
-    private void unlink(Library library) {
-        byName.remove(library.name());
-        library.functions().keySet().forEach(byFunction::remove);
-        interpreter.forget(library);
-    }
-
-    void delete(String name) {
-        read();
-        Library library = byName.get(name);
-        if (library == null) throw new Refusal("ERR Library not found");
-        unlink(library);
-    }
-
-    void clear() {
-        unread = null;
-        List.copyOf(byName.values()).forEach(this::unlink);
-    }
-
-    /// Adds the libraries of a dump, all or none.
-    ///
-    /// @param isAlone whether all others are deleted
-    /// @param replaces whether they replace libraries of the same names
-    void restore(List<byte[]> sources, boolean isAlone, boolean replaces) {
-        byte[] before = dump();
-        try {
-            if (isAlone) clear();
-            for (byte[] source : sources) {
-                String name = Library.nameIn(source);
-                if (!replaces && byName.containsKey(name)) {
-                    throw new Refusal("ERR Library " + name + " already exists");
-                }
-                load(source, replaces);
-            }
-        } catch (Refusal refused) {
-            unread = before;
-            throw refused;
-        }
     }
 }

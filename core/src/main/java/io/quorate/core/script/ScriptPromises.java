@@ -44,7 +44,12 @@ public final class ScriptPromises {
     }
 
     private boolean isFunctionWithoutWrites(String name) {
-        Library library = libraries.get().withFunction(name);
+        Library library;
+        try {
+            library = libraries.get().withFunction(name);
+        } catch (Refusal _) {
+            return true;
+        }
         return library == null
                 || Objects.requireNonNull(library.functions().get(name)).flags().contains(Script.Flag.NO_WRITES);
     }

@@ -4,6 +4,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Carriage;
+import io.quorate.core.node.LibraryRequests;
 import io.quorate.core.node.MessageKind;
 import io.quorate.core.node.Passenger;
 import io.quorate.core.shard.LongScript;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// The command is answered when all nodes that can be reached have the script. A node that starts asks the others for
 /// theirs, and so does one that is asked for a script that it lacks.
 ///
-/// Libraries of functions spread in the same way. A node that has some also names their version once a second, so that
-/// a node that was away gets them.
+/// Libraries of functions spread in the same way until the log of `system` has them ([ClusterLibraries]). A node that
+/// has some also names their version once a second, so that a node that was away gets them.
 ///
 /// `SCRIPT KILL` and `FUNCTION KILL` end a script on any node, because clients do not know which one runs it.
 ///
@@ -72,6 +74,7 @@ public final class ScriptSpread implements Passenger {
 
     private @Nullable Carriage carriage;
     private @Nullable ShardEnv env;
+    private @Nullable ClusterLibraries clusterLibraries;
     private Supplier<? extends Collection<NodeId>> others = List::of;
     private long lastOrder;
     private long askedNanos;
@@ -104,6 +107,18 @@ public final class ScriptSpread implements Passenger {
         beginAnnouncing();
     }
 
+    /// Has changes of libraries committed to the cluster's log. Called once, after [#join].
+    public void commitLibraries(LibraryRequests requests) {
+        clusterLibraries = new ClusterLibraries(libraries.get(), this, requests, Objects.requireNonNull(env));
+        requests.onChange(clusterLibraries::follow);
+    }
+
+    /// The way to change the cluster's libraries; null on a single node.
+    @Nullable
+    ClusterLibraries clusterLibraries() {
+        return clusterLibraries;
+    }
+
     private void askFirst() {
         if (env == null) return;
         if (others.get().isEmpty()) env.schedule(ASK_NANOS, this::askFirst);
@@ -124,21 +139,42 @@ public final class ScriptSpread implements Passenger {
         return order(_ -> {}, FLUSH, Reply.OK, mayWait);
     }
 
-    /// Brings the libraries of functions to all nodes.
-    Reply share(Libraries changed, Reply reply, boolean mayWait) {
-        long version = changed.version();
-        byte[] dump = changed.dump();
+    /// Brings this node's libraries to all nodes.
+    ///
+    /// @param then as for [#catchUpWithMajority]
+    void share(Consumer<Boolean> then) {
+        long version = libraries.get().version();
+        byte[] dump = libraries.get().dump();
         beginAnnouncing();
-        return order(sink -> putLibraries(sink, version, dump), LIBRARIES, reply, mayWait);
+        orderMajority(sink -> putLibraries(sink, version, dump), LIBRARIES, then);
     }
 
     /// Gets the libraries of the other nodes that can be reached, if they are newer.
     ///
     /// @param then runs afterwards, perhaps inside the call
     public void catchUp(Runnable then) {
-        Reply done = order(sink -> sink.putVarint(libraries.get().version()), VERSION, Reply.OK, true);
-        if (done instanceof Reply.Later later) later.whenComplete(then);
-        else then.run();
+        catchUpWithMajority(_ -> then.run());
+    }
+
+    /// As [#catchUp].
+    ///
+    /// @param then learns whether a majority of the nodes has answered
+    void catchUpWithMajority(Consumer<Boolean> then) {
+        orderMajority(sink -> sink.putVarint(libraries.get().version()), VERSION, then);
+    }
+
+    private void orderMajority(Consumer<ByteSink> body, int kind, Consumer<Boolean> then) {
+        if (!isMinority(silent)) silent.clear(); // the order needs some of them, and they may be back
+        if (order(body, kind, Reply.OK, true) instanceof Reply.Later later) {
+            Set<NodeId> missing = Objects.requireNonNull(orders.get(lastOrder)).missing();
+            later.whenComplete(() -> then.accept(isMinority(missing)));
+        } else {
+            then.accept(true);
+        }
+    }
+
+    private boolean isMinority(Set<NodeId> nodes) {
+        return 2 * nodes.size() <= others.get().size();
     }
 
     /// Ends the script that runs on this node or, if there is none, on another one.
@@ -215,7 +251,8 @@ public final class ScriptSpread implements Passenger {
         for (NodeId node : others.get()) send(node, sink -> sink.putByte(WANTED));
     }
 
-    private void beginAnnouncing() {
+    /// Starts the timer that names the version, and that saves libraries which the disk has refused.
+    void beginAnnouncing() {
         if (env == null || isAnnouncing || libraries.get().version() == 0) return;
         isAnnouncing = true;
         env.scheduleTick(ANNOUNCE_NANOS, this::announce);
@@ -224,7 +261,7 @@ public final class ScriptSpread implements Passenger {
     private void announce() {
         if (env != null) env.scheduleTick(ANNOUNCE_NANOS, this::announce);
         libraries.get().save(); // the disk may have been full
-        others.get().forEach(this::sendVersion);
+        if (!libraries.get().areInLog()) others.get().forEach(this::sendVersion);
     }
 
     private void sendVersion(NodeId to) {
@@ -237,6 +274,7 @@ public final class ScriptSpread implements Passenger {
 
     private void sendLibraries(NodeId to) {
         Libraries mine = libraries.get();
+        if (mine.areInLog()) return;
         send(to, sink -> {
             sink.putByte(LIBRARIES);
             sink.putVarint(0);
@@ -303,7 +341,7 @@ public final class ScriptSpread implements Passenger {
                 long number = message.getVarint();
                 long its = message.getVarint();
                 if (its < libraries.get().version()) sendLibraries(from);
-                else if (its > libraries.get().version()) sendVersion(from);
+                else if (its > libraries.get().version() && !libraries.get().areInLog()) sendVersion(from);
                 take(from, number);
             }
             case WANTED -> {

@@ -149,6 +149,19 @@ final class TransactionCommands {
         execution.transaction().requirePrefixes(keysOf(queue, false));
         List<Reply> replies = new ArrayList<>(queue.size());
         for (Queue.Entry entry : queue.entries()) replies.add(run(entry, execution));
+        return whenComplete(replies);
+    }
+
+    /// The replies of a transaction's commands as one. Those that come later are completed in their order.
+    private static Reply whenComplete(List<Reply> replies) {
+        for (Reply reply : replies.reversed()) {
+            if (!(reply instanceof Reply.Later last)) continue;
+            var all = new Reply.Later();
+            last.whenComplete(() -> all.complete(() -> Reply.array(replies.stream()
+                    .map(each -> each instanceof Reply.Later later ? later.reply() : each)
+                    .toList())));
+            return all;
+        }
         return Reply.array(replies);
     }
 

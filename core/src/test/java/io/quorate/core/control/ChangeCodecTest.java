@@ -63,6 +63,8 @@ class ChangeCodecTest {
                 new Change.TableCreated(Preset.AVAILABLE.table("carts"), 98, -7),
                 new Change.UsersChanged(
                         4, new TreeMap<>(Map.of("anna", "on ~k\u00e4* +get", "bo", "off")), List.of("old"), true, -9),
+                new Change.LibrariesChanged(
+                        0, 7, new TreeMap<>(Map.of("l", new LibraryList.Code(new byte[] {-1, 0}))), List.of("old"), -9),
                 new Change.Raised(3));
     }
 

@@ -30,6 +30,7 @@ final class MetadataJudge {
     private final SortedSet<NodeId> removed = new TreeSet<>();
     private final Map<String, SortedSet<Integer>> closed = new TreeMap<>();
     private final Map<PartitionId, SortedSet<NodeId>> filled = new TreeMap<>();
+    private long librariesVersion;
     private Optional<String> verdict = Optional.empty();
 
     Optional<String> verdict() {
@@ -79,6 +80,10 @@ final class MetadataJudge {
                 if (!current(before, changed.partition()).equals(current(after, changed.partition()))) {
                     broken("a replica set went before the next one was filled");
                 }
+            }
+            case Change.LibrariesChanged changed -> {
+                if (changed.version() != librariesVersion) broken("libraries were changed unseen");
+                librariesVersion = changed.next();
             }
             case Change.SeatFilled fill -> filled(fill, before, after);
             case Change.LeaderlessPlaced _,

@@ -57,6 +57,7 @@ final class MetadataStorm {
         if (random.nextBoolean()) apply(new Change.Raised(1));
         for (int step = 0; step < STEPS && judge.verdict().isEmpty(); step++) apply(change());
         changeUsers();
+        changeLibraries();
         return judge.verdict();
     }
 
@@ -70,6 +71,16 @@ final class MetadataStorm {
             var written = new TreeMap<>(Map.of("u" + random.nextInt(3), "on ~" + step));
             List<String> removed = List.of("u" + random.nextInt(3));
             apply(new Change.UsersChanged(random.nextInt(3), written, removed, random.nextBoolean(), step));
+        }
+    }
+
+    /// Changes libraries, also from versions that are outdated.
+    private void changeLibraries() {
+        apply(new Change.Raised(FeatureLevel.LIBRARIES));
+        for (int step = 0; step < 6; step++) {
+            var written = new TreeMap<>(Map.of("l" + random.nextInt(3), new LibraryList.Code(new byte[step])));
+            long version = random.nextInt(3);
+            apply(new Change.LibrariesChanged(version, version + 1, written, List.of("l" + random.nextInt(3)), step));
         }
     }
 

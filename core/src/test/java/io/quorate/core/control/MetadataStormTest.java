@@ -44,7 +44,8 @@ class MetadataStormTest {
                 "NEVER_A_THIRD_SET",
                 "NEWEST_EPOCH_ESTABLISHES",
                 "REMOVED_NEVER_RETURNS",
-                "TABLE_OPENS_AFTER_CLOSE"
+                "TABLE_OPENS_AFTER_CLOSE",
+                "LIBRARIES_CHANGE_IN_TURN"
             })
     void aDroppedRuleIsCaught(Rule rule) {
         assertThat(LongStream.rangeClosed(1, MUTANT_SEEDS_MAX))

@@ -44,7 +44,8 @@ class TableTimesTest {
                 plain.placements(),
                 plain.leaderless(),
                 FeatureLevel.WATERMARKS,
-                plain.users());
+                plain.users(),
+                plain.libraries());
         var sink = new ByteSink(256);
         timed.encode(sink);
         assertThat(Metadata.decode(new ByteSource(sink.toByteArray()))).isEqualTo(timed);

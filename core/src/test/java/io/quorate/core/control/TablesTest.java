@@ -146,7 +146,8 @@ class TablesTest {
                 cluster.placements(),
                 cluster.leaderless(),
                 cluster.level(),
-                cluster.users());
+                cluster.users(),
+                cluster.libraries());
         Metadata full = apply(almost, new Change.TableCreated(STRONG, almost.index(), 0));
         assertThat(refusal(full, new Change.TableCreated(Preset.STRONG.table("u"), full.index(), 0)))
                 .isEqualTo("there are 4096 tables, which is as many as there can be");

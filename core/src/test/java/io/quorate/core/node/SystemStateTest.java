@@ -2,7 +2,12 @@ package io.quorate.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Founding;
+import io.quorate.core.control.LibraryList;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Coverage;
@@ -12,10 +17,14 @@ import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.SnapshotId;
 import io.quorate.core.node.SystemState.Kept;
+import io.quorate.core.partition.Partitioning;
 import io.quorate.core.store.HandStore;
+import io.quorate.core.table.Preset;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SystemStateTest {
@@ -42,6 +51,29 @@ class SystemStateTest {
         assertThat(told).containsExactly(20L);
         assertThat(new SystemState(store.afterCrash(), new HandledEnv(), new Owner()).storedOffset())
                 .isEqualTo(20);
+    }
+
+    @Test
+    void aStateWithLibrariesIsNotWrittenAgainAtOnce() {
+        var code = new TreeMap<>(Map.of("l", new LibraryList.Code(new byte[1 << 20])));
+        Metadata cluster = HandNode.apply(Metadata.EMPTY, formed());
+        Metadata large = HandNode.apply(cluster, new Change.LibrariesChanged(0, 1, code, List.of(), 7));
+        for (long offset = 9; offset <= 12; offset++) {
+            now = new Kept(kept(offset).coverage(), large);
+            state.store();
+            store.step();
+        }
+        assertThat(state.storedOffset()).isEqualTo(9);
+        later.removeFirst().run();
+        state.store();
+        store.step();
+        assertThat(state.storedOffset()).isEqualTo(12);
+    }
+
+    private static Change formed() {
+        var founder = new Newcomer(
+                HandNode.process(1), HandNode.newcomer(1).description().at(FeatureLevel.NEWEST));
+        return Founding.formed(7, new Partitioning(1), List.of(founder), Preset.STRONG.table("default"));
     }
 
     private static Kept kept(long offset) {

@@ -1,5 +1,6 @@
 package io.quorate.core.script;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
@@ -35,7 +36,7 @@ class ScriptSpreadTest {
 
     /// Starts both nodes while they are cut off from each other; only the first has a library.
     private ScriptSpread second() {
-        ofA.recover(7, FunctionDump.of(List.of(new byte[] {1})));
+        ofA.recover(7, FunctionDump.of(List.of("#!lua name=l\n".getBytes(UTF_8))));
         join(A, ofA);
         ScriptSpread spread = join(B, ofB);
         network.isolate(B);

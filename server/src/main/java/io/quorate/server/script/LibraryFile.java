@@ -46,7 +46,11 @@ public final class LibraryFile {
         if (!Dump.isWhole(dump)) {
             throw new IOException(file + " is damaged: load the functions again, or delete the file if there are none");
         }
-        return FunctionDump.libraries(dump).isEmpty() ? new byte[0] : bytes;
+        if (FunctionDump.libraries(dump).isEmpty()) return new byte[0];
+        // The log of a new cluster counts its versions from 1, and takes a founder's libraries only if they are newer.
+        ByteBuffer content = ByteBuffer.wrap(bytes);
+        content.putLong(0, Math.max(content.getLong(0), System.currentTimeMillis()));
+        return bytes;
     }
 
     private static byte[] dumpIn(byte[] bytes) {

@@ -1,0 +1,155 @@
+package io.quorate.core.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.control.Description;
+import io.quorate.core.control.LibraryList;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.node.LibraryRequests.Outcome;
+import io.quorate.core.node.LibraryRequests.Plan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/// The libraries of a cluster of complete nodes, through crashes, cuts and upgrades.
+class LibrariesStoryTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final int RELEASED = 3;
+    private static final Outcome DONE = new Outcome.Done();
+
+    private static Description at(int number, int level) {
+        return HandNode.newcomer(number).description().at(level);
+    }
+
+    private static NodeCluster cluster(IntUnaryOperator levels) {
+        var cluster = new NodeCluster(
+                3, 1, number -> new Newcomer(HandNode.process(number), at(number, levels.applyAsInt(number))));
+        cluster.runUntil(NodeCluster::isServing, LONG);
+        return cluster;
+    }
+
+    private static NodeCluster cluster() {
+        return cluster(_ -> FeatureLevel.NEWEST);
+    }
+
+    /// Adds a library, which must be new: no change is planned again once it is made.
+    private static LibraryRequests.Edit adding(String name) {
+        return list -> {
+            SortedMap<String, byte[]> sources = new TreeMap<>();
+            list.byName().forEach((its, code) -> sources.put(its, code.bytes()));
+            assertThat(sources.put(name, new byte[] {1})).isNull();
+            return new Plan(list.version() + 1, sources);
+        };
+    }
+
+    private static Outcome change(NodeCluster cluster, int node, LibraryRequests.Edit edit) {
+        List<Outcome> outcomes = new ArrayList<>();
+        cluster.node(node).libraries().ask(edit, outcomes::add);
+        cluster.runUntil(_ -> !outcomes.isEmpty(), LONG);
+        return outcomes.getFirst();
+    }
+
+    private static Set<String> names(NodeCluster cluster, int node) {
+        return cluster.metadata(node).libraries().byName().keySet();
+    }
+
+    @Test
+    void theMinorityRefusesAndTheMajorityGoesOnWhicheverNodeIsCutOff() {
+        for (int alone = 1; alone <= 3; alone++) {
+            NodeCluster cluster = cluster();
+            int other = 1 + alone % 3;
+            cluster.cut(alone, other);
+            cluster.cut(alone, 1 + other % 3);
+            assertThat(change(cluster, alone, adding("a"))).isInstanceOf(Outcome.Refused.class);
+            assertThat(change(cluster, other, adding("b"))).isEqualTo(DONE);
+            cluster.heal();
+            cluster.run(Duration.ofSeconds(5));
+            for (int node = 1; node <= 3; node++)
+                assertThat(names(cluster, node)).containsExactly("b");
+        }
+    }
+
+    @Test
+    void changesAtAllNodesAtOnceAllTakeEffectAndAreKnownEverywhereAtTheirReplies() {
+        NodeCluster cluster = cluster();
+        List<String> done = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            String name = "l" + i;
+            cluster.node(1 + i % 3).libraries().ask(adding(name), outcome -> {
+                assertThat(outcome).isEqualTo(DONE);
+                for (int node = 1; node <= 3; node++)
+                    assertThat(names(cluster, node)).contains(name);
+                done.add(name);
+            });
+        }
+        cluster.runUntil(_ -> done.size() == 30, Duration.ofSeconds(2));
+        assertThat(names(cluster, 1)).containsExactlyInAnyOrderElementsOf(done);
+    }
+
+    @Test
+    void anUpgradedClusterIsRaisedByTheFirstChangeThatAllNodesAreThereFor() {
+        NodeCluster cluster = cluster(number -> number == 3 ? RELEASED : FeatureLevel.NEWEST);
+        assertThat(change(cluster, 1, adding("a"))).isEqualTo(new Outcome.NotRaised());
+        cluster.restart(3, at(3, FeatureLevel.NEWEST));
+        cluster.runUntil(it -> it.isServing() && it.metadata(1).members().level() == FeatureLevel.NEWEST, LONG);
+        cluster.crash(3);
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(change(cluster, 1, adding("a"))).isEqualTo(new Outcome.NotRaised());
+        cluster.restart(3);
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(change(cluster, 1, _ -> null)).isEqualTo(DONE);
+        assertThat(cluster.metadata(1).level()).isEqualTo(RELEASED);
+        assertThat(cluster.metadata(1).libraries()).isEqualTo(LibraryList.NONE);
+        assertThat(change(cluster, 1, adding("a"))).isEqualTo(DONE);
+        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARIES);
+        assertThat(names(cluster, 3)).containsExactly("a");
+    }
+
+    @Test
+    void throughCrashesAndCutsEachChangeIsMadeAsItsReplySays() {
+        int doneCount = 0;
+        for (long seed = 1; seed <= 4; seed++) doneCount += storm(seed);
+        assertThat(doneCount).isGreaterThan(60);
+    }
+
+    /// @return number of changes that were acknowledged
+    private static int storm(long seed) {
+        var random = new SplittableRandom(seed);
+        NodeCluster cluster = cluster();
+        List<String> done = new ArrayList<>();
+        List<String> refused = new ArrayList<>();
+        for (int step = 0; step < 120; step++) {
+            int node = 1 + random.nextInt(3);
+            String name = "l" + step;
+            switch (random.nextInt(16)) {
+                case 0 -> cluster.restart(node);
+                case 1, 2 -> cluster.cut(node, 1 + node % 3);
+                case 3 -> cluster.heal();
+                default ->
+                    cluster.node(node).libraries().ask(adding(name), outcome -> {
+                        if (outcome instanceof Outcome.Done) done.add(name);
+                        if (outcome instanceof Outcome.Refused) refused.add(name);
+                    });
+            }
+            cluster.run(Duration.ofMillis(random.nextBoolean() ? random.nextInt(4) : random.nextInt(1_500)));
+        }
+        cluster.heal();
+        for (int node = 1; node <= 3; node++) cluster.restart(node);
+        cluster.join(4);
+        cluster.run(Duration.ofSeconds(20));
+        for (int node = 1; node <= 4; node++) {
+            assertThat(names(cluster, node))
+                    .as("seed %d", seed)
+                    .containsAll(done)
+                    .noneMatch(refused::contains);
+        }
+        return done.size();
+    }
+}
