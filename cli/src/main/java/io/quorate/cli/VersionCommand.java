@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.server.config.Build;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -8,7 +10,7 @@ import picocli.CommandLine.IVersionProvider;
 /// `quorate version`: prints the versions, for bug reports.
 @Command(
         name = "version",
-        description = "Prints the versions of Quorate and of the Java runtime it runs on.",
+        description = "Prints Quorate's version, commit and feature level, and the Java runtime.",
         mixinStandardHelpOptions = true)
 final class VersionCommand implements Runnable {
     @CommandLine.Spec
@@ -20,14 +22,16 @@ final class VersionCommand implements Runnable {
             spec.commandLine().getOut().println(line);
     }
 
-    /// The version in the jar's manifest, and that of the Java runtime.
+    /// The version in the jar's manifest, that of the Java runtime, and the program's commit and feature level.
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
             String built = Main.class.getPackage().getImplementationVersion();
             return new String[] {
                 "quorate " + Objects.requireNonNullElse(built, "(not packaged)"),
-                "java " + Runtime.version() + ", " + System.getProperty("os.name") + " " + System.getProperty("os.arch")
+                "java " + Runtime.version() + ", " + System.getProperty("os.name") + " "
+                        + System.getProperty("os.arch"),
+                "commit " + Build.commit() + ", feature level " + FeatureLevel.NEWEST
             };
         }
     }

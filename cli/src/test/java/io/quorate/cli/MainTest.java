@@ -2,6 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.server.config.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,5 +127,11 @@ class MainTest {
     @Test
     void versionNamesTheRuntime() {
         assertThat(run("version").out()).contains("quorate ", Runtime.version().toString());
+    }
+
+    @Test
+    void versionNamesCommitAndFeatureLevel() {
+        assertThat(run("--version").out())
+                .contains("commit " + Build.commit() + ", feature level " + FeatureLevel.NEWEST);
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.FaultLines;
 import io.quorate.server.cluster.Gathering;
 import io.quorate.server.cluster.OwnAddresses;
+import io.quorate.server.config.Build;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
@@ -112,7 +113,8 @@ final class ClusterPorts {
                     .startedAgain();
             Description own = description(configuration, addresses);
             boolean bringsUsers = !belongs && configuration.declaresUsers();
-            var newcomer = new Newcomer(standing.process(), bringsUsers ? own.bringingUsers() : own);
+            if (bringsUsers) own = own.bringingUsers();
+            var newcomer = new Newcomer(standing.process(), own.builtFrom(Build.commit()));
             storage.standing().write(standing);
             PeerBridge network = network(loop, transport, peers, bugs);
             Optional<PeerFaults> faults =

@@ -304,6 +304,12 @@ final class ShardHost implements Figures {
         }
 
         @Override
+        public boolean allowsStreams() {
+            if (!hasStreams) hasStreams = storage.changesStreams();
+            return hasStreams;
+        }
+
+        @Override
         public boolean allowsArrivals() {
             if (!hasArrivals) hasArrivals = storage.stampsArrivals();
             return hasArrivals;
@@ -321,11 +327,6 @@ final class ShardHost implements Figures {
         boolean isFast = command.is(Command.Flag.FAST);
         latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
         storage.disk().ran(command);
-        if (!hasStreams
-                && command.is(Command.Flag.WRITE)
-                && command.categories().contains(Command.Category.STREAM)) {
-            hasStreams = storage.changesStreams();
-        }
         if (reply instanceof Reply.Closing && connection.client() instanceof ClientConnection client) client.quit();
         if (nanos <= slowNanos || command.is(Command.Flag.SKIP_SLOWLOG)) return;
         // A forwarded request came from a client of another node; only that node knows its address.

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 /// @param cluster identity of the cluster
 /// @param asked name of the reporting node
 /// @param index number of metadata changes known to the node
+/// @param level the cluster's feature level; empty if the node is too old to report it
 /// @param controller name of the controller, if known
 /// @param hearsMajority whether the node and the members that it hears are a majority
 /// @param clockAlarms the node's alarms about clocks
@@ -22,6 +23,7 @@ public record ClusterReport(
         String cluster,
         String asked,
         long index,
+        Optional<String> level,
         Optional<String> controller,
         boolean hearsMajority,
         List<String> clockAlarms,
@@ -31,6 +33,8 @@ public record ClusterReport(
     /// A member of the cluster.
     ///
     /// @param clients address for clients; that with TLS if the node has no other
+    /// @param commit that of the member's program, as of its last start; empty if it is not reported
+    /// @param level the feature level of that program; empty if it is not reported
     /// @param sight `itself`, `heard`, `relayed`, `suspect`, or `unknown`
     /// @param seenSoFor time since `sight` last changed
     /// @param phi how unlikely the member's silence is
@@ -40,6 +44,8 @@ public record ClusterReport(
             String zone,
             String state,
             String clients,
+            Optional<String> commit,
+            Optional<String> level,
             String sight,
             Duration seenSoFor,
             double phi,
@@ -91,6 +97,7 @@ public record ClusterReport(
                 said.getString("cluster"),
                 said.getString("asked"),
                 said.getLong("index"),
+                text(said, "level"),
                 text(said, "controller"),
                 said.getBoolean("hears-majority"),
                 said.hasPath("clock-alarms") ? said.getStringList("clock-alarms") : List.of(),
@@ -111,6 +118,8 @@ public record ClusterReport(
                         .filter(address -> !address.isEmpty())
                         .or(() -> text(said, "tls").map(address -> address + " (TLS)"))
                         .orElse("?"),
+                text(said, "commit"),
+                text(said, "level"),
                 text(said, "sight").orElse("unknown"),
                 Duration.ofMillis(said.hasPath("seen-so-for-millis") ? said.getLong("seen-so-for-millis") : 0),
                 said.hasPath("phi") ? said.getDouble("phi") : 0,

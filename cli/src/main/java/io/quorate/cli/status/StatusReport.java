@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 public final class StatusReport {
     private static final int LEADERLESS_SHOWN = 4;
 
+    private static final String UNKNOWN = "unknown";
+
     private final ClusterReport said;
 
     public StatusReport(ClusterReport said) {
@@ -40,7 +42,18 @@ public final class StatusReport {
         String alarms = said.clockAlarms().stream()
                 .map(alarm -> "\nalarm at " + said.asked() + ": " + alarm)
                 .collect(Collectors.joining());
-        return head + "\n" + table + "\n" + epochs() + moves() + noMajority + alarms;
+        return head + "\n" + table + "\n" + epochs() + programs() + moves() + noMajority + alarms;
+    }
+
+    /// The cluster's feature level, and a line for the program of each member.
+    private String programs() {
+        return "\nfeature level of the cluster: " + said.level().orElse(UNKNOWN)
+                + byName().stream()
+                        .filter(member -> !member.state().equals("removed"))
+                        .map(member -> "\nprogram of " + member.name() + ": commit "
+                                + member.commit().orElse(UNKNOWN) + ", feature level "
+                                + member.level().orElse(UNKNOWN))
+                        .collect(Collectors.joining());
     }
 
     /// The members ordered by name. The report has them in the order of their random identities.

@@ -13,12 +13,30 @@ class LossWithoutTest {
     private static ClusterReport cluster(String... names) {
         List<ClusterReport.Member> members = Stream.of(names)
                 .map(name -> new ClusterReport.Member(
-                        name, "default", "member", "127.0.0.1:1", "heard", Duration.ZERO, 0, List.of()))
+                        name,
+                        "default",
+                        "member",
+                        "127.0.0.1:1",
+                        Optional.empty(),
+                        Optional.empty(),
+                        "heard",
+                        Duration.ZERO,
+                        0,
+                        List.of()))
                 .toList();
         List<String> replicas = Stream.of(names).limit(3).toList();
         var partition = new ClusterReport.Partition(
                 "p0", 0, 16_384, 1, Optional.of(names[0]), replicas, Optional.empty(), true, true, new TreeMap<>());
-        return new ClusterReport("c", names[0], 1, Optional.of(names[0]), true, List.of(), members, List.of(partition));
+        return new ClusterReport(
+                "c",
+                names[0],
+                1,
+                Optional.empty(),
+                Optional.of(names[0]),
+                true,
+                List.of(),
+                members,
+                List.of(partition));
     }
 
     @Test

@@ -53,12 +53,13 @@ final class DatabaseSwap implements Command.Body {
 
     @Override
     public Reply execute(Execution execution) {
-        Databases.requireOthers(execution.caller(), "SWAPDB is");
+        Databases.refuseInClusterMode(execution.caller(), "SWAPDB is");
         long one = index(execution, 1, "ERR invalid first DB index");
         long other = index(execution, 2, "ERR invalid second DB index");
         if (Math.min(one, other) < 0 || Math.max(one, other) >= limits.databaseCount()) {
             throw new Refusal("ERR DB index is out of range");
         }
+        Databases.requireOthers(execution.caller(), "SWAPDB is");
         if (one != other) swap(execution.transaction(), (int) one, (int) other);
         return Reply.OK;
     }

@@ -38,10 +38,16 @@ public final class Databases {
     ///
     /// @param what the beginning of Redis's refusal
     static void requireOthers(Caller caller, String what) {
-        if (caller.seesCluster()) throw new Refusal("ERR " + what + " not allowed in cluster mode");
+        refuseInClusterMode(caller, what);
         caller.whyOneDatabase().ifPresent(why -> {
             throw new Refusal(why);
         });
+    }
+
+    /// The part of [#requireOthers] that precedes the check of the arguments, as in Redis. The rest may raise the
+    /// cluster's feature level, and so follows that check.
+    static void refuseInClusterMode(Caller caller, String what) {
+        if (caller.seesCluster()) throw new Refusal("ERR " + what + " not allowed in cluster mode");
     }
 
     /// The number of a database among the arguments.

@@ -167,11 +167,12 @@ final class Keys {
     private record Moving(CommandLimits limits) implements Command.Body {
         @Override
         public Reply execute(Execution execution) {
-            Databases.requireOthers(execution.caller(), "MOVE is");
+            Databases.refuseInClusterMode(execution.caller(), "MOVE is");
             Transaction transaction = execution.transaction();
             Key source = execution.key(1);
             Key destination = Key.of(Databases.number(execution, 2, limits), execution.argument(1));
             requireOther(source, destination);
+            Databases.requireOthers(execution.caller(), "MOVE is");
             Head head = transaction.head(source);
             if (head == null || transaction.exists(destination)) return Reply.ZERO;
             return copy(execution, limits, this, head, destination, (last, made) -> {

@@ -212,7 +212,7 @@ public final class Controller {
         /// Adds partitions for each class that a table needs, and drops those of classes that no table has
         /// needed for long.
         private void placements() {
-            for (PlacementClass needed : metadata.tables().placements()) {
+            for (PlacementClass needed : metadata.tables().placementsDue()) {
                 if (metadata.placements().of(needed).isEmpty()) add(needed);
             }
             for (int id : metadata.placements().byId().keySet()) {

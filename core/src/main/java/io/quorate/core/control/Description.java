@@ -5,11 +5,12 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A node's description of itself, which may change at each start.
 ///
 /// @param name chosen by people: 1 to 64 letters, digits, `.`, `_` and `-`
-/// @param addresses the node's [Addresses] and its [#level()]: 1 to 8 entries of up to 255 bytes
+/// @param addresses the node's [Addresses], its [#level()] and its [#commit()]: 1 to 8 entries of up to 255 bytes
 /// @param zone failure domain of the node, up to 64 characters; the empty name is a zone like any other
 /// @param weight relative capacity, 1 to 16: the node receives this many times the data of a node of weight 1
 public record Description(String name, List<String> addresses, String zone, int weight) {
@@ -21,6 +22,9 @@ public record Description(String name, List<String> addresses, String zone, int 
 
     /// Entry among the addresses of a node that has users for the cluster that it may found.
     private static final String BRINGS_USERS = "users=1";
+
+    /// Prefix of the entry with the commit of the node's program.
+    private static final String COMMIT = "commit=";
 
     private static final int NAME_CHARS_MAX = 64;
     private static final int ADDRESSES_MAX = 8;
@@ -83,6 +87,22 @@ public record Description(String name, List<String> addresses, String zone, int 
         List<String> entries = new ArrayList<>(addresses);
         entries.add(BRINGS_USERS);
         return new Description(name, entries, zone, weight);
+    }
+
+    /// The same description with the commit of the node's program. Older programs read at most eight entries, so the
+    /// commit is left out if there is no room: add it last.
+    public Description builtFrom(String commit) {
+        List<String> entries = new ArrayList<>(addresses);
+        if (entries.size() < ADDRESSES_MAX) entries.add(COMMIT + commit);
+        return new Description(name, entries, zone, weight);
+    }
+
+    /// The commit of the node's program; empty if the node names none.
+    public Optional<String> commit() {
+        return addresses.stream()
+                .filter(entry -> entry.startsWith(COMMIT))
+                .map(entry -> entry.substring(COMMIT.length()))
+                .findFirst();
     }
 
     boolean bringsUsers() {

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The tables of the cluster. A key belongs to one table at any time: its former owner closes it before another table
 /// opens.
@@ -50,6 +51,13 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         return byName.values().stream().anyMatch(entry -> entry.needs(placement));
     }
 
+    /// True if the partitions of a placement class hold the keys of a table, not only wait for them.
+    boolean lieIn(PlacementClass placement) {
+        return byName.values().stream()
+                .map(this::closing)
+                .anyMatch(table -> table.quorum().isEmpty() && table.placement().equals(placement));
+    }
+
     /// The table whose partitions have to carry out a table's pending definition. They may hold its keys
     /// until they have done so.
     public Table closing(TableEntry entry) {
@@ -60,9 +68,20 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
 
     /// The placement classes that tables need.
     SortedSet<PlacementClass> placements() {
+        return placements(_ -> true);
+    }
+
+    /// The placement classes that need partitions now. A table that is created or moves may yet be refused for existing
+    /// keys, so it counts only when one partition is left to close. That last one waits for the new partitions.
+    SortedSet<PlacementClass> placementsDue() {
+        return placements(entry -> entry.open().size() <= 1);
+    }
+
+    private SortedSet<PlacementClass> placements(Predicate<TableEntry> counts) {
         SortedSet<PlacementClass> needed = new TreeSet<>();
         for (TableEntry entry : byName.values()) {
-            if (entry.table().quorum().isEmpty()) needed.add(entry.table().placement());
+            if (entry.table().quorum().isEmpty() && counts.test(entry))
+                needed.add(entry.table().placement());
         }
         return needed;
     }

@@ -130,7 +130,6 @@ public final class LockCommands {
     }
 
     private void lease(Execution execution, RowKey row, long token, long millis) {
-        env.beforeWrite();
         new LockRow(token, leases.begin(execution, millis)).write(execution.transaction(), row);
         execution.effect(() -> {
             if (env.waitingCount(row) > 0) alarms.set(row, millis * Leases.NANOS_PER_MILLI);

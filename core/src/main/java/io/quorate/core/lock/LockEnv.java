@@ -24,9 +24,4 @@ public interface LockEnv {
 
     /// Has the requests that wait for a lock run again, the oldest first.
     void wake(RowKey lock);
-
-    /// Prepares for the row of a lock, which older programs do not know.
-    ///
-    /// @throws io.quorate.core.command.Refusal if none can be written now
-    void beforeWrite();
 }

@@ -118,7 +118,7 @@ final class CausalRequests {
     /// Keeps the later requests of a connection back.
     ///
     /// @return the end of the pause
-    private Runnable pause(Connection connection, Runnable again) {
+    Runnable pause(Connection connection, Runnable again) {
         var over = new Reply.Later();
         waiting.awaitReply(connection, Waiting.Reason.REPLY, over, () -> {
             if (!connection.isClosed()) again.run();

@@ -29,20 +29,12 @@ final class GuardedRuns {
     private final Partitions partitions;
     private final TransactionCommands transactionCommands;
     private final Rights rights;
-    private final Runnable beforeRow;
     private final Rules rules;
 
-    /// @param beforeRow prepares for the row of a token, or throws a [Refusal]
-    GuardedRuns(
-            Partitions partitions,
-            TransactionCommands transactionCommands,
-            Rights rights,
-            Runnable beforeRow,
-            Rules rules) {
+    GuardedRuns(Partitions partitions, TransactionCommands transactionCommands, Rights rights, Rules rules) {
         this.partitions = partitions;
         this.transactionCommands = transactionCommands;
         this.rights = rights;
-        this.beforeRow = beforeRow;
         this.rules = rules;
     }
 
@@ -76,7 +68,6 @@ final class GuardedRuns {
         if (token == null) return fenced(request, execution, parts, command);
         // Nothing may refuse the token once the command has written.
         Keeping keeping = keepingOf(connection, request, isExec);
-        beforeRow.run();
         Reply reply;
         try {
             reply = fenced(request, execution, parts, command);

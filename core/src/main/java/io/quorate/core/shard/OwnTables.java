@@ -360,7 +360,7 @@ public final class OwnTables implements TableCatalog {
 
     @Override
     public void define(Definition definition, Consumer<Outcome> then) {
-        Optional<String> refusal = refusal(definition).or(() -> markFormat(definition));
+        Optional<String> refusal = refusal(definition);
         if (refusal.isPresent()) {
             end(then, new Outcome.Refused(refusal.get()));
             return;
@@ -473,6 +473,11 @@ public final class OwnTables implements TableCatalog {
         transaction.putRow(ROW, encode(kept));
         WriteSet writeSet = transaction.writeSet();
         if (backpressure.room(writeSet) != Room.READY) return;
+        Optional<String> unmarked = markFormat(now.definition);
+        if (unmarked.isPresent()) {
+            end(now, new Outcome.Refused(unmarked.get()));
+            return;
+        }
         now.offset = partition().append(writeSet, target(true).demand());
         ofCluster = kept.get(TableName.DEFAULT);
         if (altered != null) own = altered;

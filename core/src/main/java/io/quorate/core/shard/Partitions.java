@@ -82,6 +82,16 @@ interface Partitions {
         return List.of();
     }
 
+    /// True if all nodes run a program that has a feature.
+    default boolean isKnownToAll(Feature feature) {
+        return true;
+    }
+
+    /// True if the cluster has the level of a feature. If not, asks for that level: see [FirstUses].
+    default boolean isRaisedFor(Feature feature) {
+        return true;
+    }
+
     /// The reason why only database 0 can be used now; empty if all can.
     default Optional<String> whyOneDatabase() {
         return Optional.empty();

@@ -35,6 +35,7 @@ final class Requests {
     private final LeaderlessRequests leaderless;
     private final Exhibition exhibition;
     private final CausalRequests causal;
+    private final FirstUses firstUses;
     private final Pace bulkPace;
 
     Requests(
@@ -51,7 +52,9 @@ final class Requests {
             InternalErrors internalErrors,
             LeaderlessRequests leaderless,
             CausalRequests causal,
+            FirstUses firstUses,
             Pace bulkPace) {
+        this.firstUses = firstUses;
         this.causal = causal;
         this.bulkPace = bulkPace;
         this.leaderless = leaderless;
@@ -187,7 +190,13 @@ final class Requests {
             if (course == null) target = targets.find(connection, command, arguments, terms, partition);
             isCausal = target == null ? causal.isCausalSplit(connection, command, arguments, terms) : target.isCausal();
         } catch (Refusal elsewhere) {
-            refuse(connection, command, elsewhere.reply());
+            if (firstUses.isWorthWaiting(elsewhere.reply())) {
+                env.schedule(
+                        FirstUses.PAUSE_NANOS,
+                        causal.pause(connection, again(connection, arguments, terms, partition, epoch)));
+            } else {
+                refuse(connection, command, elsewhere.reply());
+            }
             return;
         }
         Reply busy = target == null ? null : longScript.refusal(target, command);
@@ -207,10 +216,7 @@ final class Requests {
             return;
         }
         if (isCausal || SessionCommands.isSession(command)) {
-            Runnable again = () -> internalErrors.passOn(() -> {
-                begin(connection, arguments, terms, partition, epoch);
-                return true;
-            });
+            Runnable again = again(connection, arguments, terms, partition, epoch);
             boolean waits = isCausal && target != null
                     ? causal.awaits(connection, target, again)
                     : causal.awaitsEarlier(connection, again);
@@ -224,6 +230,14 @@ final class Requests {
             attempts.begin(connection, request(connection, command, arguments, terms, target, epoch));
         }
         if (isShown) exhibition.after(connection, command, arguments);
+    }
+
+    /// Begins a request anew after a pause.
+    private Runnable again(Connection connection, byte[][] arguments, Terms terms, int partition, long epoch) {
+        return () -> internalErrors.passOn(() -> {
+            begin(connection, arguments, terms, partition, epoch);
+            return true;
+        });
     }
 
     private Request request(

@@ -42,6 +42,7 @@ final class Runs {
     private final Outcomes outcomes;
     private final GuardedRuns guarded;
     private final Rights rights;
+    private final FirstUses firstUses;
     private final Shard.Observer observer;
     /// True for the keys whose values are stamped with their arrival.
     private final Predicate<Key> stamped;
@@ -64,6 +65,7 @@ final class Runs {
             GuardedRuns guarded,
             Rights rights,
             Partitions partitions,
+            FirstUses firstUses,
             Shard.Observer observer) {
         this.env = env;
         this.transactionCommands = transactionCommands;
@@ -77,8 +79,9 @@ final class Runs {
         this.outcomes = outcomes;
         this.guarded = guarded;
         this.rights = rights;
+        this.firstUses = firstUses;
         this.observer = observer;
-        this.stamped = key -> partitions.keepsArrivals(key.bytes()) && observer.allowsArrivals();
+        this.stamped = key -> partitions.keepsArrivals(key.bytes());
         this.partObserver = new Parts(longScript::begins);
         this.longObserver = new Parts(longScript::runs);
     }
@@ -161,6 +164,7 @@ final class Runs {
             reply = internalErrors.guard(request.command, outcome, () -> takeBack(connection, request, execution));
         } catch (Refusal refused) {
             reply = refused.reply();
+            if (firstUses.isWorthWaiting(reply) && !longScript.isOf(connection)) return Waiting.Reason.LEVEL;
         } catch (TooLargeException tooLarge) {
             takeBack(connection, request, execution);
             reply = Reply.error(Errors.tooLarge(request.command.name(), String.valueOf(tooLarge.getMessage())));
@@ -238,16 +242,19 @@ final class Runs {
         Transaction transaction = execution.transaction();
         long seen = transaction.seenLsn();
         long done = 0;
-        boolean isRefused = false;
+        Reply refusal = null;
         if (!transaction.isReadOnly()) {
             WriteSet writeSet = transaction.writeSet();
             switch (backpressure.room(writeSet)) {
-                case READY -> done = request.target.partition().append(writeSet, request.target.demand(), connection);
+                case READY -> refusal = firstUses.prepare(transaction);
                 case COMING -> {
                     return Waiting.Reason.ROOM;
                 }
-                case FULL -> isRefused = true;
+                case FULL -> refusal = DISK_FULL;
             }
+            if (refusal == null)
+                done = request.target.partition().append(writeSet, request.target.demand(), connection);
+            else if (firstUses.isWorthWaiting(refusal)) return Waiting.Reason.LEVEL;
         }
         if (result instanceof Reply.Blocked blocked) {
             request.blocked = blocked;
@@ -267,8 +274,8 @@ final class Runs {
         }
         waiting.end(connection, request);
         Reply reply;
-        if (isRefused) {
-            reply = DISK_FULL;
+        if (refusal != null) {
+            reply = refusal;
             if (connection.isInTransaction()) transactionCommands.end(connection);
         } else {
             reply = internalErrors.unlessAppended(done, request.command, execution::takeEffect, result);
@@ -287,7 +294,7 @@ final class Runs {
                 ? () -> {}
                 : () -> observer.executed(connection, request.command, request.arguments, request.spentNanos, reply);
         Reply counted = internalErrors.unlessAppended(done, request.command, count, reply);
-        if (isRefused) gate.answer(connection, Held.released(counted));
+        if (refusal != null) gate.answer(connection, Held.released(counted));
         else answer(connection, request, counted, seen, done);
         waiting.serveKeys();
         return null;

@@ -50,9 +50,16 @@ public final class Shard {
         /// Receives a command that a transaction or a script has run. The transaction or script follows.
         default void executedWithin(Command command, long nanos, boolean hasFailed) {}
 
+        /// Prepares for the head of a stream, which older programs would sweep wrongly.
+        ///
+        /// @return false if the row must not be written
+        default boolean allowsStreams() {
+            return true;
+        }
+
         /// Prepares for a row that is stamped with its arrival, which older programs cannot read.
         ///
-        /// @return false if the row must be written without its stamp
+        /// @return false if the row must not be written
         default boolean allowsArrivals() {
             return true;
         }
@@ -174,14 +181,8 @@ public final class Shard {
         changes = new Changes();
         transactionCommands = new TransactionCommands(watches, rights, rules);
         var watermarks = new Watermarks(env, () -> home().partitions(), rules);
-        Runnable beforeKeptRow = () -> {
-            if (observer.allowsKeptRows()) return;
-            throw new Refusal("MISCONF the file FORMAT cannot be written: nothing was done; the node's log says more");
-        };
         var locks = new LockCommands(
-                new ShardLocks(
-                        env, keyWaits, number -> home().partitions().epochOf(number), this::serveKeys, beforeKeptRow),
-                rules);
+                new ShardLocks(env, keyWaits, number -> home().partitions().epochOf(number), this::serveKeys), rules);
         this.commands = new CommandTable(
                 commands,
                 transactionCommands.commands(),
@@ -233,6 +234,7 @@ public final class Shard {
                 env, backpressure, longRun, longScript, keyWaits, scatterGather, internalErrors, new WokenRequests());
         targets = new Targets(home.partitions(), transactionCommands, internalErrors, rules);
         lookAhead = new LookAhead(this.commands, targets);
+        var firstUses = new FirstUses(env, home.partitions(), observer);
         var runs = new Runs(
                 env,
                 transactionCommands,
@@ -244,9 +246,10 @@ public final class Shard {
                 internalErrors,
                 keyspaceCounts,
                 new Outcomes(rules),
-                new GuardedRuns(home.partitions(), transactionCommands, rights, beforeKeptRow, rules),
+                new GuardedRuns(home.partitions(), transactionCommands, rights, rules),
                 rights,
                 home.partitions(),
+                firstUses,
                 observer);
         bulkPace = new Pace(env::monotonicNanos);
         var leaderlessCommands =
@@ -288,6 +291,7 @@ public final class Shard {
                 internalErrors,
                 leaderless,
                 causal,
+                firstUses,
                 bulkPace);
     }
 

@@ -9,9 +9,7 @@ import java.util.function.IntToLongFunction;
 ///
 /// @param epochs the epoch in which this node leads a partition
 /// @param serving runs the waiting requests that are ready
-/// @param beforeRow see [LockEnv#beforeWrite()]
-record ShardLocks(ShardEnv env, KeyWaits keyWaits, IntToLongFunction epochs, Runnable serving, Runnable beforeRow)
-        implements LockEnv {
+record ShardLocks(ShardEnv env, KeyWaits keyWaits, IntToLongFunction epochs, Runnable serving) implements LockEnv {
     @Override
     public long monotonicNanos() {
         return env.monotonicNanos();
@@ -46,10 +44,5 @@ record ShardLocks(ShardEnv env, KeyWaits keyWaits, IntToLongFunction epochs, Run
     public void wake(RowKey lock) {
         keyWaits.leaseEnded(lock);
         serving.run();
-    }
-
-    @Override
-    public void beforeWrite() {
-        beforeRow.run();
     }
 }

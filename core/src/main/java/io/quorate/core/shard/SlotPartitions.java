@@ -403,15 +403,33 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public boolean isKnownToAll(Feature feature) {
+        return map.level() >= feature.level();
+    }
+
+    @Override
+    public boolean isRaisedFor(Feature feature) {
+        return map.isRaisedTo(feature.level());
+    }
+
+    /// The refusal of a feature that writes no row of its own. Asks for its level.
+    private Optional<String> unlessRaisedFor(Feature feature) {
+        return isRaisedFor(feature) ? Optional.empty() : Optional.of(feature.refusal());
+    }
+
+    /// The refusal of a feature whose first row raises the cluster.
+    private Optional<String> unlessKnownToAll(Feature feature) {
+        return isKnownToAll(feature) ? Optional.empty() : Optional.of(feature.refusal());
+    }
+
+    @Override
     public void admitSessions() {
-        if (map.isRaisedTo(FeatureLevel.SESSIONS)) return;
-        throw new Refusal("TRYAGAIN the cluster has no causal reads until all its nodes run this version");
+        if (!isRaisedFor(Feature.SESSIONS)) throw new Refusal(Feature.SESSIONS.refusal());
     }
 
     @Override
     public Optional<String> whyOneDatabase() {
-        if (map.isRaisedTo(FeatureLevel.DATABASES)) return Optional.empty();
-        return Optional.of("TRYAGAIN the cluster has only database 0 until all its nodes run this version");
+        return unlessRaisedFor(Feature.DATABASES);
     }
 
     @Override
@@ -426,26 +444,22 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Optional<String> whyNoKeptRows() {
-        if (map.isRaisedTo(FeatureLevel.KEPT_ROWS)) return Optional.empty();
-        return Optional.of("TRYAGAIN the cluster has no locks and no ONCE until all its nodes run this version");
+        return unlessKnownToAll(Feature.KEPT_ROWS);
     }
 
     @Override
     public Optional<String> whyNoStreams() {
-        if (map.isRaisedTo(FeatureLevel.STREAMS)) return Optional.empty();
-        return Optional.of("TRYAGAIN the cluster has no streams until all its nodes run this version");
+        return unlessKnownToAll(Feature.STREAMS);
     }
 
     @Override
     public Optional<String> whyNoFieldTimes() {
-        if (map.isRaisedTo(FeatureLevel.FIELD_TIMES)) return Optional.empty();
-        return Optional.of("TRYAGAIN fields of hashes cannot expire until all nodes of the cluster run this version");
+        return unlessKnownToAll(Feature.FIELD_TIMES);
     }
 
     @Override
     public Optional<String> whyNoWatermarks() {
-        if (map.isRaisedTo(FeatureLevel.WATERMARKS)) return Optional.empty();
-        return Optional.of("TRYAGAIN the cluster has no watermarks until all its nodes run this version");
+        return unlessRaisedFor(Feature.WATERMARKS);
     }
 
     @Override
@@ -472,9 +486,7 @@ final class SlotPartitions implements Partitions {
     private List<Layout.Area> areasOfArrivals(String name) {
         Table table = map.tableOf(Lateness.prefixOf(name));
         if (!table.name().equals(name)) throw new Refusal(Lateness.noTable(name));
-        if (!map.isRaisedTo(FeatureLevel.ARRIVALS)) {
-            throw new Refusal("TRYAGAIN the cluster keeps no times of arrival until all its nodes run this version");
-        }
+        if (!isRaisedFor(Feature.ARRIVALS)) throw new Refusal(Feature.ARRIVALS.refusal());
         return map.partitions().stream()
                 .filter(area -> map.partitionOf(table, area.firstSlot()) == area.partition())
                 .toList();

@@ -34,6 +34,8 @@ final class Waiting {
         /// Room in the commit log, or in the memory for records that the store lacks. The line is in
         /// [Backpressure]; see [#retryForRoom].
         ROOM,
+        /// A higher feature level of the cluster, which the request has asked for ([FirstUses]). A timer wakes it.
+        LEVEL,
         /// The place of the one request that runs in pieces. The line is in [LongRun].
         PLACE,
         /// Keys that another request keeps for itself: the one in pieces, or one that has waited for their data and
@@ -169,6 +171,7 @@ final class Waiting {
                 partition.fetches().release(request);
                 woken.ask(connection, request);
             }
+            case LEVEL -> env.schedule(FirstUses.PAUSE_NANOS, () -> wake(connection, request, null));
             case TURN -> env.schedule(0, () -> wake(connection, request, null));
             case REPLY, PARTS -> throw new IllegalArgumentException("a request that waits for its " + reason);
         }

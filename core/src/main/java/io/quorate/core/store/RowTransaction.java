@@ -34,6 +34,8 @@ abstract sealed class RowTransaction permits Transaction {
     /// Null until the first write.
     private long writeCount;
     private @Nullable Writes writes;
+    /// A bit for each [RowForm] among the writes.
+    private int forms;
 
     private int generationCount;
     private long seenLsn;
@@ -279,6 +281,7 @@ abstract sealed class RowTransaction permits Transaction {
     /// @return the value that this transaction had written there before; null if there is none
     public final byte @Nullable [] putRow(RowKey row, byte[] value) {
         byte[] former = writes().put(row, value);
+        if (KeptRows.isKept(row)) uses(RowForm.KEPT);
         return former == null || OrderedStore.isAbsent(former) ? null : former;
     }
 
@@ -336,6 +339,21 @@ abstract sealed class RowTransaction permits Transaction {
     /// Discards all writes, because the transaction is refused.
     public void refuse() {
         writes = null;
+        forms = 0;
+    }
+
+    /// True if the transaction has written a row of any [RowForm].
+    public final boolean hasForms() {
+        return forms != 0;
+    }
+
+    /// True if the transaction has written a row of one form.
+    public final boolean has(RowForm form) {
+        return (forms & form.bit()) != 0;
+    }
+
+    final void uses(RowForm form) {
+        forms |= form.bit();
     }
 
     /// Number of keys, including expired keys that are not yet deleted.

@@ -78,7 +78,9 @@ public final class Transaction extends RowTransaction {
 
     /// The arrival of what this transaction writes to a key: its hybrid time, or [Head#NO_ARRIVAL].
     public long arrivalAt(Key key) {
-        return stamped.test(key) ? time() : Head.NO_ARRIVAL;
+        if (!stamped.test(key)) return Head.NO_ARRIVAL;
+        uses(RowForm.ARRIVAL);
+        return time();
     }
 
     /// The events that are wanted.
@@ -226,6 +228,8 @@ public final class Transaction extends RowTransaction {
         }
         count(key, former, head);
         writes().putHead(key, former, head);
+        if (head.type() == Head.STREAM) uses(RowForm.STREAM);
+        else if (head.hasTimes()) uses(RowForm.FIELD_TIMES);
     }
 
     /// Keeps the counts of the key's database.

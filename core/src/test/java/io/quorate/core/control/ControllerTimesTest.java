@@ -230,17 +230,48 @@ class ControllerTimesTest {
     @Test
     void partitionsThatNoTableNeedsAreDroppedAfterTheSteadyTime() {
         nextEpoch();
-        Table one = TableOptions.altered(Preset.STRONG.table("t"), List.of("n=1"));
-        PlacementClass placement = one.placement();
-        metadata = apply(metadata, new Change.TableCreated(one, metadata.index(), 0));
+        PlacementClass placement = beginTable();
         decideUntil(10);
         assertThat(metadata.placements().areLed(placement)).isTrue();
+        metadata = apply(metadata, new Change.TableClosed("t", entry("t").version(), 0));
         metadata =
                 apply(metadata, new Change.TableDropped("t", false, entry("t").version(), 0));
-        decideUntil(10 + STEADY);
+        decideUntil(11);
+        metadata = apply(metadata, new Change.TableClosed("t", entry("t").version(), 0));
+        decideUntil(11 + STEADY);
         assertThat(metadata.placements().of(placement)).isPresent();
         decide();
         assertThat(metadata.placements().of(placement)).isEmpty();
+    }
+
+    @Test
+    void partitionsThatWereMadeForARefusedTableAreDroppedAtOnce() {
+        nextEpoch();
+        PlacementClass placement = beginTable();
+        decideUntil(10);
+        assertThat(metadata.placements().of(placement)).isPresent();
+        metadata = apply(metadata, new Change.TableOccupied("t", entry("t").version()));
+        decide();
+        assertThat(metadata.placements().of(placement)).isEmpty();
+    }
+
+    @Test
+    void aTableGetsNoPartitionsWhileSeveralMayFindKeys() {
+        metadata = Samples.cluster(3, 4);
+        PlacementClass placement = beginTable();
+        for (int number = 0; number < 3; number++) {
+            decide();
+            assertThat(metadata.placements().of(placement)).isEmpty();
+            metadata = apply(metadata, new Change.TableClosed("t", entry("t").version(), number));
+        }
+        decide();
+        assertThat(metadata.placements().of(placement)).isPresent();
+    }
+
+    private PlacementClass beginTable() {
+        Table one = TableOptions.altered(Preset.STRONG.table("t"), List.of("n=1"));
+        metadata = apply(metadata, new Change.TableCreated(one, metadata.index(), 0));
+        return one.placement();
     }
 
     private TableEntry entry(String table) {

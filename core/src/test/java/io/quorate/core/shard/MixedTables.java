@@ -25,8 +25,20 @@ final class MixedTables implements SlotMap {
     /// The feature level of the cluster.
     int level = FeatureLevel.NEWEST;
 
+    /// The feature level that all nodes know.
+    int knownLevel = FeatureLevel.NEWEST;
+
+    /// The highest level that a request has asked for.
+    int askedLevel;
+
+    @Override
+    public int level() {
+        return knownLevel;
+    }
+
     @Override
     public boolean isRaisedTo(int needed) {
+        if (level < needed && needed <= knownLevel) askedLevel = Math.max(askedLevel, needed);
         return needed <= level;
     }
 

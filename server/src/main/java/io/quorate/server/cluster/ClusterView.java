@@ -59,6 +59,7 @@ public final class ClusterView {
         all.put("cluster", Long.toHexString(metadata.clusterId()));
         all.put("asked", name(self));
         all.put("index", metadata.index());
+        all.put("level", metadata.level());
         node.controller().ifPresent(controller -> all.put("controller", name(controller)));
         all.put("hears-majority", node.membership().hearsMajority());
         List<Map<String, Object>> members = new ArrayList<>();
@@ -76,6 +77,8 @@ public final class ClusterView {
         its.put("id", member.id().toString());
         its.put("start", member.start());
         its.put("zone", member.description().zone());
+        its.put("level", member.description().level());
+        member.description().commit().ifPresent(commit -> its.put("commit", commit));
         its.put("state", member.state().name().toLowerCase(Locale.ROOT));
         Addresses.of(member.description()).ifPresent(addresses -> {
             its.put("plain", addresses.forClients(false).map(Object::toString).orElse(""));

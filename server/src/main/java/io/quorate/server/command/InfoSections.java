@@ -1,9 +1,11 @@
 package io.quorate.server.command;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.publish.Kind;
 import io.quorate.core.shard.KeyCounts;
 import io.quorate.core.shard.KeyspaceCounts;
 import io.quorate.core.store.RowKey;
+import io.quorate.server.config.Build;
 import io.quorate.server.config.Keys;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.stats.CommandStats;
@@ -289,6 +291,12 @@ final class InfoSections {
         var log = host.shard().log();
         List<String> alarms = host.facts().alarms();
         lines.add("quorate_version", host.facts().version());
+        lines.add("quorate_commit", Build.commit());
+        lines.add("quorate_feature_level", FeatureLevel.NEWEST);
+        host.topology().map(Topology::metadata).ifPresent(metadata -> {
+            lines.add("quorate_cluster_id", Long.toHexString(metadata.clusterId()));
+            lines.add("quorate_cluster_feature_level", metadata.level());
+        });
         lines.add("durability", host.configuration().print(Keys.DURABILITY));
         lines.add("commit_log_appended_lsn", log.appendedLsn());
         lines.add("commit_log_written_lsn", log.writtenLsn());

@@ -1,0 +1,23 @@
+package io.quorate.core.store;
+
+/// Forms of rows that the first release cannot read. Data folder and cluster are prepared before the first is written.
+public enum RowForm {
+    /// The head of a stream.
+    STREAM(1),
+    /// The head of a hash whose fields have deadlines.
+    FIELD_TIMES(2),
+    /// A value with the time of its arrival.
+    ARRIVAL(4),
+    /// One of the [KeptRows].
+    KEPT(8);
+
+    private final int bit;
+
+    RowForm(int bit) {
+        this.bit = bit;
+    }
+
+    int bit() {
+        return bit;
+    }
+}
