@@ -40,16 +40,28 @@ final class Connection {
     private static final Request SESSION = Request.of("SESSION");
 
     private final String address;
+    private final Runnable avoid;
+    private final boolean hasOtherAddresses;
     private final StatefulRedisConnection<byte[], byte[]> lettuce;
     private final Duration timeout;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
     /// The server's description of each of [#NEWER], or nil; null until the server was asked.
     private volatile @Nullable List<Reply> newer;
 
     private @Nullable Session session;
 
-    Connection(String address, StatefulRedisConnection<byte[], byte[]> lettuce, Duration timeout) {
+    /// @param hasOtherAddresses whether the host name of `address` has further addresses
+    /// @param avoid has later connections begin at one of these
+    Connection(
+            String address,
+            boolean hasOtherAddresses,
+            Runnable avoid,
+            StatefulRedisConnection<byte[], byte[]> lettuce,
+            Duration timeout) {
+        this.hasOtherAddresses = hasOtherAddresses;
+        this.avoid = avoid;
         this.address = address;
         this.lettuce = lettuce;
         this.timeout = timeout;
@@ -57,6 +69,16 @@ final class Connection {
 
     String address() {
         return address;
+    }
+
+    /// True if the host name has further addresses, at which other nodes may answer.
+    boolean hasOtherAddresses() {
+        return hasOtherAddresses;
+    }
+
+    /// Has later connections to the same name begin at another of its addresses.
+    void avoid() {
+        avoid.run();
     }
 
     boolean isOpen() {
@@ -139,6 +161,7 @@ final class Connection {
     /// As [#await(CompletableFuture)], for another time than the client's time-out.
     Reply await(CompletableFuture<Reply> reply, Duration patience) {
         if (arrives(reply, patience)) return reply.join();
+        avoid();
         close();
         throw new QuorateException(silence(patience), true);
     }
@@ -204,8 +227,13 @@ final class Connection {
 
     void close() {
         if (!isClosed.getAndSet(true)) {
-            var unused = lettuce.closeAsync();
+            var unused = lettuce.closeAsync().whenComplete((done, failure) -> closed.complete(true));
         }
+    }
+
+    /// Completes when [#close] has done its work.
+    CompletableFuture<Boolean> closed() {
+        return closed;
     }
 
     static Throwable rootOf(Throwable failure) {

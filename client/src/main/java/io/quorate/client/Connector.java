@@ -14,9 +14,15 @@ import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.netty.resolver.DefaultAddressResolverGroup;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -39,15 +45,23 @@ final class Connector implements AutoCloseable {
     private final ClientResources resources;
     private final RedisClient lettuce;
     private final Map<String, Deadline> failures = new ConcurrentHashMap<>();
+    private final Hosts hosts;
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
     Connector(ClientSettings settings) {
+        this(settings, InetAddress::getAllByName);
+    }
+
+    Connector(ClientSettings settings, Hosts.Lookup lookup) {
+        hosts = new Hosts(lookup);
         this.settings = settings;
         SslOptions tls = settings.certificates().forLettuce();
         resources = ClientResources.builder()
                 .ioThreadPoolSize(THREAD_COUNT)
                 .computationThreadPoolSize(THREAD_COUNT)
                 .addressResolverGroup(DefaultAddressResolverGroup.INSTANCE)
+                .socketAddressResolver(hosts)
                 .build();
         lettuce = RedisClient.create(resources);
         // After a reconnect Lettuce would send unanswered writes again.
@@ -78,9 +92,34 @@ final class Connector implements AutoCloseable {
         return failures.containsKey(address);
     }
 
+    /// Connects to the first address of a name that takes the connection.
+    ///
     /// @throws QuorateException if the node cannot be reached, or refuses the login
     Connection open(String address) {
         if (isClosed) throw new IllegalStateException("the client is closed");
+        Set<String> reasons = new LinkedHashSet<>();
+        boolean isTransient = false;
+        try {
+            List<InetSocketAddress> all = hosts.addressesOf(Address.of(address));
+            for (InetSocketAddress each : all) {
+                try {
+                    return open(address, each, all.size() > 1);
+                } catch (QuorateException failed) {
+                    if (Thread.currentThread().isInterrupted()) throw failed;
+                    hosts.failed(each);
+                    reasons.add(failed.getMessage());
+                    isTransient |= failed.isTransient();
+                }
+            }
+        } catch (UnknownHostException unknown) {
+            reasons.add(address + ": " + Connection.reasonOf(unknown));
+            isTransient = true;
+        }
+        failures.put(address, Deadline.after(FAILURE_MEMORY));
+        throw new QuorateException(String.join("; ", reasons), isTransient);
+    }
+
+    private Connection open(String address, InetSocketAddress chosen, boolean hasOthers) {
         Address parsed = Address.of(address);
         RedisURI.Builder uri = RedisURI.Builder.redis(parsed.host(), parsed.port())
                 .withSsl(settings.tls())
@@ -91,11 +130,14 @@ final class Connector implements AutoCloseable {
         if (password != null && user != null) uri.withAuthentication(user, password);
         else if (password != null) uri.withPassword(password.toCharArray());
         try {
-            var opened = lettuce.connect(ByteArrayCodec.INSTANCE, uri.build());
+            RedisURI built = uri.build();
+            var opened = hosts.at(chosen, built, () -> lettuce.connect(ByteArrayCodec.INSTANCE, built));
             failures.remove(address);
-            return new Connection(address, opened, settings.timeout());
+            var connection = new Connection(address, hasOthers, () -> hosts.failed(chosen), opened, settings.timeout());
+            connections.add(connection);
+            var unused = connection.closed().thenRun(() -> connections.remove(connection));
+            return connection;
         } catch (RedisException failed) {
-            failures.put(address, Deadline.after(FAILURE_MEMORY));
             Throwable cause = Connection.rootOf(failed);
             Optional<String> lasting = TlsFailures.lasting(failed);
             if (lasting.isPresent()) throw new QuorateException(address + ": " + lasting.get(), false);
@@ -105,13 +147,13 @@ final class Connector implements AutoCloseable {
         }
     }
 
-    /// True if a node answers a new connection, even if it refuses the login.
+    /// True if a node answers a new connection, even if it refuses the login or has no room.
     boolean answers(String address) {
         try {
             open(address).close();
             return true;
         } catch (QuorateException failed) {
-            return !failed.isTransient();
+            return !failed.isTransient() || String.valueOf(failed.getMessage()).contains(Outcomes.FULL);
         }
     }
 
@@ -131,6 +173,10 @@ final class Connector implements AutoCloseable {
     public void close() {
         if (isClosed) return;
         isClosed = true;
+        // Lettuce closes what is not closed yet, and warns of a connection whose close is under way.
+        List<Connection> open = List.copyOf(connections);
+        open.forEach(Connection::close);
+        for (Connection each : open) each.closed().join();
         lettuce.shutdownAsync(0, 2, TimeUnit.SECONDS).join();
         resources.shutdown(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }

@@ -133,7 +133,7 @@ final class Failover implements AutoCloseable {
     /// Gives up a node that cannot serve, for example because it is cut off from the majority. The connection closes
     /// behind the requests that other threads have under way.
     synchronized void leave(Connection connection) {
-        if (addresses.size() > 1) abandon(connection);
+        if (addresses.size() > 1 || connection.hasOtherAddresses()) abandon(connection);
     }
 
     /// Gives up a connection that is silent, even if no other address is known. It closes after the time-out at the
@@ -141,6 +141,7 @@ final class Failover implements AutoCloseable {
     synchronized void abandon(Connection connection) {
         if (!connection.equals(current)) return;
         current = null;
+        connection.avoid();
         var unused = connection
                 .send(List.of(Request.of("PING")))
                 .get(0)

@@ -10,6 +10,9 @@ final class Outcomes {
     private static final Set<String> TRANSIENT =
             Set.of("TRYAGAIN", "CLUSTERDOWN", "NOQUORUM", "OVERLOADED", "MOVED", "MISCONF", "LOADING", "BUSY");
 
+    /// The refusal of a connection above `maxclients`, or above the limit of an address or a user.
+    static final String FULL = "ERR max number of clients reached";
+
     static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "FCALL");
 
     /// Errors with which a node refuses a script before it runs. The code alone proves nothing: a script may answer
@@ -49,7 +52,7 @@ final class Outcomes {
     }
 
     static boolean isTransient(String error) {
-        return TRANSIENT.contains(codeOf(error));
+        return TRANSIENT.contains(codeOf(error)) || error.startsWith(FULL);
     }
 
     static boolean isUncertain(String error) {
