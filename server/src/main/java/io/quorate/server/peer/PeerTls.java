@@ -2,6 +2,7 @@ package io.quorate.server.peer;
 
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.PeerKeys.TlsPeers;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.tls.Credentials;
@@ -23,14 +24,22 @@ public record PeerTls(TlsPeers mode, Credentials credentials) {
         return new PeerTls(TlsPeers.OFF, Credentials.of(Configuration.defaults()));
     }
 
-    /// Warns if other nodes will refuse this node's certificate. Takes some tenths of a second in a new process.
+    /// Checks whether other nodes will take this node's certificate, now and at each reload. Takes some tenths of a
+    /// second
+    /// in a new process.
     ///
     /// @param own the address at which others reach this node
+    /// @throws ConfigurationException if they will not, and plain text is no way out
     public void rehearse(Endpoint own) {
         if (!allowsTls()) return;
-        String effect = allowsPlainText() ? "other nodes go on in plain text" : "other nodes refuse this one";
-        Rehearsal.objection(credentials, own)
-                .ifPresent(why -> NodeLog.warn("peer.certificate", "why", why, "effect", effect));
+        credentials.checkReloads((files, other) -> Rehearsal.objection(files, other, own));
+        String why = Rehearsal.objection(credentials, credentials, own).orElse(null);
+        if (why == null) return;
+        if (!allowsPlainText()) {
+            throw new ConfigurationException(
+                    "tls-cert-file: other nodes would refuse it (" + why + "); quorate certs makes one that works");
+        }
+        NodeLog.warn("peer.certificate", "why", why, "effect", "other nodes go on in plain text");
     }
 
     boolean allowsTls() {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/// A handshake of a node with itself, in memory, before its peer port opens.
+/// A handshake of a node with itself, in memory, before its peer port opens and before new files come into force.
 ///
 /// An alert of TLS does not tell a refused node what is wrong with its certificate, and this does. It also loads the
 /// classes of TLS, which would otherwise hold up the shard's thread when the node already counts as ready.
@@ -20,12 +20,20 @@ final class Rehearsal {
 
     private Rehearsal() {}
 
-    /// Why a node with the same authorities would refuse this one; empty if it would not.
+    /// Why this node and another would not connect, in either direction; empty if they would.
     ///
+    /// @param other the files of that node, with a certificate for this node's address
     /// @param own the address at which others reach this node
-    static Optional<String> objection(Credentials credentials, Endpoint own) {
+    static Optional<String> objection(Credentials credentials, Credentials other, Endpoint own) {
+        return credentials
+                .faultOfPurposes()
+                .or(() -> handshake(credentials, other, own))
+                .or(() -> credentials.equals(other) ? Optional.empty() : handshake(other, credentials, own));
+    }
+
+    private static Optional<String> handshake(Credentials credentials, Credentials accepting, Endpoint own) {
         SSLEngine dialler = credentials.peerClientEngine(own.host(), own.port());
-        SSLEngine acceptor = credentials.peerServerEngine();
+        SSLEngine acceptor = accepting.peerServerEngine();
         ByteBuffer there = ByteBuffer.allocate(BUFFER_BYTES);
         ByteBuffer back = ByteBuffer.allocate(BUFFER_BYTES);
         ByteBuffer unused = ByteBuffer.allocate(BUFFER_BYTES);

@@ -6,6 +6,7 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.TlsKeys;
 import io.quorate.server.log.NodeLog;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -37,6 +38,15 @@ public final class Credentials {
 
     /// The same for other nodes, so that a flood of clients does not cut this node off.
     private final Executor peerThread = thread("tls-peer-handshakes");
+
+    private volatile PeerCheck peerCheck = (_, _) -> Optional.empty();
+
+    /// Foresees the verdict of other nodes.
+    @FunctionalInterface
+    public interface PeerCheck {
+        /// Why a node with some files would not connect to this one with others; empty if it would.
+        Optional<String> objection(Credentials own, Credentials other);
+    }
 
     /// The alarms that were logged last. Their texts change once a day.
     private List<String> logged = List.of();
@@ -167,6 +177,19 @@ public final class Credentials {
 
     // ---- Reading again ----
 
+    /// From now on, files are refused with which other nodes would not connect.
+    public void checkReloads(PeerCheck check) {
+        peerCheck = check;
+    }
+
+    /// Why this node's certificate cannot serve both ends of a connection; empty if it can.
+    public Optional<String> faultOfPurposes() {
+        X509Certificate own = material().chain().getFirst();
+        return Purposes.faultOfServer(own)
+                .or(() -> Purposes.faultOfClient(own))
+                .map(why -> why + "; nodes need serverAuth, clientAuth and digitalSignature to connect to each other");
+    }
+
     /// Reads the files again. If one cannot be used, the former ones stay in force, and the log says why.
     public void reload() {
         Optional<Material> former = current.get();
@@ -208,13 +231,26 @@ public final class Credentials {
                     + ": not set (cannot be removed while the node runs)");
         }
         Instant now = Instant.now();
-        Optional<String> fault =
-                Validity.fault("the certificate", next.get().chain().getFirst(), now);
-        if (fault.isPresent() && material().fault(now).isEmpty()) {
-            throw new ConfigurationException(
-                    "tls-cert-file: " + settings.get(TlsKeys.CERT_FILE) + " (" + fault.get() + ")");
+        var candidate = new Credentials(next);
+        Optional<String> fault = next.get().fault(now).or(() -> peerCheck.objection(candidate, candidate));
+        if (fault.isEmpty()) {
+            // A new authority works once all nodes have it, and the connections that are open stay.
+            if (peerCheck.objection(this, this).isEmpty()) {
+                peerCheck
+                        .objection(candidate, this)
+                        .ifPresent(why -> NodeLog.warn(
+                                "peer.certificate",
+                                "why",
+                                why,
+                                "effect",
+                                "new connections with other nodes fail until these have the new files, too"));
+            }
+            return next;
         }
-        return next;
+        // A fault that is in force already keeps no other setting from changing.
+        if (fault.equals(material().fault(now).or(() -> peerCheck.objection(this, this)))) return next;
+        throw new ConfigurationException(
+                "tls-cert-file: " + settings.get(TlsKeys.CERT_FILE) + " (" + fault.get() + ")");
     }
 
     private void logReloaded() {
@@ -236,7 +272,7 @@ public final class Credentials {
         return current.get().map(Material::expiry);
     }
 
-    /// A sentence for each certificate that is not valid, or expires within 30 days.
+    /// A sentence for each certificate that is not valid, or expires soon.
     public List<String> alarms() {
         return current.get().map(material -> material.alarms(Instant.now())).orElse(List.of());
     }

@@ -108,9 +108,10 @@ record Material(
         return parameters;
     }
 
-    /// Why the node's own certificate is not valid; empty if it is.
+    /// Why the node's own certificate is not valid for a server; empty if it is.
     Optional<String> fault(Instant now) {
-        return Validity.fault("this node's certificate", chain.getFirst(), now);
+        return Validity.fault("this node's certificate", chain.getFirst(), now)
+                .or(() -> Purposes.faultOfServer(chain.getFirst()));
     }
 
     /// The authority on which this node depends longest: of those behind its own certificate, or else of all. Others
@@ -130,6 +131,7 @@ record Material(
     /// A sentence for each certificate that is not valid, or expires soon.
     List<String> alarms(Instant now) {
         List<String> alarms = new ArrayList<>();
+        Purposes.faultOfServer(chain.getFirst()).ifPresent(why -> alarms.add(renew(why, TlsKeys.CERT_FILE)));
         for (X509Certificate each : chain) {
             Validity.alarm("the TLS certificate", each, now)
                     .ifPresent(why -> alarms.add(renew(why, TlsKeys.CERT_FILE)));

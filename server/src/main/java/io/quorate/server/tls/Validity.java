@@ -7,8 +7,10 @@ import java.util.Optional;
 
 /// The time in which a certificate is valid, in words.
 final class Validity {
-    /// An alarm begins so long before a certificate expires.
-    static final Duration WARNING = Duration.ofDays(30);
+    /// An alarm begins at most so long before a certificate expires.
+    private static final Duration WARNING_MAX = Duration.ofDays(30);
+    /// A short-lived certificate gets its alarm in the last third of its life, when it is usually renewed.
+    private static final int WARNING_PARTS = 3;
 
     /// Names come from strangers too, and go into the log.
     private static final int NAME_CHARS_MAX = 128;
@@ -34,11 +36,13 @@ final class Validity {
 
     /// As [#fault], and also for a certificate that expires soon.
     static Optional<String> alarm(String role, X509Certificate certificate, Instant now) {
-        return fault(role, certificate, now)
-                .or(() -> now.plus(WARNING).isBefore(end(certificate))
-                        ? Optional.empty()
-                        : Optional.of(role + " " + name(certificate) + " expires at " + end(certificate) + ", in "
-                                + Duration.between(now, end(certificate)).toDays() + " days"));
+        Duration life = Duration.between(certificate.getNotBefore().toInstant(), end(certificate));
+        Duration left = Duration.between(now, end(certificate));
+        boolean isSoon = left.compareTo(WARNING_MAX) <= 0 && left.compareTo(life.dividedBy(WARNING_PARTS)) <= 0;
+        Optional<String> fault = fault(role, certificate, now);
+        if (fault.isPresent() || !isSoon) return fault;
+        return Optional.of(role + " " + name(certificate) + " expires at " + end(certificate) + ", in "
+                + (left.toDays() == 0 ? "less than a day" : left.toDays() == 1 ? "1 day" : left.toDays() + " days"));
     }
 
     static String name(X509Certificate certificate) {

@@ -5,6 +5,7 @@ import static io.quorate.server.config.PeerKeys.TlsPeers.OFF;
 import static io.quorate.server.config.PeerKeys.TlsPeers.REQUIRE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -24,12 +25,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class PeerTlsTest {
     private static final Subject NODE = Subject.node("node", "127.0.0.1");
+    private static final Endpoint OWN = new Endpoint("127.0.0.1", 1);
 
     private final Authority authority = Authority.create("test");
     private final List<PeerNode> open = new ArrayList<>();
@@ -63,11 +68,14 @@ class PeerTlsTest {
     }
 
     private PeerTls tls(int node, TlsPeers mode, Issued issued) throws IOException {
-        Issued.Written files = issued.write(folder, "n" + node);
-        var settings = Sources.set(Configuration.defaults(), "tls-cert-file=" + files.certificate());
-        settings = Sources.set(settings, "tls-key-file=" + files.key());
-        settings = Sources.set(settings, "tls-ca-cert-file=" + folder.resolve("ca.crt"));
-        return new PeerTls(mode, Credentials.of(settings));
+        issued.write(folder, "n" + node);
+        return new PeerTls(mode, Credentials.of(settings(node)));
+    }
+
+    private Configuration settings(int node) {
+        var settings = Sources.set(Configuration.defaults(), "tls-cert-file=" + folder.resolve("n" + node + ".crt"));
+        settings = Sources.set(settings, "tls-key-file=" + folder.resolve("n" + node + ".key"));
+        return Sources.set(settings, "tls-ca-cert-file=" + folder.resolve("ca.crt"));
     }
 
     private PeerNode open(PeerNode.Setup setup) throws IOException {
@@ -190,14 +198,60 @@ class PeerTlsTest {
     @ParameterizedTest
     @CsvSource({"expired", "not yet valid", "wrong host", "foreign authority", "not a node"})
     void aNodeSaysAtItsStartWhatIsWrongWithItsCertificate(String fault) throws IOException {
-        var own = new Endpoint("127.0.0.1", 1);
-        tls(1, REQUIRE, authority.issue(NODE)).rehearse(own);
+        String reason = fault.equals("not a node") ? "lacks serverAuth" : fault + ":";
+        tls(1, REQUIRE, authority.issue(NODE)).rehearse(OWN);
         assertThat(log.of("peer.certificate")).isEmpty();
-        tls(1, REQUIRE, faulty(fault)).rehearse(own);
-        assertThat(log.of("peer.certificate"))
-                .singleElement()
-                .asString()
-                .contains(fault.equals("not a node") ? "TLS server authentication" : fault + ":");
+        tls(1, ACCEPT, faulty(fault)).rehearse(OWN);
+        assertThat(log.of("peer.certificate")).singleElement().asString().contains(reason);
+        assertThatThrownBy(() -> tls(1, REQUIRE, faulty(fault)).rehearse(OWN)).hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"expired", "not yet valid", "wrong host", "foreign authority", "not a node"})
+    void aCertificateThatOtherNodesWouldRefuseIsNotReloaded(String fault) throws IOException {
+        PeerTls tls = tls(1, REQUIRE, authority.issue(NODE));
+        tls.rehearse(OWN);
+        faulty(fault).write(folder, "n1");
+        assertThatThrownBy(() -> reload(tls))
+                .hasMessageContaining(fault.equals("not a node") ? "lacks serverAuth" : fault + ":");
+        assertThat(Rehearsal.objection(tls.credentials(), tls.credentials(), OWN))
+                .isEmpty();
+        authority.issue(NODE).write(folder, "n1");
+        reload(tls);
+        assertThat(log.of("peer.certificate")).isEmpty();
+    }
+
+    /// The files are self-signed for a hundred years, and have the same key.
+    @ParameterizedTest
+    @CsvSource({"server-only, lacks clientAuth", "no-signature, lacks digitalSignature"})
+    void aCertificateForOtherUsesIsNotReloaded(String name, String reason) throws IOException {
+        PeerTls tls = tls(1, ACCEPT, authority.issue(NODE));
+        tls.rehearse(OWN);
+        install(name + ".crt", "n1.crt");
+        install(name + ".crt", "ca.crt");
+        install("purposes.key", "n1.key");
+        assertThatThrownBy(() -> reload(tls)).hasMessageContaining(reason);
+    }
+
+    @Test
+    void aSuddenChangeOfTheAuthorityIsTakenWithAWarning() throws IOException {
+        PeerTls tls = tls(1, REQUIRE, authority.issue(NODE));
+        tls.rehearse(OWN);
+        Authority next = Authority.create("next");
+        next.own().write(folder, "ca");
+        next.issue(NODE).write(folder, "n1");
+        reload(tls);
+        assertThat(log.of("peer.certificate")).singleElement().asString().contains("foreign authority");
+    }
+
+    private void install(String resource, String file) throws IOException {
+        try (var content = Objects.requireNonNull(PeerTlsTest.class.getResourceAsStream(resource))) {
+            Files.copy(content, folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private void reload(PeerTls ofFirst) {
+        ofFirst.credentials().prepare(settings(1), List.of("tls-cert-file")).run();
     }
 
     @Test

@@ -235,7 +235,7 @@ class TlsPortTest {
 
     @Test
     void aCertificateRaisesAnAlarmInItsLastThirtyDays() throws Exception {
-        own = authority.issue("ending", -1, 29);
+        own = authority.issue("ending", -99, 29);
         int adminPort = FreePorts.next();
         try (var log = new TlsLog("tls.expiring");
                 var node = start("admin-port=" + adminPort);
@@ -244,8 +244,12 @@ class TlsPortTest {
             assertThat(operator.text("INFO")).contains("alarms:1\r\nalarm0:the TLS certificate 'CN=ending");
             assertThat(AdminAnswers.of(adminPort, "GET /metrics HTTP/1.1\r\n\r\n"))
                     .contains("quorate_alarms 1", "quorate_tls_certificate_expiry_time_seconds ");
-            use(operator, authority.issue("lasting", -1, 31));
+            use(operator, authority.issue("lasting", -99, 31));
             assertThat(operator.text("INFO")).contains("alarms:0\r\n");
+            use(operator, authority.issue("fresh", 0, 6));
+            assertThat(operator.text("INFO")).contains("alarms:0\r\n");
+            use(operator, authority.issue("late", -5, 1));
+            assertThat(operator.text("INFO")).contains("alarms:1\r\n", "in less than a day");
         }
     }
 
