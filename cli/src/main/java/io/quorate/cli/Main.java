@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import java.security.Security;
 import java.util.Arrays;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -30,6 +31,7 @@ public final class Main implements Runnable {
     private Main() {}
 
     public static void main(String[] args) {
+        forgetNamesSoon();
         int status;
         try {
             status = commandLine(args).execute(args);
@@ -38,6 +40,15 @@ public final class Main implements Runnable {
             status = 1;
         }
         System.exit(status);
+    }
+
+    /// Has the JVM remember a host name for a second, so that a node is soon found at a new address. Its defaults are
+    /// 30 s,
+    /// and 10 s for an unknown name. The JVM reads the settings at its first look-up.
+    private static void forgetNamesSoon() {
+        Security.setProperty("networkaddress.cache.ttl", System.getProperty("sun.net.inetaddr.ttl", "1"));
+        Security.setProperty(
+                "networkaddress.cache.negative.ttl", System.getProperty("sun.net.inetaddr.negative.ttl", "1"));
     }
 
     /// The command line with the requested command, or with all commands if the first word is not a command.

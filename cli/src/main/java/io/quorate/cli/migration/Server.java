@@ -4,6 +4,7 @@ import io.quorate.server.client.RespClient;
 import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -58,10 +59,11 @@ public record Server(
     /// Like [#connect()], but to another database.
     RespClient connect(int number) throws IOException {
         RespClient client;
-        var address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) throw new MigrationException("unknown host '" + host + "'");
+        var address = InetSocketAddress.createUnresolved(host, port);
         try {
             client = new RespClient(address, ANSWER_MILLIS_MAX, tls.orElse(null));
+        } catch (UnknownHostException _) {
+            throw new MigrationException("unknown host '" + host + "'");
         } catch (SSLException failure) {
             throw new MigrationException(this + ": " + TlsFailure.of(failure), failure);
         } catch (IOException nobody) {

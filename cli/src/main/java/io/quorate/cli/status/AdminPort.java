@@ -1,15 +1,19 @@
 package io.quorate.cli.status;
 
 import io.quorate.server.admin.AdminServer;
+import io.quorate.server.client.Sockets;
 import io.quorate.server.tls.TlsFailure;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /// The port for operators of a node, used over HTTP or HTTPS.
@@ -18,6 +22,9 @@ import javax.net.ssl.SSLException;
 public record AdminPort(String host, int port, Access access) implements ClusterReport.Source {
     /// A paused node does not answer; other nodes must still be asked in time.
     private static final int ANSWER_MILLIS_MAX = 5_000;
+
+    private static final Pattern RESPONSE = Pattern.compile("HTTP/1\\.[01] (\\d{3})\\b.*?\r\n\r\n(.*)", Pattern.DOTALL);
+    private static final String PROTOCOL = "HTTP/";
 
     /// The port wants a login, or does not accept the one that it got.
     public static final class ForbiddenException extends IOException {
@@ -45,7 +52,7 @@ public record AdminPort(String host, int port, Access access) implements Cluster
     /// @throws IOException if the node does not answer
     public Answer get(String path) throws IOException {
         try {
-            return answer(open(path));
+            return exchange("GET", path, "");
         } catch (SSLException failure) {
             throw new IOException(this + ": " + TlsFailure.of(failure), failure);
         }
@@ -72,39 +79,37 @@ public record AdminPort(String host, int port, Access access) implements Cluster
 
     /// @throws IOException if the node does not answer
     public Answer post(String path, String body) throws IOException {
-        HttpURLConnection connection = open(path);
-        connection.setRequestMethod("POST");
-        connection.setDoOutput(true);
-        try (var out = connection.getOutputStream()) {
-            out.write(body.getBytes(StandardCharsets.UTF_8));
-        }
-        return answer(connection);
+        return exchange("POST", path, body);
     }
 
-    private HttpURLConnection open(String path) throws IOException {
-        String scheme = access.tls().isPresent() ? "https://" : "http://";
-        var connection = (HttpURLConnection)
-                URI.create(scheme + host + ":" + port + path).toURL().openConnection();
-        if (connection instanceof HttpsURLConnection secured) {
-            secured.setSSLSocketFactory(access.tls().orElseThrow().getSocketFactory());
+    /// One request on a connection of its own. The JDK's clients try only the first address of a name.
+    private Answer exchange(String method, String path, String body) throws IOException {
+        var address = InetSocketAddress.createUnresolved(host.replaceAll("^\\[|]$", ""), port);
+        try (Socket plain = Sockets.open(address, ANSWER_MILLIS_MAX)) {
+            Socket socket = access.tls().isPresent()
+                    ? Sockets.secure(plain, address, access.tls().get())
+                    : plain;
+            socket.getOutputStream().write(request(method, path, body).getBytes(StandardCharsets.UTF_8));
+            InputStream in = socket.getInputStream();
+            String text = new String(in.readNBytes(PROTOCOL.length()), StandardCharsets.UTF_8);
+            if (text.isEmpty()) throw new EOFException(this + " closed the connection");
+            if (text.equals(PROTOCOL)) text += new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            Matcher response = RESPONSE.matcher(text);
+            if (!response.matches())
+                throw new IOException(this + " does not speak HTTP: is this the port for operators?");
+            return new Answer(Integer.parseInt(response.group(1)), response.group(2));
         }
+    }
+
+    /// The end of the connection marks the end of the response, which HTTP/1.0 never sends in chunks.
+    private String request(String method, String path, String body) {
+        String head = method + " " + path + " HTTP/1.0\r\nHost: " + this + "\r\n";
         if (access.hasLogin()) {
             String login = (access.user().isEmpty() ? "default" : access.user()) + ":" + access.password();
-            String encoded = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
-            connection.setRequestProperty("Authorization", "Basic " + encoded);
+            head += "Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))
+                    + "\r\n";
         }
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(ANSWER_MILLIS_MAX);
-        connection.setReadTimeout(ANSWER_MILLIS_MAX);
-        return connection;
-    }
-
-    private static Answer answer(HttpURLConnection connection) throws IOException {
-        int status = connection.getResponseCode();
-        try (InputStream body =
-                connection.getErrorStream() == null ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Answer(status, new String(body.readAllBytes(), StandardCharsets.UTF_8));
-        }
+        return head + "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n" + body;
     }
 
     @Override

@@ -34,7 +34,7 @@ public record ClientPort(String host, int port, Access access) implements Cluste
     /// Sends a request whose reply has any form.
     @Nullable
     Object reply(String... request) throws IOException {
-        var address = new InetSocketAddress(host, port);
+        var address = InetSocketAddress.createUnresolved(host, port);
         try (var client =
                 new RespClient(address, ANSWER_MILLIS_MAX, access.tls().orElse(null))) {
             if (!access.user().isEmpty()) client.call("AUTH", bytes(access.user()), bytes(access.password()));

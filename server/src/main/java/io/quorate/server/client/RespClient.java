@@ -13,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /// A blocking connection to a server that speaks the Redis protocol.
@@ -41,7 +39,7 @@ public final class RespClient implements AutoCloseable {
     private static final int LINE_LENGTH_MAX = 64 << 10;
 
     private final String server;
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final InputStream in;
     private final OutputStream out;
 
@@ -65,33 +63,21 @@ public final class RespClient implements AutoCloseable {
         this(server, answerMillis, null);
     }
 
+    /// @param server if unresolved, each address of its name is tried
     /// @param answerMillis longest wait for the connection and for a reply
     /// @param tls null for a connection without TLS; else the server's certificate must name the host of `server`
     /// @throws IOException if the server cannot be reached, or the handshake fails
     public RespClient(InetSocketAddress server, int answerMillis, @Nullable SSLContext tls) throws IOException {
         this.server = server.getHostString() + ":" + server.getPort();
+        socket = Sockets.open(server, answerMillis);
         try {
-            socket.setTcpNoDelay(true);
-            waitAtMost(answerMillis);
-            socket.connect(server, answerMillis);
-            Socket used = tls == null ? socket : secure(socket, server, tls);
+            Socket used = tls == null ? socket : Sockets.secure(socket, server, tls);
             in = new BufferedInputStream(used.getInputStream());
             out = new BufferedOutputStream(used.getOutputStream(), PIECE_LENGTH);
         } catch (IOException failure) {
             socket.close();
             throw failure;
         }
-    }
-
-    /// TLS over a socket. [#close] closes the socket below, which never waits for the server.
-    private static Socket secure(Socket plain, InetSocketAddress server, SSLContext tls) throws IOException {
-        var secured =
-                (SSLSocket) tls.getSocketFactory().createSocket(plain, server.getHostString(), server.getPort(), true);
-        SSLParameters parameters = secured.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        secured.setSSLParameters(parameters);
-        secured.startHandshake();
-        return secured;
     }
 
     /// Sets the longest wait for each further reply.

@@ -99,9 +99,10 @@ public record OwnAddresses(Addresses own, List<Endpoint> list) {
         return listed.stream().findFirst();
     }
 
-    private static boolean isSame(String one, String other) {
+    /// True if any address of a name is the one on which this node listens.
+    private static boolean isSame(String name, String listening) {
         try {
-            return InetAddress.getByName(one).equals(InetAddress.getByName(other));
+            return List.of(InetAddress.getAllByName(name)).contains(InetAddress.getByName(listening));
         } catch (UnknownHostException unknown) {
             return false;
         }
@@ -117,8 +118,10 @@ public record OwnAddresses(Addresses own, List<Endpoint> list) {
 
     private static boolean isOfThisMachine(String host) {
         try {
-            InetAddress address = InetAddress.getByName(host);
-            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+            for (InetAddress address : InetAddress.getAllByName(host)) {
+                if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) return true;
+            }
+            return false;
         } catch (UnknownHostException | SocketException elsewhere) {
             return false;
         }

@@ -54,7 +54,7 @@ final class BeatConnections implements PeerSender {
             line = new Line(to, routes);
             lines.put(to, line);
             line.connection.aim(route.dialled(), route.isEncrypted());
-            dialler.dial(route.resolved(), line.connection, _ -> lines.remove(to));
+            dialler.dial(route.resolved(), new HostAddresses(), line.connection, _ -> lines.remove(to));
         }
         line.send(frame);
     }

@@ -2,7 +2,9 @@ package io.quorate.server.peer;
 
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,9 @@ final class DialTarget {
     private final @Nullable NodeId expected;
     private List<Endpoint> addresses;
     private int next;
+    private final Map<Endpoint, HostAddresses> hosts = new HashMap<>();
+    /// Those of the address that was taken last.
+    private HostAddresses host = new HostAddresses();
 
     private int failures;
     private boolean isUnderWay;
@@ -70,6 +75,7 @@ final class DialTarget {
     boolean setAddresses(List<Endpoint> changed) {
         if (addresses.equals(changed)) return false;
         addresses = List.copyOf(changed);
+        hosts.clear();
         next = 0;
         failures = 0;
         return true;
@@ -77,7 +83,14 @@ final class DialTarget {
 
     /// The address for this attempt. With several addresses, each attempt uses the next one.
     Endpoint takeAddress() {
-        return addresses.get(next++ % addresses.size());
+        Endpoint address = addresses.get(next++ % addresses.size());
+        host = hosts.computeIfAbsent(address, _ -> new HostAddresses());
+        return address;
+    }
+
+    /// The addresses behind the host name of this attempt.
+    HostAddresses host() {
+        return host;
     }
 
     /// Makes the next attempt use the same address in plain text.

@@ -12,6 +12,7 @@ import io.quorate.server.net.Transport;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Opens connections to other nodes.
@@ -26,6 +27,9 @@ final class Dialler {
     /// The reason if nothing listens at an address. An operating system that speaks another language words it
     /// otherwise: the end of a process is then noticed by its silence.
     static final String REFUSED = "Connection refused";
+
+    /// The reason if a name has no address.
+    static final String UNKNOWN = "unknown host";
 
     private final EventLoop loop;
     private final Bootstrap bootstrap;
@@ -43,26 +47,27 @@ final class Dialler {
 
     /// Opens a connection. Once it is open, the connection itself reports what happens to it.
     ///
+    /// @param host chooses among the addresses of a name
     /// @param failed receives, on the loop, the reason why it could not be opened
-    void dial(Endpoint address, PeerConnection connection, Consumer<String> failed) {
+    void dial(Endpoint address, HostAddresses host, PeerConnection connection, Consumer<String> failed) {
         InetAddress literal;
         try {
             literal = InetAddress.ofLiteral(address.host());
         } catch (IllegalArgumentException _) {
-            resolve(address, connection, failed);
+            resolve(address, host, connection, failed);
             return;
         }
         connect(new InetSocketAddress(literal, address.port()), connection, failed);
     }
 
     /// Resolves a host name on a separate thread, because that may take half a minute.
-    private void resolve(Endpoint address, PeerConnection connection, Consumer<String> failed) {
+    private void resolve(Endpoint address, HostAddresses host, PeerConnection connection, Consumer<String> failed) {
         Thread.ofPlatform().daemon().name("resolve").start(() -> {
             try {
-                InetAddress found = InetAddress.getByName(address.host());
-                onLoop(() -> connect(new InetSocketAddress(found, address.port()), connection, failed));
+                List<InetAddress> found = List.of(InetAddress.getAllByName(address.host()));
+                onLoop(() -> connect(new InetSocketAddress(host.choose(found), address.port()), connection, failed));
             } catch (UnknownHostException _) {
-                onLoop(() -> failed.accept("unknown host"));
+                onLoop(() -> failed.accept(UNKNOWN));
             }
         });
     }

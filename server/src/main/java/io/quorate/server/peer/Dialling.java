@@ -124,16 +124,25 @@ final class Dialling {
         underWay.put(connection, target);
         dialler.dial(
                 address,
+                target.host(),
                 connection,
-                why -> owner.guarded(() -> {
-                    owner.closed(connection);
-                    underWay.remove(connection);
-                    log.unreachable(address.toString(), why);
-                    target.failed(why);
-                    NodeId node = target.node();
-                    if (node != null && why.equals(Dialler.REFUSED)) owner.refused(node, address);
-                    dialLater(target, BACKOFF_MILLIS_MAX);
-                }));
+                why -> owner.guarded(() -> unopened(target, address, connection, why)));
+    }
+
+    private void unopened(DialTarget target, Endpoint address, PeerConnection connection, String why) {
+        owner.closed(connection);
+        underWay.remove(connection);
+        log.unreachable(address.toString(), why);
+        boolean isRefused = why.equals(Dialler.REFUSED);
+        target.host().failed(isRefused);
+        // One closed port does not prove the end of a node that may listen at another address of its name.
+        boolean hasEnded = isRefused && target.host().areAllRefused();
+        target.failed(isRefused && !hasEnded ? why + " at one of its addresses" : why);
+        NodeId node = target.node();
+        if (node != null && hasEnded) owner.refused(node, address);
+        dialLater(
+                target,
+                !why.equals(Dialler.UNKNOWN) && target.host().hasUntried() ? BACKOFF_MILLIS_MIN : BACKOFF_MILLIS_MAX);
     }
 
     private void dialLater(DialTarget target, long millisMax) {
@@ -180,6 +189,7 @@ final class Dialling {
             target.tlsFailed();
             dialLater(target, BACKOFF_MILLIS_MIN);
         } else {
+            if (upNanos < STEADY_NANOS) target.host().failed(false);
             dialLater(target, isRefused ? REFUSED_BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MAX);
         }
         NodeId node = target.node();
