@@ -22,6 +22,8 @@ import picocli.CommandLine.Option;
             "Copies all keys of a running Redis, with their times to live, into a running node or cluster; then checks"
                     + " that every key exists, and compares samples. Existing keys of the same names are overwritten,"
                     + " others stay. Libraries of functions are copied in the same way.",
+            "Keys that an earlier run copied from this source, that were dropped there and that are unchanged here are"
+                    + " listed, with status 1. --prune deletes them.",
             "--user, the password and --tls are for --to. --cacert, --cert and --key are for each server with TLS,"
                     + " unless --from has files of its own.",
             "To continue after an interruption, run the same command again. Status 1 if not everything could be copied."
@@ -60,8 +62,14 @@ final class ImportCommand implements Callable<Integer> {
             names = "--state",
             paramLabel = "FILE",
             description =
-                    "File that records the progress, until all is copied (default: a file in ~/.local/state/quorate).")
+                    "File that records the progress, until all is copied (default: a file in ~/.local/state/quorate)."
+                            + " The folder imported-keys beside it remembers the copied keys for later runs.")
     private @Nullable Path state;
+
+    @Option(
+            names = "--prune",
+            description = "Delete the keys that were copied from this source, dropped there, and are unchanged here.")
+    private boolean isPruning;
 
     @CommandLine.Mixin
     private LoginOptions login;
@@ -123,7 +131,7 @@ final class ImportCommand implements Callable<Integer> {
                     "--from names database " + source.database().getAsInt() + ", but --db names another");
         }
         Path file = state == null ? usualState(source, target) : state;
-        boolean isDone = new Migration(source, target, choice, file, Progress.isTerminal(), out).run();
+        boolean isDone = new Migration(source, target, choice, file, isPruning, Progress.isTerminal(), out).run();
         out.flush();
         return isDone ? 0 : 1;
     }

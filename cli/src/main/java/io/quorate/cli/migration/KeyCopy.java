@@ -28,6 +28,10 @@ final class KeyCopy {
             return request;
         }
 
+        Copied copied() {
+            return new Copied(key, Digest.of(payload, deadline), payload.length());
+        }
+
         String[] set(String text) {
             return deadline < 0
                     ? new String[] {"SET", key, text}
@@ -42,11 +46,15 @@ final class KeyCopy {
     private final Target target;
     private final Expiry expiry;
     private final Leftovers leftovers;
+    private final @Nullable Ledger ledger;
     private final int payloadBytesMax;
     private long keyCount;
     private long byteCount;
 
-    KeyCopy(RespClient source, Target target, Expiry expiry, Leftovers leftovers) throws IOException {
+    /// @param ledger null if none can be kept
+    KeyCopy(RespClient source, Target target, Expiry expiry, Leftovers leftovers, @Nullable Ledger ledger)
+            throws IOException {
+        this.ledger = ledger;
         this.source = source;
         this.target = target;
         this.expiry = expiry;
@@ -102,6 +110,7 @@ final class KeyCopy {
         if (keys.isEmpty()) return;
         List<Value> values = read(keys);
         values.removeIf(this::isTooLong);
+        if (ledger != null) ledger.add(values.stream().map(Value::copied).toList());
         List<@Nullable Object> answers =
                 target.askAll(values.stream().map(Value::restore).toList());
         List<Refused> refused = new ArrayList<>();
@@ -196,7 +205,12 @@ final class KeyCopy {
                 return false;
             }
         }
-        note(key, bytes, new LargeCollection(source, target, key, kind).copy(bytes, expiry));
+        String refusal = new LargeCollection(source, target, key, kind).copy(bytes, expiry);
+        // A smaller collection was entered with its payload.
+        if (ledger != null && refusal == null && bytes > COLLECTION_BYTES_MAX) {
+            ledger.add(List.of(Copied.inPieces(key, LargeCollection.digest(target, key, bytes), bytes)));
+        }
+        note(key, bytes, refusal);
         return true;
     }
 

@@ -48,6 +48,50 @@ final class LargeCollection {
         }
     }
 
+    /// The digest of a collection and its deadlines at the target, read in pieces. Comparable only with its like.
+    ///
+    /// @param bytes approximate size
+    static long digest(Target target, String key, long bytes) throws IOException {
+        String type = String.valueOf(target.ask("TYPE", key));
+        String scan = Map.of("hash", "HSCAN", "set", "SSCAN", "zset", "ZSCAN").get(type);
+        var elements = new Digest().add(type).add("" + target.ask("PEXPIRETIME", key));
+        var deadlines = new Digest();
+        String length = Map.of("hash", "HLEN", "set", "SCARD", "zset", "ZCARD").getOrDefault(type, "LLEN");
+        int piece = pieceOf(target.ask(length, key) instanceof Long count ? count : 1, bytes);
+        if (scan == null) {
+            for (long from = 0; ; from += piece) {
+                Object range = target.ask("LRANGE", key, "" + from, "" + (from + piece - 1));
+                if (!(range instanceof List<?> some) || some.isEmpty()) return elements.take();
+                some.forEach(element -> elements.add((String) element));
+            }
+        }
+        String cursor = "0";
+        do {
+            if (!(target.ask(scan, key, cursor, "COUNT", "" + piece) instanceof List<?> page)) {
+                return elements.add(Digest.of("" + target.ask("DUMP", key))).take(); // the table has no such scan
+            }
+            cursor = (String) page.getFirst();
+            List<?> found = (List<?>) page.getLast();
+            found.forEach(element -> elements.add((String) element));
+            boolean hasFields = type.equals("hash") && !found.isEmpty();
+            if (hasFields && target.ask(ofFields("HPEXPIRETIME", key, "", fieldsOf(found))) instanceof List<?> times) {
+                times.forEach(time -> deadlines.add((Long) time));
+            }
+        } while (!cursor.equals("0"));
+        return elements.add(deadlines.take()).take();
+    }
+
+    /// The number of elements in a piece.
+    private static int pieceOf(long count, long bytes) {
+        return Math.clamp(count * PIECE_BYTES / Math.max(1, bytes), 1, PIECE_ELEMENTS_MAX);
+    }
+
+    private static List<String> fieldsOf(List<?> fieldsAndValues) {
+        List<String> fields = new ArrayList<>();
+        for (int i = 0; i + 1 < fieldsAndValues.size(); i += 2) fields.add((String) fieldsAndValues.get(i));
+        return fields;
+    }
+
     private @Nullable String copyOnce(long bytes) throws IOException {
         target.ask("DEL", key);
         long count = source.ask(
@@ -61,7 +105,7 @@ final class LargeCollection {
                         instanceof Long counted
                 ? Math.max(1, counted)
                 : 1;
-        int piece = Math.clamp(count * PIECE_BYTES / Math.max(1, bytes), 1, PIECE_ELEMENTS_MAX);
+        int piece = pieceOf(count, bytes);
         return kind == Form.Kind.LIST ? copyList(piece) : copyNamed(piece);
     }
 
@@ -95,10 +139,9 @@ final class LargeCollection {
     ///
     /// @return the reason if the target refuses them; null if they are copied
     private @Nullable String copyDeadlines(List<?> fieldsAndValues) throws IOException {
-        List<String> fields = new ArrayList<>();
-        for (int i = 0; i + 1 < fieldsAndValues.size(); i += 2) fields.add((String) fieldsAndValues.get(i));
+        List<String> fields = fieldsOf(fieldsAndValues);
         // Older servers know neither the command nor such fields.
-        if (!(source.ask(ofFields("HPEXPIRETIME", "", fields)) instanceof List<?> deadlines)) return null;
+        if (!(source.ask(ofFields("HPEXPIRETIME", key, "", fields)) instanceof List<?> deadlines)) return null;
         SortedMap<Long, List<String>> byDeadline = new TreeMap<>();
         for (int i = 0; i < fields.size(); i++) {
             // A field that has expired since the scan has no deadline any more; its value has to go, too.
@@ -108,14 +151,14 @@ final class LargeCollection {
                     .add(fields.get(i));
         }
         for (Map.Entry<Long, List<String>> some : byDeadline.entrySet()) {
-            Object set = target.ask(ofFields("HPEXPIREAT", "" + some.getKey(), some.getValue()));
+            Object set = target.ask(ofFields("HPEXPIREAT", key, "" + some.getKey(), some.getValue()));
             if (set instanceof RespClient.Refused(String message)) return message;
         }
         return null;
     }
 
     /// @param argument in front of the fields; empty if there is none
-    private String[] ofFields(String name, String argument, List<String> fields) {
+    private static String[] ofFields(String name, String key, String argument, List<String> fields) {
         List<String> words = new ArrayList<>(List.of(name, key));
         if (!argument.isEmpty()) words.add(argument);
         words.addAll(List.of("FIELDS", "" + fields.size()));

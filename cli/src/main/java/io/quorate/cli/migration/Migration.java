@@ -4,8 +4,12 @@ import io.quorate.cli.progress.Progress;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,18 +21,27 @@ import org.jspecify.annotations.Nullable;
 /// unless the second pass finds a difference.
 ///
 /// @param choice databases to copy
-/// @param state file for the progress
+/// @param state file for the progress; the folder of the [Ledger]s lies beside it
+/// @param isPruning whether to delete the keys that were copied earlier, dropped at the source and unchanged here
 /// @param isTerminal whether printed text can be overwritten
 public record Migration(
-        Server from, Server to, Databases.Choice choice, Path state, boolean isTerminal, PrintWriter out) {
+        Server from,
+        Server to,
+        Databases.Choice choice,
+        Path state,
+        boolean isPruning,
+        boolean isTerminal,
+        PrintWriter out) {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
 
-    /// @return whether all keys and libraries exist at the target, and all compared samples are equal
+    /// @return whether all keys and libraries exist at the target, all compared samples are equal, and nothing
+    ///     remains there that the source has dropped
     public boolean run() throws IOException {
         try {
             return copyAndVerify();
         } catch (IOException failure) {
             if (failure instanceof MigrationException) throw failure;
+            if (failure instanceof FileSystemException) throw failure;
             throw new MigrationException(
                     from + " has stopped answering: " + failure.getMessage()
                             + "; run the same command again to continue",
@@ -44,8 +57,11 @@ public record Migration(
             databases = Databases.of(source, about, choice);
         }
         String process = find(about, "run_id");
+        Way way;
         try (var target = new Target(to, 0)) {
-            if (!process.isEmpty() && process.equals(find(text(target.ask("INFO")), "run_id"))) {
+            String aboutTarget = text(target.ask("INFO"));
+            way = new Way(endOf(from, about), endOf(to, aboutTarget));
+            if (!process.isEmpty() && process.equals(find(aboutTarget, "run_id"))) {
                 throw new MigrationException(from + " and " + to + " are the same server");
             }
         }
@@ -58,16 +74,22 @@ public record Migration(
         }
         var leftovers = new Leftovers(LEFTOVER_NAMES_MAX);
         boolean isSame = true;
-        for (int number : databases.chosen().keySet()) {
-            if (databases.chosen().size() > 1) out.println("database " + number + ":");
+        boolean hasLedgers = canKeepLedgers();
+        SortedSet<Integer> numbers = new TreeSet<>(databases.chosen().keySet());
+        if (hasLedgers && choice.number().isEmpty()) numbers.addAll(copiedBefore(way));
+        for (int number : numbers) {
+            if (numbers.size() > 1) out.println("database " + number + ":");
+            int there = to.database().orElse(number);
             try (var source = new Source(from, number);
-                    var target = new Target(to, to.database().orElse(number))) {
-                isSame &= run(source, target, number, process, leftovers);
+                    var target = new Target(to, there);
+                    Ledger ledger = hasLedgers ? ledger(way, number, there) : null) {
+                isSame &= run(source, target, number, process, leftovers, ledger);
             }
         }
         try (RespClient source = from.connect(0);
-                var target = new Target(to, 0)) {
-            isSame &= LibraryCopy.run(source, target, out);
+                var target = new Target(to, 0);
+                Ledger ledger = hasLedgers ? ledger(way, Way.LIBRARIES, Way.LIBRARIES) : null) {
+            isSame &= LibraryCopy.run(source, target, ledger, new Dropped("libraries", isPruning, out), out);
         }
         leftovers.lines().forEach(out::println);
         if (!databases.others().isEmpty()) {
@@ -76,10 +98,51 @@ public record Migration(
         return isSame && leftovers.refusalCount() == 0;
     }
 
-    private boolean run(Source source, Target target, int number, String process, Leftovers leftovers)
+    private static Way.End endOf(Server server, String info) {
+        String cluster = find(info, "quorate_cluster_id");
+        return new Way.End(server.host() + ":" + server.port(), cluster.isEmpty() ? find(info, "run_id") : cluster, 0);
+    }
+
+    private Path ledgers() {
+        return state.toAbsolutePath().resolveSibling("imported-keys");
+    }
+
+    private Ledger ledger(Way way, int number, int there) throws IOException {
+        return Ledger.open(ledgers(), new Way(way.from().in(number), way.to().in(there)));
+    }
+
+    /// False if the folder cannot be written. Keys are copied all the same, unless some are to be deleted.
+    private boolean canKeepLedgers() throws MigrationException {
+        try {
+            Ledger.prepare(ledgers());
+            return true;
+        } catch (IOException failure) {
+            String why = ledgers() + " cannot be written, so keys that the source drops are not found: give --state a"
+                    + " file in a writable folder";
+            if (isPruning) throw new MigrationException(why, failure);
+            out.println(why);
+            return false;
+        }
+    }
+
+    /// The databases that earlier imports have copied. The source does not name those that are empty now.
+    private List<Integer> copiedBefore(Way way) throws IOException {
+        return Ledger.ways(ledgers()).values().stream()
+                .filter(its -> its.from().isOfServer(way.from()) && its.from().database() != Way.LIBRARIES)
+                .filter(its ->
+                        its.to().is(way.to().in(to.database().orElse(its.from().database()))))
+                .map(its -> its.from().database())
+                .toList();
+    }
+
+    private boolean run(
+            Source source, Target target, int number, String process, Leftovers leftovers, @Nullable Ledger ledger)
             throws IOException {
         var expiry = new Expiry(source.client(), target);
-        var copy = new KeyCopy(source.client(), target, expiry, leftovers);
+        var copy = new KeyCopy(source.client(), target, expiry, leftovers, ledger);
+        var dropped = new Dropped("keys", isPruning, out);
+        var judge = new DroppedKeys(source.client(), target, dropped);
+        if (ledger != null && ledger.isOfStranger(judge)) dropped.doubt();
         String database = number == 0 ? "" : "/" + number;
         var bookmark = new Bookmark(state, from.withoutDatabase() + database + " " + process + " -> " + to);
         long began = System.nanoTime();
@@ -90,9 +153,16 @@ public record Migration(
                 copy.keyCount(),
                 copy.byteCount(),
                 (System.nanoTime() - began) / 1e9);
-        boolean isSame = new Verification(source, target, expiry, copy, leftovers, out).run();
+        if (ledger != null) ledger.review(judge);
+        boolean isNoneDropped = dropped.sumUp();
+        boolean isSame = new Verification(source, target, expiry, copy, leftovers, out).run(!isNoneDropped);
+        if (ledger != null
+                && ledger.isNew()
+                && number(target.ask("DBSIZE")) > number(source.client().ask("DBSIZE"))) {
+            out.println("the other keys here stay: " + ledgers() + " knows no earlier import from this source");
+        }
         bookmark.remove();
-        return isSame;
+        return isSame && isNoneDropped;
     }
 
     private void copyAll(Source source, KeyCopy copy, Bookmark bookmark) throws IOException {

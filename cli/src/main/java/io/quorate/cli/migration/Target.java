@@ -33,6 +33,11 @@ final class Target implements AutoCloseable {
         client = server.connect(database);
     }
 
+    /// Opens a further connection to the same database.
+    Target another() throws IOException {
+        return new Target(server, database);
+    }
+
     /// Sends an idempotent request.
     ///
     /// @return the reply, as from [RespClient#ask]

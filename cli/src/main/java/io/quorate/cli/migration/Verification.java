@@ -35,8 +35,9 @@ final class Verification {
         this.out = out;
     }
 
+    /// @param hasDropped whether the target has keys that the source has dropped, so that the two are not equal
     /// @return whether all samples are equal
-    boolean run() throws IOException {
+    boolean run(boolean hasDropped) throws IOException {
         var samples = new Samples(SAMPLES);
         String cursor = "0";
         do {
@@ -54,8 +55,8 @@ final class Verification {
         }
         out.printf(
                 Locale.ROOT,
-                "verified: %,d keys checked, %,d copied late; %,d samples are equal; DBSIZE is %,d there and %,d"
-                        + " here%n",
+                "%s: %,d keys checked, %,d copied late; %,d samples are equal; DBSIZE is %,d there and %,d" + " here%n",
+                hasDropped ? "compared" : "verified",
                 keyCount,
                 missingCount,
                 equalCount,
@@ -98,7 +99,7 @@ final class Verification {
         if (there == null) return true; // expired or deleted since it was listed
         Object here = target.ask("DUMP", key);
         if (!(there instanceof String one) || !(here instanceof String other)) return false;
-        if (!Comparison.areEqual(one, other)) return false;
+        if (!one.equals(other) && Digest.of(one) != Digest.of(other)) return false;
         long deadline = expiry.of(key);
         if (deadline == Expiry.GONE) return true;
         if (!(target.ask("PEXPIRETIME", key) instanceof Long copied)) return false;

@@ -52,6 +52,52 @@ class ImportTest {
     }
 
     @Test
+    void keysThatTheSourceHasDroppedAreListedAndPruned() throws Exception {
+        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
+        try (var redis = redis();
+                var source = new RespClient(redis.port());
+                var node = NodeProcess.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var target = new RespClient(node.port())) {
+            source.call("MSET", "kept", "1", "deleted", "1", "changed", "1", "prolonged", "1");
+            source.call("SET", "timed", "1", "PXAT", "" + DEADLINE);
+            source.call("RPUSH", "list", "a");
+            source.call("HSET", "hash", "b", "1", "a", "2");
+            source.call("ZADD", "scores", "1.5", "a");
+            source.call("XADD", "stream", "*", "a", "b");
+            String large = "x".repeat(600_000);
+            for (String key : List.of("large", "grown")) source.call("HSET", key, "a", large, "b", large);
+            source.call("FUNCTION", "LOAD", library("old", "answer", 42));
+            source.call("SELECT", "2");
+            source.call("SADD", "emptied", "1", "2");
+            assertThat(copy(redis.port(), node.port()).awaitEnd()).isZero();
+
+            source.call("FLUSHALL");
+            source.call("FUNCTION", "FLUSH");
+            source.call("SELECT", "0");
+            source.call("SET", "kept", "1");
+            target.call("MSET", "own", "1", "changed", "2");
+            target.call("EXPIRE", "prolonged", "10000");
+            target.call("HSET", "grown", "c", "1");
+            var listed = copy(redis.port(), node.port());
+            assertThat(listed.awaitEnd()).as(listed::output).isEqualTo(1);
+            assertThat(listed.output().lines().filter(line -> line.contains("still here: ")))
+                    .map(line -> line.substring(line.indexOf(": ") + 2))
+                    .containsExactlyInAnyOrder(
+                            "deleted", "timed", "list", "hash", "scores", "stream", "large", "emptied", "library old");
+            assertThat(target.ask("DBSIZE")).isEqualTo(12L);
+
+            var pruned = copy(redis.port(), node.port(), "--prune");
+            assertThat(pruned.awaitEnd()).as(pruned::output).isZero();
+            assertThat(target.ask("DBSIZE")).as(pruned::output).isEqualTo(5L);
+            assertThat(target.ask("EXISTS", "kept", "own", "changed", "prolonged", "grown"))
+                    .isEqualTo(5L);
+            assertThat(target.ask("FUNCTION", "LIST")).isEqualTo(List.of());
+            target.call("SELECT", "2");
+            assertThat(target.ask("DBSIZE")).isEqualTo(0L);
+        }
+    }
+
+    @Test
     void librariesOfFunctionsAreCopiedAndRefusedOnesNamed() throws Exception {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -133,6 +179,11 @@ class ImportTest {
             assertThat(target.ask("ZRANGE", "likes:scores", "0", "-1", "WITHSCORES"))
                     .isEqualTo(List.of("b", "-2", "a", "1.5"));
             assertThat(target.ask("DBSIZE")).isEqualTo(6L);
+
+            source.ask("FLUSHALL");
+            var pruned = copy(from.port(), cluster.port(1), "--prune");
+            assertThat(pruned.awaitEnd()).as(pruned::output).isZero();
+            assertThat(target.ask("KEYS", "*")).as(pruned::output).isEqualTo(List.of("likes:count"));
         }
     }
 
