@@ -20,6 +20,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the backups that clients ask for: one at a time, on a thread of their own, while the shard serves.
@@ -38,6 +39,7 @@ final class Backups implements AutoCloseable {
     private final Executor shardThread;
     private final Path data;
     private final LongSupplier alarmFreeBytes;
+    private final Supplier<byte[]> users;
     /// The writing thread ends after a second without work.
     private final ThreadPoolExecutor writing = new ThreadPoolExecutor(
             1,
@@ -53,7 +55,9 @@ final class Backups implements AutoCloseable {
 
     /// @param data the node's data folder: a backup on the same disk must leave room for it
     /// @param alarmFreeBytes free space on that disk below which an alarm is raised
-    Backups(Executor shardThread, Path data, LongSupplier alarmFreeBytes) {
+    /// @param users the present users, as a backup has them
+    Backups(Executor shardThread, Path data, LongSupplier alarmFreeBytes, Supplier<byte[]> users) {
+        this.users = users;
         this.shardThread = shardThread;
         this.data = data;
         this.alarmFreeBytes = alarmFreeBytes;
@@ -68,7 +72,8 @@ final class Backups implements AutoCloseable {
             long began = System.nanoTime();
             shard.checkpoint(outcome -> {
                 if (outcome instanceof OrderedStore.Outcome.Done) {
-                    write(() -> made(folder, Backup.write(store, folder, functions()), began), end);
+                    byte[] present = users.get();
+                    write(() -> made(folder, Backup.write(store, folder, extras(present)), began), end);
                 } else {
                     end.accept(outcome);
                 }
@@ -88,9 +93,11 @@ final class Backups implements AutoCloseable {
                     end.accept(opened);
                     return;
                 }
-                node.backUp(
-                        (rows, told) -> write(() -> writer().write(rows), told),
-                        gathered -> write(() -> finish(folder, gathered, began), end));
+                node.backUp((rows, told) -> write(() -> writer().write(rows), told), gathered -> {
+                    // Not before: only now is the metadata known to have every acknowledged change.
+                    byte[] present = users.get();
+                    write(() -> finish(folder, gathered, present, began), end);
+                });
             });
         });
     }
@@ -124,8 +131,8 @@ final class Backups implements AutoCloseable {
         return DONE;
     }
 
-    private byte[] functions() throws IOException {
-        return new LibraryFile(data).content();
+    private Backup.Extras extras(byte[] present) throws IOException {
+        return new Backup.Extras(new LibraryFile(data).content(), present);
     }
 
     private BackupWriter writer() {
@@ -133,11 +140,11 @@ final class Backups implements AutoCloseable {
         return unfinished;
     }
 
-    private OrderedStore.Outcome finish(Path folder, OrderedStore.Outcome gathered, long began)
+    private OrderedStore.Outcome finish(Path folder, OrderedStore.Outcome gathered, byte[] present, long began)
             throws IOException, UnusableStoreException {
         try (BackupWriter whole = writer()) {
             return switch (gathered) {
-                case OrderedStore.Outcome.Done _ -> made(folder, whole.finish(functions()), began);
+                case OrderedStore.Outcome.Done _ -> made(folder, whole.finish(extras(present)), began);
                 case OrderedStore.Outcome.NoSpace full -> full;
                 case OrderedStore.Outcome.Failed(String why) ->
                     new OrderedStore.Outcome.Failed("no backup was made in " + folder + ": " + why);

@@ -112,7 +112,7 @@ final class ClusterPorts {
                             () -> Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE))))
                     .startedAgain();
             Description own = description(configuration, addresses);
-            boolean bringsUsers = !belongs && configuration.declaresUsers();
+            boolean bringsUsers = !belongs && (configuration.declaresUsers() || storage.hasUsers());
             if (bringsUsers) own = own.bringingUsers();
             var newcomer = new Newcomer(standing.process(), own.builtFrom(Build.commit()));
             storage.standing().write(standing);

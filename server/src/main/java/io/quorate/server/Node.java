@@ -162,7 +162,7 @@ public final class Node {
         var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes, guard);
         cluster = ClusterPorts.open(loop, transport, numbers, credentials, audit, data, this::bug)
                 .orElse(null);
-        readUsers();
+        readUsers(data);
         if (cluster != null) listening.openDirect();
         openAdmin(numbers, transport, guard);
         onLoop(() -> run(configuration, data, facts, watching, began));
@@ -170,8 +170,9 @@ public final class Node {
         if (cluster == null) awaitServing();
     }
 
-    private void readUsers() throws StartException {
+    private void readUsers(Storage data) throws StartException {
         try {
+            users.keepIn(data.folder());
             users.begin(cluster != null && cluster.isSettled());
         } catch (ConfigurationException wrong) {
             throw new StartException(String.valueOf(wrong.getMessage()), wrong);
@@ -264,7 +265,7 @@ public final class Node {
                                 .withReadBytesMax(MemoryPlan.ofThisProcess().clusterReadBytesMax()),
                         configuration.get(Keys.MAX_CLOCK_SKEW),
                         terms.observer()));
-        node.onMetadata(users.join(node.node(), settled.cluster().orElseThrow(), terms.env(), data.folder()));
+        node.onMetadata(users.join(node.node(), settled, terms.env(), data.folder()));
         ports.serve(node, settled);
         facts.alsoWarn(node::clockAlarm);
         return node;

@@ -152,7 +152,8 @@ final class ShardHost implements Figures {
         this.failed = failed;
         this.stop = stop;
         sideThread = new SideThread(loop);
-        backups = new Backups(loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES));
+        backups = new Backups(
+                loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
         checkpoints = new StoreCheckpoints(facts.startedMillis());
         clients = new Clients(loop, configuration, users, facts.guard(), new Traffic(), this::bug);
         clients.pause().letThrough(new ScriptPromises(scriptCache, this::libraries)::isWithoutWrites);

@@ -15,9 +15,11 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.OpenFiles;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.users.AccountsFile;
 import io.quorate.storage.DataFolder;
 import io.quorate.storage.DiskWitness;
 import io.quorate.storage.FileDisk;
+import io.quorate.storage.PrivateFolder;
 import io.quorate.storage.RocksConfig;
 import io.quorate.storage.RocksStore;
 import io.quorate.storage.StandingFile;
@@ -76,6 +78,9 @@ final class Storage implements AutoCloseable {
             DataFolder folder = DataFolder.open(path);
             opened.push(folder);
             warnOfFileSystem(path);
+            if (!PrivateFolder.close(path)) {
+                NodeLog.warn("data.open-to-others", "folder", path, "advice", "have its owner run chmod o-rwx on it");
+            }
             RocksStore store = RocksStore.open(folder.rows(), rocksConfig(configuration), shard);
             opened.push(store);
             store.readFromPageCache(System::nanoTime, new DiskWitness(Path.of("/proc/thread-self/io")));
@@ -182,7 +187,12 @@ final class Storage implements AutoCloseable {
 
     /// True if anything was ever written to the folder.
     boolean hasData() {
-        return !store.applied().isEmpty() || recovered.records().hasNext();
+        return !store.applied().isEmpty() || recovered.records().hasNext() || hasUsers();
+    }
+
+    /// True if the folder has the users of a backup. Waits for the disk.
+    boolean hasUsers() {
+        return new AccountsFile(folder()).hasUsers();
     }
 
     RocksStore store() {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 /// ```
 /// BACKUP     the manifest, see [BackupManifest]
 /// FUNCTIONS  the libraries of functions, as in a data folder; missing if there are none
+/// ACCOUNTS   the users; missing if the node has only `requirepass`
 /// rows/      the rows in RocksDB, in files that are hard links where the file system allows it, else copies
 /// ```
 /// A backup is made in a folder with a temporary name, verified, and renamed once it is durable: a folder under the
@@ -17,17 +18,25 @@ public final class Backup {
     /// Name of the folder of rows in a backup.
     static final String ROWS = "rows";
 
+    /// The content of a backup beside its rows.
+    ///
+    /// @param functions the content of the file [DataFolder#FUNCTIONS]; empty if there are no libraries
+    /// @param users the content of the file [DataFolder#ACCOUNTS]; empty if there are no users
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Extras(byte[] functions, byte[] users) {
+        public static final Extras NONE = new Extras(new byte[0], new byte[0]);
+    }
+
     private Backup() {}
 
     /// Makes a backup of all rows that are applied when it is called. Blocks; for any thread but the shard's.
     ///
     /// @param target the backup's folder, which must not exist; its parent must
-    /// @param functions the content of the file [DataFolder#FUNCTIONS]; empty if there are no libraries
     /// @throws UnusableStoreException if the backup fails; the target then does not exist
-    public static BackupManifest write(RocksStore store, Path target, byte[] functions) throws UnusableStoreException {
+    public static BackupManifest write(RocksStore store, Path target, Extras extras) throws UnusableStoreException {
         try (var unfinished = UnfinishedBackup.begin(target)) {
             store.checkpoint(unfinished.rows());
-            return unfinished.complete(functions);
+            return unfinished.complete(extras);
         } catch (IOException | UnusableStoreException failure) {
             throw notMade(target, failure);
         }

@@ -4,13 +4,17 @@ import io.quorate.core.store.OrderedStore;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// The manifest of a backup: the last record in it, and each file with its size and checksum.
@@ -29,13 +33,16 @@ import java.util.zip.CRC32C;
 /// ```
 ///
 /// A backup with libraries of functions has version 3, and a line such as `functions 93 5e6f7a8b` before the
-/// files of rows. So a program that would lose the libraries refuses this backup, and restores any other.
+/// files of rows. One with users has version 4, and a line such as `users 211 9c0d1e2f` behind that of the functions,
+/// if any. So a program that would lose libraries or users refuses this backup, and restores any other.
 ///
 /// @param applied the mark of the last applied record; its time is the hybrid time of the newest record
 /// @param made time of completion, by this machine's clock
 /// @param files all files in the folder of rows, sorted by name
 /// @param functions the file with the libraries of functions; empty if there are none
-public record BackupManifest(OrderedStore.Applied applied, Instant made, List<File> files, Optional<File> functions) {
+/// @param users the file with the users; empty if there are none
+public record BackupManifest(
+        OrderedStore.Applied applied, Instant made, List<File> files, Optional<File> functions, Optional<File> users) {
     /// Name of the file in the backup's folder. A folder without it is not a backup.
     static final String NAME = "BACKUP";
     /// Room for a hundred thousand files, which hold a few terabytes of rows.
@@ -44,7 +51,8 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
     private static final String FIRST_LINE = "quorate backup ";
     private static final int VERSION = 2;
     private static final int FUNCTIONS_VERSION = 3;
-    private static final Pattern FUNCTIONS = Pattern.compile("functions ([0-9]{1,18}) ([0-9a-f]{8})");
+    private static final int USERS_VERSION = 4;
+    private static final Pattern EXTRA = Pattern.compile("[a-z]+ ([0-9]{1,18}) ([0-9a-f]{8})");
     /// The line of a file. Its name has no separators, so a restored file cannot end up in another folder.
     private static final Pattern FILE =
             Pattern.compile("file ([A-Za-z0-9][A-Za-z0-9._-]*) ([0-9]{1,18}) ([0-9a-f]{8})");
@@ -58,16 +66,22 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
         files = List.copyOf(files);
     }
 
+    /// The files beside the folder of rows.
+    List<File> extras() {
+        return Stream.concat(functions.stream(), users.stream()).toList();
+    }
+
     /// Total size of the files, in bytes.
     public long bytes() {
-        return files.stream().mapToLong(File::bytes).sum()
-                + functions.map(File::bytes).orElse(0L);
+        return Stream.concat(files.stream(), extras().stream())
+                .mapToLong(File::bytes)
+                .sum();
     }
 
     byte[] encode() {
         var text = new StringBuilder();
         text.append(FIRST_LINE)
-                .append(functions.isPresent() ? FUNCTIONS_VERSION : VERSION)
+                .append(users.isPresent() ? USERS_VERSION : functions.isPresent() ? FUNCTIONS_VERSION : VERSION)
                 .append('\n');
         text.append("lsn ").append(applied.lsn()).append('\n');
         text.append("keys ").append(applied.keyCount()).append('\n');
@@ -75,6 +89,7 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
         text.append("time ").append(applied.time()).append('\n');
         text.append("made ").append(made).append('\n');
         functions.ifPresent(file -> text.append("functions " + file.bytes() + " " + hex(file.crc()) + "\n"));
+        users.ifPresent(file -> text.append("users " + file.bytes() + " " + hex(file.crc()) + "\n"));
         for (File file : files) {
             text.append("file ").append(file.name()).append(' ').append(file.bytes());
             text.append(' ').append(hex(file.crc())).append('\n');
@@ -90,19 +105,20 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
         if (!text.startsWith(FIRST_LINE)) throw new UnusableStoreException("its first line is not that of a backup");
         // The version is checked before the checksum, because other versions may place the checksum elsewhere.
         String version = text.substring(FIRST_LINE.length()).lines().findFirst().orElse("");
-        boolean hasFunctions = version.equals(String.valueOf(FUNCTIONS_VERSION));
-        if (!hasFunctions && !version.equals(String.valueOf(VERSION))) {
+        if (IntStream.rangeClosed(VERSION, USERS_VERSION)
+                .mapToObj(String::valueOf)
+                .noneMatch(version::equals)) {
             throw new UnusableStoreException("it has version " + version + ", but this program reads versions "
-                    + VERSION + " and " + FUNCTIONS_VERSION);
+                    + VERSION + " to " + USERS_VERSION);
         }
         int last = text.lastIndexOf("crc32c ");
         if (last < 0 || !text.substring(last).equals("crc32c " + hex(crcOf(text.substring(0, last))) + "\n")) {
             throw new UnusableStoreException("its checksum does not match");
         }
-        return parse(text.substring(0, last).lines().toList(), hasFunctions);
+        return parse(text.substring(0, last).lines().toList());
     }
 
-    private static BackupManifest parse(List<String> lines, boolean hasFunctions) throws UnusableStoreException {
+    private static BackupManifest parse(List<String> lines) throws UnusableStoreException {
         try {
             var applied = new OrderedStore.Applied(
                     Long.parseLong(after("lsn ", lines.get(1))),
@@ -110,24 +126,29 @@ public record BackupManifest(OrderedStore.Applied applied, Instant made, List<Fi
                     Long.parseLong(after("expiring ", lines.get(3))),
                     Long.parseLong(after("time ", lines.get(4))));
             Instant made = Instant.parse(after("made ", lines.get(5)));
-            Optional<File> functions = hasFunctions ? Optional.of(functions(lines.get(6))) : Optional.empty();
+            Deque<String> rest = new ArrayDeque<>(lines.subList(6, lines.size()));
+            Optional<File> functions = extra(rest, "functions ", DataFolder.FUNCTIONS);
+            Optional<File> users = extra(rest, "users ", DataFolder.ACCOUNTS);
             List<File> files = new ArrayList<>();
-            for (String line : lines.subList(hasFunctions ? 7 : 6, lines.size())) {
+            for (String line : rest) {
                 Matcher file = FILE.matcher(line);
                 if (!file.matches()) throw new IllegalArgumentException(line);
                 files.add(
                         new File(file.group(1), Long.parseLong(file.group(2)), HexFormat.fromHexDigits(file.group(3))));
             }
-            return new BackupManifest(applied, made, files, functions);
+            return new BackupManifest(applied, made, files, functions, users);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException malformed) {
             throw new UnusableStoreException("it is malformed: " + malformed.getMessage(), malformed);
         }
     }
 
-    private static File functions(String line) {
-        Matcher file = FUNCTIONS.matcher(line);
+    /// Takes the next line if it begins with a word.
+    private static Optional<File> extra(Deque<String> lines, String word, String name) {
+        if (lines.isEmpty() || !lines.getFirst().startsWith(word)) return Optional.empty();
+        String line = lines.removeFirst();
+        Matcher file = EXTRA.matcher(line);
         if (!file.matches()) throw new IllegalArgumentException(line);
-        return new File(DataFolder.FUNCTIONS, Long.parseLong(file.group(1)), HexFormat.fromHexDigits(file.group(2)));
+        return Optional.of(new File(name, Long.parseLong(file.group(1)), HexFormat.fromHexDigits(file.group(2))));
     }
 
     private static String after(String word, String line) {

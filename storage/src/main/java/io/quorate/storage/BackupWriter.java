@@ -64,9 +64,8 @@ public final class BackupWriter implements AutoCloseable {
 
     /// Completes the backup after the last row.
     ///
-    /// @param functions as for [Backup#write]
     /// @throws UnusableStoreException if that fails; the target then does not exist
-    public BackupManifest finish(byte[] functions) throws UnusableStoreException {
+    public BackupManifest finish(Backup.Extras extras) throws UnusableStoreException {
         try {
             OrderedStore.Outcome flushed = writes.flush();
             if (!(flushed instanceof OrderedStore.Outcome.Done))
@@ -74,7 +73,7 @@ public final class BackupWriter implements AutoCloseable {
             database.checkpoint(unfinished.rows());
             closeDatabase();
             BackupFiles.delete(unfinished.scratch());
-            return unfinished.complete(functions);
+            return unfinished.complete(extras);
         } catch (IOException | RocksDBException | UnusableStoreException failure) {
             throw Backup.notMade(target, failure);
         }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// FORMAT     "quorate data " and the version of everything else
 /// NODE       the node's identity and its cluster, if it belongs to one ([StandingFile])
 /// FUNCTIONS  the libraries of functions, if any were loaded
+/// ACCOUNTS   the ids of a single node's users, and the users of a restored backup
 /// USERS      empty; there if the node's cluster has users
 /// ORIGIN     a random number, if the folder was restored ([OriginFile])
 /// log/       segments of the commit log
@@ -42,6 +43,9 @@ public final class DataFolder implements AutoCloseable {
 
     /// Name of the file with the libraries of functions.
     public static final String FUNCTIONS = "FUNCTIONS";
+
+    /// Name of the file with users.
+    public static final String ACCOUNTS = "ACCOUNTS";
 
     private static final String FORMAT = "FORMAT";
     private static final String NEW_FORMAT = "FORMAT.new";
@@ -68,6 +72,7 @@ public final class DataFolder implements AutoCloseable {
         }
         try {
             refuseForeign(folder);
+            PrivateFolder.close(folder);
             return take(folder);
         } catch (IOException e) {
             throw new UnusableStoreException(

@@ -27,7 +27,9 @@ public final class Restore {
             FolderOwner owner = FolderOwner.of(target);
             Files.createDirectories(target);
             requireEmpty(target);
+            PrivateFolder.close(target);
             fill(backup, manifest, target);
+            PrivateFolder.closeAll(target);
             owner.take();
             return manifest;
         } catch (IOException | UnusableStoreException failure) {
@@ -71,8 +73,7 @@ public final class Restore {
             copyRows(backup.resolve(Backup.ROWS), manifest, rows);
             requireWhole(rows, manifest);
             BackupFiles.syncFolder(rows);
-            if (manifest.functions().isPresent())
-                copy(backup, manifest.functions().get(), target);
+            for (BackupManifest.File extra : manifest.extras()) copy(backup, extra, target);
             OriginFile.draw(target);
             BackupFiles.syncFolder(target);
             try (DataFolder folder = DataFolder.take(target)) {
@@ -81,7 +82,7 @@ public final class Restore {
         } catch (IOException | UnusableStoreException failure) {
             try {
                 BackupFiles.delete(rows);
-                Files.deleteIfExists(target.resolve(DataFolder.FUNCTIONS));
+                for (BackupManifest.File extra : manifest.extras()) Files.deleteIfExists(target.resolve(extra.name()));
                 Files.deleteIfExists(target.resolve(OriginFile.NAME));
             } catch (IOException second) {
                 failure.addSuppressed(second);

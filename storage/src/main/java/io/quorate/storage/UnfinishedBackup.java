@@ -39,6 +39,7 @@ final class UnfinishedBackup implements AutoCloseable {
         if (Files.exists(absolute)) throw new UnusableStoreException("it exists; give a new folder");
         Path folder = parent.resolve(absolute.getFileName() + INCOMPLETE);
         Files.createDirectories(folder);
+        PrivateFolder.close(folder);
         var lock = FolderLock.take(folder, holder -> holder + " is making one there now; wait, or give a new folder");
         var unfinished = new UnfinishedBackup(parent, absolute, folder, lock);
         try {
@@ -69,16 +70,20 @@ final class UnfinishedBackup implements AutoCloseable {
     }
 
     /// Verifies the rows, writes the manifest, and renames the folder to the target once everything is durable.
-    ///
-    /// @param functions as for [Backup#write]
-    BackupManifest complete(byte[] functions) throws IOException, UnusableStoreException {
+    BackupManifest complete(Backup.Extras extras) throws IOException, UnusableStoreException {
         // Better to find a damaged backup now than when it is needed.
         var applied = RocksDatabase.verifyAlone(rows());
         List<BackupManifest.File> files = new ArrayList<>();
         for (Path file : BackupFiles.list(rows())) files.add(BackupFiles.check(file));
         BackupFiles.syncFolder(rows());
-        var manifest = new BackupManifest(applied, Instant.now(), files, write(functions));
+        var manifest = new BackupManifest(
+                applied,
+                Instant.now(),
+                files,
+                write(DataFolder.FUNCTIONS, extras.functions()),
+                write(DataFolder.ACCOUNTS, extras.users()));
         BackupFiles.write(folder.resolve(BackupManifest.NAME), manifest.encode());
+        PrivateFolder.closeAll(folder);
         BackupFiles.syncFolder(folder);
         Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
         Files.deleteIfExists(target.resolve(FolderLock.NAME));
@@ -87,10 +92,10 @@ final class UnfinishedBackup implements AutoCloseable {
         return manifest;
     }
 
-    private Optional<BackupManifest.File> write(byte[] functions) throws IOException {
-        if (functions.length == 0) return Optional.empty();
-        Path file = folder.resolve(DataFolder.FUNCTIONS);
-        BackupFiles.write(file, functions);
+    private Optional<BackupManifest.File> write(String name, byte[] content) throws IOException {
+        if (content.length == 0) return Optional.empty();
+        Path file = folder.resolve(name);
+        BackupFiles.write(file, content);
         return Optional.of(BackupFiles.check(file));
     }
 

@@ -20,6 +20,7 @@ class BackupManifestTest {
             List.of(
                     new BackupManifest.File("000011.sst", 1_837_405, 0x1a2b3c4d),
                     new BackupManifest.File("CURRENT", 16, -1)),
+            Optional.empty(),
             Optional.empty());
 
     @Test
@@ -44,12 +45,24 @@ class BackupManifestTest {
     @Test
     void functionsNeedTheNextVersion() throws UnusableStoreException {
         var functions = new BackupManifest.File("FUNCTIONS", 93, 0x5e6f7a8b);
-        var manifest =
-                new BackupManifest(MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), Optional.of(functions));
+        var manifest = new BackupManifest(
+                MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), Optional.of(functions), Optional.empty());
         assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
                 .startsWith("quorate backup 3\n")
                 .contains("\nfunctions 93 5e6f7a8b\nfile ");
         assertThat(BackupManifest.decode(manifest.encode())).isEqualTo(manifest);
+    }
+
+    @Test
+    void usersNeedVersionFourWithFunctionsAndWithout() throws UnusableStoreException {
+        var users = Optional.of(new BackupManifest.File("ACCOUNTS", 211, 1));
+        for (var functions : List.of(MANIFEST.functions(), Optional.of(new BackupManifest.File("FUNCTIONS", 93, 2)))) {
+            var manifest = new BackupManifest(MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), functions, users);
+            assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
+                    .startsWith("quorate backup 4\n")
+                    .contains("\nusers 211 00000001\nfile ");
+            assertThat(BackupManifest.decode(manifest.encode())).isEqualTo(manifest);
+        }
     }
 
     @Test
@@ -69,7 +82,7 @@ class BackupManifestTest {
 
     @Test
     void anotherVersionIsNamed() {
-        assertRefused(sealed("quorate backup 4\nwhat only version 4 knows\n"), "version 4");
+        assertRefused(sealed("quorate backup 9\nwhat only version 9 knows\n"), "version 9");
         assertRefused(sealed("quorate backup 1\nlsn 7\nkeys 5\n"), "version 1");
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupTest {
     private static final byte[] FUNCTIONS = {1, 2, 3, 4};
+    private static final byte[] USERS = {5, 6, 7};
 
     private static final OrderedStore.Outcome DONE = new OrderedStore.Outcome.Done();
 
@@ -78,7 +79,7 @@ class BackupTest {
             applyNumber(driver, 1);
             Thread maker = Thread.ofPlatform().start(() -> {
                 try {
-                    Backup.write(driver.store, backup, new byte[0]);
+                    Backup.write(driver.store, backup, Backup.Extras.NONE);
                 } catch (UnusableStoreException refused) {
                     failure.set(refused);
                 }
@@ -159,7 +160,7 @@ class BackupTest {
                     .findFirst()
                     .orElseThrow();
             flipBit(file, 40);
-            assertRefused(() -> Backup.write(driver.store, backup, new byte[0]), "no backup was made", ".sst");
+            assertRefused(() -> Backup.write(driver.store, backup, Backup.Extras.NONE), "no backup was made", ".sst");
             assertThat(backup).doesNotExist();
         }
     }
@@ -170,7 +171,7 @@ class BackupTest {
         try (var driver = new StoreDriver(rows)) {
             closed = driver.store;
         }
-        assertRefused(() -> Backup.write(closed, backup, new byte[0]), "stopping");
+        assertRefused(() -> Backup.write(closed, backup, Backup.Extras.NONE), "stopping");
     }
 
     @Test
@@ -179,6 +180,7 @@ class BackupTest {
         List<Path> files = BackupFiles.list(backup.resolve("rows"));
         files.add(backup.resolve("BACKUP"));
         files.add(backup.resolve("FUNCTIONS"));
+        files.add(backup.resolve("ACCOUNTS"));
         for (Path file : files) {
             long size = Files.size(file);
             if (size == 0) continue; // RocksDB's write-ahead log, which is not used
@@ -197,6 +199,7 @@ class BackupTest {
         makeBackup();
         Restore.run(backup, restored);
         assertThat(restored.resolve("FUNCTIONS")).hasBinaryContent(FUNCTIONS);
+        assertThat(restored.resolve("ACCOUNTS")).hasBinaryContent(USERS);
     }
 
     @Test
@@ -236,10 +239,25 @@ class BackupTest {
         assertRefused(() -> DataFolder.open(restored), "FORMAT");
     }
 
+    @Test
+    void othersCanReadNothingOfABackupOrOfARestoredFolder() throws IOException, UnusableStoreException {
+        makeBackup();
+        Restore.run(backup, restored);
+        for (Path top : List.of(backup, restored)) {
+            try (var all = Files.walk(top)) {
+                for (Path each : all.toList()) {
+                    assertThat(PrivateFolderTest.permissions(each))
+                            .as("%s", each)
+                            .endsWith("---");
+                }
+            }
+        }
+    }
+
     private void makeBackup() throws UnusableStoreException {
         try (var driver = new StoreDriver(rows)) {
             fill(driver);
-            BackupManifest manifest = Backup.write(driver.store, backup, FUNCTIONS);
+            BackupManifest manifest = Backup.write(driver.store, backup, new Backup.Extras(FUNCTIONS, USERS));
             assertThat(manifest.applied()).isEqualTo(new OrderedStore.Applied(20, 20, 20, 20));
         }
     }

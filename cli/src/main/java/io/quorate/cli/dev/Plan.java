@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableOptions;
+import io.quorate.storage.PrivateFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ final class Plan {
                             : ": set other ports with --port"));
         }
         Division its = Files.exists(file) ? known(file, division) : division.orElse(Division.HASH);
+        PrivateFolder.close(folder);
         Files.writeString(
                 file,
                 "nodes = " + places.size() + "\nport = " + places.getFirst().port() + "\n" + PARTITION + " = "

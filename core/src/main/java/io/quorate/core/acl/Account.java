@@ -38,6 +38,7 @@ public final class Account {
     private final Selector[] selectors;
 
     private final boolean hasAllRights;
+    private final long id;
 
     Account(
             String name,
@@ -46,6 +47,18 @@ public final class Account {
             boolean skipsSanitizing,
             List<String> hashes,
             List<Selector> selectors) {
+        this(name, isOn, needsNoPassword, skipsSanitizing, hashes, selectors, 0);
+    }
+
+    private Account(
+            String name,
+            boolean isOn,
+            boolean needsNoPassword,
+            boolean skipsSanitizing,
+            List<String> hashes,
+            List<Selector> selectors,
+            long id) {
+        this.id = id;
         user = new User(name);
         this.isOn = isOn;
         this.needsNoPassword = needsNoPassword;
@@ -100,6 +113,17 @@ public final class Account {
     public Account withOnlyPassword(byte[] password) {
         List<String> only = password.length == 0 ? List.of() : List.of(AccountDraft.hashOf(password));
         return new Account(name(), isOn, only.isEmpty(), skipsSanitizing, only, selectors());
+    }
+
+    /// A copy with another [#id]. Other copies have the id 0.
+    public Account withId(long its) {
+        return its == id ? this : new Account(name(), isOn, needsNoPassword, skipsSanitizing, hashes, selectors(), its);
+    }
+
+    /// Tells this user from former users of the same name. Above 0 only if the user was created by a release with ids.
+    /// Equal accounts may have different ids.
+    public long id() {
+        return id;
     }
 
     public User user() {

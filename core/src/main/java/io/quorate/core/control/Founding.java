@@ -50,6 +50,16 @@ public final class Founding {
         };
     }
 
+    /// True if a founder may give the cluster its first users. If the founder with the data has users, no other may:
+    /// their settings may name a user that was removed before that founder's backup.
+    public static boolean takesUsersOf(Change.Formed formed, NodeId founder) {
+        return formed.founders().stream()
+                .filter(each -> each.description().bringsUsers())
+                .map(each -> each.process().node())
+                .filter(node -> formed.replicas().stream().allMatch(ReplicaSet.of(List.of(node))::equals))
+                .allMatch(founder::equals);
+    }
+
     /// The voters on the log of `system`, until that log names others.
     public static List<NodeId> voters(Change.Formed formed) {
         return Voters.first(members(formed.founders()));

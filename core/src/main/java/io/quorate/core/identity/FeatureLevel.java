@@ -67,6 +67,9 @@ public final class FeatureLevel {
     /// libraries that all nodes are there for raises others.
     public static final int LIBRARIES = 4;
 
+    /// The level that a new cluster needs to keep the ids of the users that its founder brings. None is raised for it.
+    public static final int USER_IDS = 4;
+
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;

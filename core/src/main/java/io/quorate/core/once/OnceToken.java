@@ -25,7 +25,9 @@ import java.util.Optional;
 
 /// A token of `ONCE` in the run of one request. Its row is one of the [KeptRows]:
 ///
-///     | until u64 | slot u16 | table sized | fingerprint u64 | reply | user sized, unless it is `default` |
+///     | until u64 | slot u16 | table sized | fingerprint u64 | reply | user sized | user's id u64 |
+///
+/// The user `default` is left out, with its id. A release without ids writes none, and skips those of others.
 public final class OnceToken {
     /// The prefix, for the command table.
     public static final Command COMMAND = Command.named("once")
@@ -97,7 +99,7 @@ public final class OnceToken {
         String owner = source.remaining() > 0 ? source.getText() : User.DEFAULT.name();
         // The same words do not mean the same rights: a script reads keys that its request does not name. This check
         // comes first, or the other error would tell whether a guess of the owner's request is right.
-        if (!owner.equals(sender.name()) && !sender.hasAllRights()) {
+        if (owner.equals(sender.name()) ? !isSameId(source) : !sender.hasAllRights()) {
             throw new Refusal("NOPERM nothing was done: the token '" + Errors.quoted(token)
                     + "' of ONCE has come from another user before");
         }
@@ -106,6 +108,14 @@ public final class OnceToken {
                     + "' of ONCE has come with another command before");
         }
         return Optional.of(reply);
+    }
+
+    /// False if the owner was a former user of the sender's name.
+    ///
+    /// @param rest the row behind the owner's name
+    private boolean isSameId(ByteSource rest) {
+        if (sender.user().equals(User.DEFAULT)) return true;
+        return rest.remaining() > 0 ? rest.getLong() == sender.id() : sender.id() <= 0;
     }
 
     /// A wait that also ends when another attempt with this token is carried out.
@@ -126,7 +136,10 @@ public final class OnceToken {
         sink.putText(home.table());
         sink.putLong(fingerprint);
         ReplyCodec.encode(reply, sink);
-        if (!sender.user().equals(User.DEFAULT)) sink.putText(sender.name());
+        if (!sender.user().equals(User.DEFAULT)) {
+            sink.putText(sender.name());
+            if (sender.id() != 0) sink.putLong(sender.id());
+        }
         transaction.putRow(row, sink.toByteArray());
     }
 }

@@ -214,7 +214,10 @@ final class ConfigCommands {
         boolean hasOwnUsers = configuration.get(UserKeys.ACLFILE).isEmpty()
                 && (host.users().areShared() || !host.users().areInCluster());
         Optional<Accounts> users = hasOwnUsers ? Optional.of(host.users().accounts()) : Optional.empty();
-        execution.effect(() -> host.aside(() -> written(configuration, keys, users), answer -> reply.complete(answer)));
+        execution.effect(() -> host.aside(() -> written(configuration, keys, users), answer -> {
+            if (hasOwnUsers && answer.equals(Reply.OK)) host.users().written();
+            reply.complete(answer);
+        }));
         return reply;
     }
 

@@ -83,9 +83,16 @@ final class UserChanges {
         var later = new Reply.Later();
         execution.effect(() -> {
             Accounts accounts = host.users().accounts();
-            host.aside(() -> saved(file, accounts), answer -> later.complete(answer));
+            host.aside(() -> saved(file, accounts), answer -> written(answer, later));
         });
         return later;
+    }
+
+    /// Ends a command after which the file and the node have the same users, unless it has failed.
+    private void written(Reply answer, Reply.Later later) {
+        boolean isDone = (answer instanceof Reply.Closing(Reply last) ? last : answer).equals(Reply.OK);
+        if (isDone) host.users().written();
+        later.complete(answer);
     }
 
     /// Not on the shard's thread.
@@ -109,7 +116,7 @@ final class UserChanges {
         var later = new Reply.Later();
         execution.effect(() -> host.aside(
                 () -> loading(configuration),
-                edit -> make(client, edit, _ -> Reply.OK, answer -> later.complete(answer))));
+                edit -> make(client, edit, _ -> Reply.OK, answer -> written(answer, later))));
         return later;
     }
 

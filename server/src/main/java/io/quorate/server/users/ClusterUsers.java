@@ -76,14 +76,18 @@ final class ClusterUsers {
             UserList.Entry now = users.byName().get(name);
             if (now == null || now.since() != former.since()) removed.add(name);
         });
-        become.accept(present.get().changedTo(users.rules()), removed);
+        become.accept(read(users), removed);
+    }
+
+    private StoredUsers read(UserList users) {
+        return ListedUsers.read(present.get(), users, node.metadata().clusterId());
     }
 
     // ---- The start ----
 
     /// Runs a task once the node knows its cluster's users.
     ///
-    /// @param declared the node's own users, for a new cluster that waits for some
+    /// @param declared the node's own users, for a new cluster that waits for them
     /// @param recovered a user to set in the cluster first
     void whenReady(Optional<Accounts> declared, Optional<Account> recovered, Runnable then) {
         Runnable again = () -> whenReady(declared, recovered, then);
@@ -102,7 +106,8 @@ final class ClusterUsers {
     /// Gives a new cluster its first users, unless another founder is faster.
     private void found(Accounts declared, Runnable then) {
         UserRequests.Edit first = users -> users.version() == 0
-                ? new UserRequests.Plan.Make(StoredUsers.of(declared).rulesByName(), true)
+                ? new UserRequests.Plan.Make(
+                        ListedUsers.first(declared, node.metadata().level()), true)
                 : new UserRequests.Plan.Refuse("the cluster has users");
         node.users().ask(first, outcome -> {
             if (outcome instanceof UserRequests.Outcome.Made) {
@@ -146,13 +151,12 @@ final class ClusterUsers {
         @Override
         public UserRequests.Plan plan(UserList users) {
             // The metadata may be newer than what was followed. Without users, this node's `default` is the first.
-            StoredUsers base =
-                    users.version() == 0 ? present.get() : present.get().changedTo(users.rules());
+            StoredUsers base = users.version() == 0 ? present.get() : read(users);
             before = base.accounts();
             try {
                 StoredUsers next = base.changedTo(edit.apply(before));
                 boolean changesDefault = !next.accounts().defaultAccount().equals(before.defaultAccount());
-                return new UserRequests.Plan.Make(next.rulesByName(), changesDefault);
+                return new UserRequests.Plan.Make(ListedUsers.changed(users, next), changesDefault);
             } catch (Refusal refused) {
                 refusal = refused.reply();
                 return new UserRequests.Plan.Refuse("the edit is refused");

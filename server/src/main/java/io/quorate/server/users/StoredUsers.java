@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.acl.RuleException;
+import io.quorate.core.identity.User;
 import io.quorate.server.log.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +41,14 @@ record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
                 .filter(_ -> rules.equals(rulesByName.get(name)))
                 .orElseGet(() -> restored(name, rules))));
         return new StoredUsers(Accounts.of(all), next);
+    }
+
+    StoredUsers withIds(ToLongFunction<String> idByName) {
+        List<Account> all = accounts.all().stream()
+                .map(account ->
+                        account.withId(account.user().equals(User.DEFAULT) ? 0 : idByName.applyAsLong(account.name())))
+                .toList();
+        return new StoredUsers(Accounts.of(all), rulesByName);
     }
 
     static String textOf(Account account) {

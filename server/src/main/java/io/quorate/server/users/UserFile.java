@@ -43,14 +43,19 @@ public final class UserFile {
     /// @return no `default` unless it is declared
     /// @throws ConfigurationException if the file cannot be read, or a line is wrong
     public static List<Account> read(Configuration configuration) {
-        List<UserLine> lines = lines(configuration);
+        return read(lines(configuration), configuration);
+    }
+
+    /// As [#read(Configuration)], with lines from elsewhere.
+    static List<Account> read(List<UserLine> lines, Configuration configuration) {
         byte[] password = password(configuration);
         return accounts(lines, AclKeys.hasAllChannels(configuration)).stream()
                 .map(account -> takesPassword(account, lines, password) ? account.withOnlyPassword(password) : account)
                 .toList();
     }
 
-    /// Reads the users as [#read] does, for `ACL LOAD`. A `default` that would take `requirepass` keeps its present
+    /// Reads the users as [#read(Configuration)] does, for `ACL LOAD`. A `default` that would take `requirepass` keeps
+    /// its present
     /// passwords, unless it is open: the value of that key may have been retired since the start.
     ///
     /// @return a pure function from the present users to the new ones
@@ -173,10 +178,20 @@ public final class UserFile {
     ///
     /// @throws IOException if the file cannot be written; it is then unchanged
     public static void write(Path named, Accounts accounts) throws IOException {
+        replace(named, text(accounts).getBytes(ISO_8859_1));
+    }
+
+    /// The lines of an `aclfile`; each character is one byte.
+    static String text(Accounts accounts) {
         var text = new StringBuilder();
         for (Account account : accounts.all()) {
             text.append("user ").append(String.join(" ", words(account))).append('\n');
         }
+        return text.toString();
+    }
+
+    /// As [#write], with any content.
+    static void replace(Path named, byte[] content) throws IOException {
         Path file = Files.exists(named) ? named.toRealPath() : named.toAbsolutePath(); // a link stays a link
         // A name of its own: nodes on one machine may share the file.
         Path next = Files.createTempFile(
@@ -186,7 +201,7 @@ public final class UserFile {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
             try (var channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(ISO_8859_1));
+                ByteBuffer bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) channel.write(bytes);
                 channel.force(true);
             }

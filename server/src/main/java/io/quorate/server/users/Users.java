@@ -4,6 +4,7 @@ import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.control.Founding;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Standing;
 import io.quorate.core.control.UserList;
@@ -16,6 +17,7 @@ import io.quorate.server.config.PeerKeys;
 import io.quorate.server.config.UserKeys;
 import io.quorate.server.log.NodeLog;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,16 @@ public final class Users {
     /// The users that the configuration declares; null if it declares none, or if they cannot be read.
     private volatile @Nullable Accounts declared;
 
+    /// The users of the backup that the data folder was restored from; null if the settings count.
+    private @Nullable Accounts restored;
+    /// Null if the node keeps nothing in a data folder.
+    private @Nullable AccountsFile file;
+    /// True once a command has changed the users of a node that stands alone.
+    private boolean isEdited;
+    /// False if a new cluster takes its first users from another node.
+    private boolean mayFound;
+
+    private final SecureRandom random = new SecureRandom();
     private volatile StoredUsers present;
     private volatile boolean isKnown;
     private @Nullable ClusterUsers cluster;
@@ -58,6 +70,15 @@ public final class Users {
     }
 
     // ---- The start ----
+
+    /// Takes the users of a restored data folder, and keeps the ids of users there. Called before [#begin].
+    ///
+    /// @throws ConfigurationException if the folder's users cannot be read
+    public void keepIn(Path folder) {
+        var its = new AccountsFile(folder);
+        file = its;
+        if (its.hasUsers()) restored = Accounts.of(UserFile.read(its.lines(), configuration));
+    }
 
     /// Reads the node's own users. Waits for the disk; before the shard's thread uses this object.
     ///
@@ -81,8 +102,43 @@ public final class Users {
                     + " (must be loopback, such as 127.0.0.1, as long as user default needs no password; add the line"
                     + " 'user default off', set requirepass, or start with --no-protected-mode)");
         }
-        present = present.changedTo(own());
+        present = first();
+        if (configuration.get(Keys.JOIN).isBlank()) beginAlone();
         isKnown = !keepsOthersOut() && !reliesOnCluster();
+    }
+
+    /// The users with which a single node begins, or a cluster that this node founds.
+    private StoredUsers first() {
+        Accounts accounts = restored;
+        if (accounts == null) {
+            accounts = own();
+        } else {
+            accounts = own().find(configuration.get(UserKeys.RECOVER_USER))
+                    .map(accounts::with)
+                    .orElse(accounts);
+        }
+        AccountsFile its = file;
+        return StoredUsers.of(accounts)
+                .withIds(name -> its == null ? 0 : its.idOf(name).orElseGet(this::newId));
+    }
+
+    private long newId() {
+        return random.nextLong(1, Long.MAX_VALUE);
+    }
+
+    private void beginAlone() {
+        store();
+        if (restored == null) return;
+        NodeLog.info(
+                "users.restored",
+                "count",
+                accounts().all().size(),
+                "effect",
+                "the backup's users count, not this node's settings, until ACL SAVE, ACL LOAD or CONFIG REWRITE");
+    }
+
+    private void store() {
+        if (file != null) file.write(accounts(), restored != null);
     }
 
     /// True if the node joins with a secret, and has no password of its own to guard it until it has met its cluster.
@@ -114,10 +170,15 @@ public final class Users {
     ///
     /// @param folder the data folder
     /// @return to be called with each new metadata, before other nodes are told that this node has it
-    public Consumer<Metadata> join(Node node, Standing.Belonging belonging, ShardEnv env, Path folder) {
+    public Consumer<Metadata> join(Node node, Standing standing, ShardEnv env, Path folder) {
+        Standing.Belonging belonging = standing.cluster().orElseThrow();
         present = present.changedTo(Accounts.OPEN.with(UserFile.plainDefault(configuration)));
         var joined = new ClusterUsers(node, env, new UsersMark(folder), () -> present, this::become);
         cluster = joined;
+        mayFound = belonging
+                .founding()
+                .filter(formed -> Founding.takesUsersOf(formed, standing.node()))
+                .isPresent();
         // Only a founder knows without asking that its cluster has begun without users.
         isKnown = !joined.hadUsers()
                 && !keepsOthersOut()
@@ -125,6 +186,7 @@ public final class Users {
         return metadata -> {
             if (metadata.users().isUsed() && !joined.isReady()) isKnown = false;
             joined.follow(metadata.users());
+            if (metadata.users().version() > 0 && file != null) file.delete();
         };
     }
 
@@ -135,7 +197,9 @@ public final class Users {
             return;
         }
         Optional<Account> recovered = own().find(configuration.get(UserKeys.RECOVER_USER));
-        cluster.whenReady(Optional.ofNullable(declared), recovered, () -> {
+        boolean bringsUsers = mayFound && (declared != null || restored != null);
+        Optional<Accounts> brought = bringsUsers ? Optional.of(first().accounts()) : Optional.empty();
+        cluster.whenReady(brought, recovered, () -> {
             isKnown = true;
             compare();
             if (keepsOthersOut()) {
@@ -241,7 +305,11 @@ public final class Users {
         }
         Set<String> removed = new TreeSet<>(present.rulesByName().keySet());
         removed.removeAll(next.rulesByName().keySet());
-        become(next, removed);
+        isEdited = true;
+        become(next.withIds(name -> before.find(name).map(Account::id).orElseGet(this::newId)), removed);
+        // The id of a new user is stored once the settings have that user: a restart forgets it otherwise.
+        AccountsFile its = file;
+        if (restored != null || (its != null && removed.stream().anyMatch(its::knows))) store();
         then.accept(new Outcome.Done(before));
     }
 
@@ -250,6 +318,21 @@ public final class Users {
     /// @param password empty for none
     public void requirePassword(byte[] password) {
         become(present.changedTo(accounts().with(accounts().defaultAccount().withOnlyPassword(password))), Set.of());
+        if (restored != null) store();
+    }
+
+    /// Learns that the `aclfile` or the settings file has the present users, so that the next start may go by it.
+    public void written() {
+        if (cluster != null) return;
+        isEdited |= restored != null;
+        restored = null;
+        store();
+    }
+
+    /// The content of a backup's file of users; empty if the node has only `requirepass`.
+    public byte[] forBackup() {
+        boolean hasUsers = cluster == null ? isEdited || declared != null || restored != null : cluster.hasUsers();
+        return hasUsers ? AccountsFile.contentOf(accounts()) : new byte[0];
     }
 
     private void become(StoredUsers next, Set<String> removed) {
