@@ -26,6 +26,11 @@ public record HeadFilter(Glob glob, int type) implements Scan.Filter {
         return head.expires() ? Scan.Keep.PREFIX : Scan.Keep.KEY;
     }
 
+    @Override
+    public boolean needsOnlyPrefixes() {
+        return true;
+    }
+
     /// True if a key is wanted.
     ///
     /// @param from index of the key's first byte

@@ -10,6 +10,7 @@ import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +35,16 @@ final class DeadlinePlan implements SweepPlan {
     /// Lower bound on the first deadline of all groups.
     private long firstMillis;
 
+    /// Groups with a deadline below their bound, left for a later sweep.
+    private final BitSet postponed = new BitSet();
+
     private final SlotRange slots;
     private final KnownCounts counts;
     private boolean knowsDatabases;
     /// The group that is searched, counted over all databases.
     private int group;
+    /// The deadline at which the search of that group began.
+    private long fromMillis;
 
     /// @param slots the partition's slots; a slot group may contain others
     /// @param counts names the databases that have keys
@@ -96,8 +102,11 @@ final class DeadlinePlan implements SweepPlan {
                 group += rest;
                 i += rest;
             } else if (millis[place] < nowMillis) {
+                // A search from the group's start would step over every row that earlier sweeps have deleted.
+                fromMillis = postponed.get(group) ? 0 : Math.max(0, millis[place]);
+                postponed.clear(group);
                 millis[place] = Long.MAX_VALUE; // later writes lower the bound again
-                return step(start(group));
+                return step(Key.deadlinesFrom(group / Key.SLOT_GROUPS, place, fromMillis));
             } else {
                 first = Math.min(first, millis[place]);
             }
@@ -128,6 +137,7 @@ final class DeadlinePlan implements SweepPlan {
             if (head == null) continue;
             if (!transaction.mayExpireFields(key)) {
                 bound(group, transaction.nowMillis()); // for a later sweep: this one would only find it again
+                postponed.set(group);
                 continue;
             }
             if (left <= 0) {
@@ -154,7 +164,7 @@ final class DeadlinePlan implements SweepPlan {
 
     @Override
     public void abandon() {
-        bound(group, 0);
+        bound(group, fromMillis);
     }
 
     /// Keys of the index rows whose deadlines are past.
@@ -169,10 +179,6 @@ final class DeadlinePlan implements SweepPlan {
     private Scan step(RowKey from) {
         RowKey end = Key.deadlinesFrom(group / Key.SLOT_GROUPS, group % Key.SLOT_GROUPS + 1, 0);
         return new Scan(from, end, KEYS_PER_STEP_MAX, Scan.ALL);
-    }
-
-    private static RowKey start(int group) {
-        return Key.deadlinesFrom(group / Key.SLOT_GROUPS, group % Key.SLOT_GROUPS, 0);
     }
 
     private void bound(int its, long millis) {

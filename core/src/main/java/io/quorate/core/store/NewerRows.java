@@ -33,6 +33,13 @@ record NewerRows(Scan scan, List<Version> versions, boolean isWhole) {
         return new NewerRows(scan, versions, true);
     }
 
+    /// Number of listed deletions in front of a row.
+    int deletedBefore(RowKey end) {
+        int count = 0;
+        for (Version version : versions) if (version.isAbsent() && version.key.compareTo(end) < 0) count++;
+        return count;
+    }
+
     /// The versions in front of a row.
     Iterator<Version> before(RowKey end) {
         int count = versions.size();

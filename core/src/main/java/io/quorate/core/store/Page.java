@@ -7,9 +7,20 @@ import java.util.Optional;
 ///
 /// @param rows the rows, with the part of each value that the filter kept
 /// @param next the start of the next scan, if this one reached its limit before the end of its range
-public record Page(List<Row> rows, Optional<RowKey> next) {
+/// @param deadCount tombstones and overwritten versions that the scan has stepped over, roughly
+public record Page(List<Row> rows, Optional<RowKey> next, long deadCount) {
     /// The page of a range without rows.
     static final Page NOTHING = new Page(List.of(), Optional.empty());
+
+    /// A page whose scan has met no dead rows.
+    public Page(List<Row> rows, Optional<RowKey> next) {
+        this(rows, next, 0);
+    }
+
+    /// The same page with another [#deadCount].
+    public Page withDead(long count) {
+        return new Page(rows, next, count);
+    }
 
     /// A row of a page.
     ///

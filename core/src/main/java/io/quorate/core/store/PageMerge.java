@@ -18,6 +18,7 @@ final class PageMerge {
     private final Iterator<Version> newer;
     private final List<Page.Row> rows;
     private int seenCount;
+    private int deletedCount;
 
     /// Bytes of the newer rows that were kept. A bulk read converts them here, so they are limited.
     private long newerBytes;
@@ -52,7 +53,7 @@ final class PageMerge {
             if (isFull()) return upTo(version.key);
             add(version);
         }
-        return new Page(rows, base.next());
+        return new Page(rows, base.next(), base.deadCount() + deletedCount);
     }
 
     private @Nullable Version next() {
@@ -64,12 +65,15 @@ final class PageMerge {
     }
 
     private Page upTo(RowKey next) {
-        return new Page(rows, Optional.of(next));
+        return new Page(rows, Optional.of(next), base.deadCount() + deletedCount);
     }
 
     private void add(Version version) {
         seenCount++;
-        if (version.isAbsent()) return;
+        if (version.isAbsent()) {
+            deletedCount++;
+            return;
+        }
         byte[] kept = scan.kept(version.key.bytes(), version.value());
         if (kept == null) return;
         rows.add(new Page.Row(version.key, kept, version.value().length));

@@ -1,14 +1,18 @@
 package io.quorate.core.store;
 
-/// The memory that all partitions of a shard share for their rows: a cache of recently used rows, and the
-/// overlays.
+/// The memory that all partitions of a shard share for their rows: a cache of recently used rows, a cache of
+/// ranges with many deleted rows, and the overlays.
 ///
 /// While a table moves, a key may have rows in two partitions. Each partition finds only its own.
 public final class RowMemory {
     /// Most bytes that a command may read or write on a node with enough memory.
     public static final long COMMAND_BYTES_MAX = 128L << 20;
 
+    /// The cache of ranges takes this part of the bytes that a command may read: 16 MiB with enough memory.
+    private static final int READ_BYTES_PER_RANGE_BYTE = 8;
+
     private final RowCache cache;
+    private final RangeCache ranges;
     private final long readBytesMax;
     private final long writeBytesMax;
     private final Signposts signposts = new Signposts();
@@ -31,6 +35,7 @@ public final class RowMemory {
     /// As above, with the cache in given memory.
     public RowMemory(long cacheBytesMax, CacheBlocks blocks, long readBytesMax, long writeBytesMax) {
         cache = new RowCache(cacheBytesMax, blocks);
+        ranges = new RangeCache(Math.min(readBytesMax, COMMAND_BYTES_MAX) / READ_BYTES_PER_RANGE_BYTE);
         this.readBytesMax = readBytesMax;
         this.writeBytesMax = writeBytesMax;
     }
@@ -54,6 +59,10 @@ public final class RowMemory {
 
     RowCache cache() {
         return cache;
+    }
+
+    RangeCache ranges() {
+        return ranges;
     }
 
     Signposts signposts() {

@@ -163,9 +163,24 @@ abstract sealed class RowTransaction permits Transaction {
     ///
     /// @return the parts that the filter keeps, including heads of expired keys that are not yet deleted
     public final Page scan(Scan scan) {
-        Page base = fetched.page(scan);
-        if (base == null) throw new NotResidentException(List.of(), List.of(scan));
-        return merged(scan, base);
+        boolean isCacheable = seesNewest() && scan.isShort() && scan.filter().needsOnlyPrefixes();
+        Page cached = isCacheable ? rows.cachedPrefixes(scan) : null;
+        if (cached != null) return withOwnWrites(scan, cached);
+        Page page = merged(scan, fetchedPage(scan));
+        long liveCount =
+                page.next().isPresent() ? scan.rowCountMax() : page.rows().size();
+        if (isCacheable && rows.ranges().isWorthAdding(page.deadCount(), liveCount)) {
+            // The filter may have left rows out, and a cached range needs all of them.
+            var unfiltered = new Scan(scan.from(), scan.to(), scan.rowCountMax() + 1, Scan.PREFIXES);
+            rows.cacheRange(unfiltered, fetchedPage(unfiltered));
+        }
+        return page;
+    }
+
+    private Page fetchedPage(Scan scan) {
+        Page page = fetched.page(scan);
+        if (page == null) throw new NotResidentException(List.of(), List.of(scan));
+        return page;
     }
 
     /// Whole rows in order, in their newest versions. A few rows are read from memory if all of them are there.
@@ -174,18 +189,59 @@ abstract sealed class RowTransaction permits Transaction {
     ///     attempt finds enough rows even if other clients write meanwhile.
     /// @return some of the rows, at least one if there is one, and the start of the next scan
     public final Page read(Scan scan, Scan wider) {
-        boolean isShort = scan.rowCountMax() <= Scan.LOOKED_ROWS_MAX;
-        NewerRows newer = isShort ? NewerRows.within(scan, newer(scan.from(), scan.to())) : NewerRows.unknown(scan);
+        Page cached = seesNewest() ? rows.cachedRows(scan) : null;
+        Page page = cached == null ? readStored(scan, wider) : withOwnWrites(scan, cached);
+        if (cached != null
+                && cached.rows().isEmpty()
+                && page.rows().isEmpty()
+                && page.next().isPresent()) {
+            RowKey next = page.next().get();
+            page = readStored(scan.between(next, scan.to()), wider.between(next, wider.to()));
+        }
+        for (Page.Row row : page.rows()) countRead(row.key().bytes().length + (long) row.length());
+        return page;
+    }
+
+    /// As [#read], from the overlay and the store. A short scan ends where a cached range begins, whose dead rows it
+    /// would have to step over.
+    private Page readStored(Scan scan, Scan wider) {
+        boolean isShort = scan.isShort();
+        boolean isOwn = isOfOwnGeneration(scan.from());
+        boolean isCacheable = seesNewest() && !isOwn;
+        RowKey end = isCacheable && isShort ? rows.ranges().endOfUncached(scan.from(), scan.to()) : scan.to();
+        NewerRows newer = isShort
+                ? NewerRows.within(scan.between(scan.from(), end), newer(scan.from(), end))
+                : NewerRows.unknown(scan);
         Scan needed = newer.scan();
-        Page base = isOfOwnGeneration(scan.from()) ? Page.NOTHING : fetched.within(needed);
+        Page base = isOwn ? Page.NOTHING : fetched.within(needed);
         if (base == null && isShort) base = rows.look(needed);
         if (base == null) throw new NotResidentException(List.of(), List.of(wider));
-        Page page = newer.isWhole()
-                ? merged(needed, base, newer.before(base.next().orElse(needed.to())))
-                : merged(needed, base);
-        for (Page.Row row : page.rows()) countRead(row.key().bytes().length + (long) row.length());
+        RowKey reached = base.next().orElse(needed.to());
+        Page page = newer.isWhole() ? merged(needed, base, newer.before(reached)) : merged(needed, base);
+        long deadCount = Math.max(page.deadCount(), base.deadCount() + newer.deletedBefore(reached));
+        boolean joinsCached =
+                reached.equals(end) && !end.equals(scan.to()) && rows.ranges().hasRoom();
+        if (isCacheable
+                && (joinsCached
+                        || rows.ranges().isWorthAdding(deadCount, base.rows().size()))) {
+            rows.cacheRange(needed, base);
+        }
         if (page.next().isPresent() || needed.to().equals(scan.to())) return page;
         return new Page(page.rows(), Optional.of(needed.to()));
+    }
+
+    /// True if no record is newer than the state that the transaction sees.
+    private boolean seesNewest() {
+        return shownLsn >= rows.newestLsn();
+    }
+
+    /// A page of the newest state, with the transaction's own versions.
+    private Page withOwnWrites(Scan scan, Page newest) {
+        seeAll();
+        if (writes == null) return newest;
+        boolean deletesAll = writes.deletes(scan.from());
+        Iterator<Version> own = writes.range(scan.from(), newest.next().orElse(scan.to()));
+        return own.hasNext() || deletesAll ? new PageMerge(scan, newest, _ -> deletesAll, own).merged() : newest;
     }
 
     private Page merged(Scan scan, Page base) {

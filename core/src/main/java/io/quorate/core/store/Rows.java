@@ -2,21 +2,29 @@ package io.quorate.core.store;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The newest state of a partition's rows: the store, an [Overlay] with the records that the store does not
 /// have yet, and in front of both the cache of recently used rows, which all partitions of a shard share.
+/// Reads in key order look in the [CachedRanges] first.
 ///
 /// The sequence number (LSN) of a record is its offset in the partition's log.
 public final class Rows {
     /// Most changes of a record whose deleted rows are noted in the cache. Those of a sweep are never read again.
     private static final int CACHED_DELETIONS_MAX = 32;
 
+    /// Most rows, live or deleted in the overlay, with which one read extends the cached ranges: some milliseconds.
+    private static final int RANGE_ROWS_MAX = 1 << 15;
+
     private final OrderedStore store;
     private final int partition;
     private final RowMemory memory;
     private final RowCache cache;
+    private final CachedRanges ranges;
     private final Overlay overlay;
     private final Rules rules;
     private long keyCount;
@@ -33,6 +41,7 @@ public final class Rows {
         this.partition = partition;
         this.memory = memory;
         this.cache = memory.cache();
+        this.ranges = new CachedRanges(memory.ranges());
         this.overlay = new Overlay(memory);
         this.rules = rules;
         goOnFrom(store.applied(partition));
@@ -51,6 +60,7 @@ public final class Rows {
     /// @param applied the mark of the new rows
     public void become(OrderedStore.Applied applied) {
         overlay.clear();
+        ranges.clear();
         cache.clear(); // also the rows of other partitions; this is rare
         memory.successors().clear();
         goOnFrom(applied);
@@ -112,6 +122,59 @@ public final class Rows {
         return store.look(partition, scan);
     }
 
+    CachedRanges ranges() {
+        return ranges;
+    }
+
+    /// The first rows of a scan of whole rows, as far as a cached range has them; null if none has the scan's start,
+    /// or if a long value is not in memory.
+    @Nullable
+    Page cachedRows(Scan scan) {
+        Page page = ranges.page(scan.from(), scan.to(), scan.rowCountMax());
+        if (page == null) return null;
+        List<Page.Row> whole = new ArrayList<>(page.rows().size());
+        long bytes = 0;
+        for (Page.Row row : page.rows()) {
+            if (scan.isFull(bytes)) return new Page(whole, Optional.of(row.key()));
+            bytes += row.key().bytes().length + (long) row.length();
+            if (row.value().length == row.length()) {
+                whole.add(row);
+                continue;
+            }
+            Version version = find(row.key());
+            if (version == null) return null;
+            whole.add(new Page.Row(row.key(), version.value(), row.length()));
+        }
+        return new Page(whole, page.next());
+    }
+
+    /// The page of a scan whose filter [needs only prefixes][Scan.Filter#needsOnlyPrefixes]; null unless a cached
+    /// range has all of it, and the row behind it.
+    @Nullable
+    Page cachedPrefixes(Scan scan) {
+        Page page = ranges.page(scan.from(), scan.to(), scan.rowCountMax() + 1);
+        if (page == null) return null;
+        boolean hasMore = page.rows().size() > scan.rowCountMax();
+        if (!hasMore && page.next().isPresent()) return null;
+        List<Page.Row> kept = new ArrayList<>();
+        for (Page.Row row : hasMore ? page.rows().subList(0, scan.rowCountMax()) : page.rows()) {
+            byte[] part = scan.kept(row.key().bytes(), row.value());
+            if (part != null) kept.add(new Page.Row(row.key(), part, row.length()));
+        }
+        return new Page(kept, hasMore ? Optional.of(page.rows().getLast().key()) : Optional.empty());
+    }
+
+    /// Caches the range that a page of the store covers, with the rows that the overlay has there.
+    ///
+    /// @param scan keeps every row, whole or as a prefix
+    /// @param stored the store's page of `scan`; the overlay has all records that it may lack
+    void cacheRange(Scan scan, Page stored) {
+        var covered = new Scan(scan.from(), stored.next().orElse(scan.to()), RANGE_ROWS_MAX, scan.filter());
+        Iterator<Version> newer = overlay.range(covered.from(), covered.to());
+        Page live = new PageMerge(covered, stored, this::overlayDeletesRangeWith, newer).merged();
+        ranges.add(scan.from(), live.next().orElse(scan.to()), live.rows());
+    }
+
     /// The version of a row after the record `lsn`; null if it is not in memory.
     ///
     /// @param lsn at least [#appliedLsn()]
@@ -144,6 +207,7 @@ public final class Rows {
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     hasWrittenRows = true;
+                    ranges.wrote(row);
                     if (!isCached(row.key())) continue;
                     var version = new Version(row.key(), row.newValue(), lsn);
                     // The rows of a large record would evict the rows that are in use.
@@ -153,9 +217,11 @@ public final class Rows {
                 case WriteSet.Change.DeleteRange _ -> {
                     if (hasWrittenRows) throw new IllegalStateException("record " + lsn + " deletes a range too late");
                     cache.clear(); // nearly every row is in the range
+                    ranges.clear();
                 }
             }
         }
+        memory.ranges().age(writeSet.changes().size());
         return overlay.write(lsn, writeSet);
     }
 
@@ -175,6 +241,7 @@ public final class Rows {
             forget(writeSet);
         }
         newestLsn = Math.max(appliedLsn, overlay.lastLsn());
+        ranges.clear();
         memory.successors().clear();
     }
 

@@ -47,6 +47,12 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
             return false;
         }
 
+        /// True if the filter needs only the [#PREFIX_BYTES] of a value, keeps no more, and may run on the shard's
+        /// thread. A short scan with such a filter may be answered at once, from cached ranges.
+        default boolean needsOnlyPrefixes() {
+            return false;
+        }
+
         /// True if the reader's thread should offer its processor to other threads every few rows.
         default boolean givesWay() {
             return false;
@@ -82,6 +88,11 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     /// A page of whole rows ends after this many bytes. It has at least one row.
     public static final long PAGE_BYTES_MAX = 8L << 20;
 
+    /// True if the scan reads at most [#LOOKED_ROWS_MAX] rows.
+    boolean isShort() {
+        return rowCountMax <= LOOKED_ROWS_MAX;
+    }
+
     /// True if a page with this many bytes of keys and values is full.
     public boolean isFull(long bytes) {
         return bytes >= filter.pageBytesMax();
@@ -96,7 +107,12 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
 
     /// The part of this scan up to a row, inclusive.
     Scan endingWith(RowKey last) {
-        return new Scan(from, behind(last), rowCountMax, filter);
+        return between(from, behind(last));
+    }
+
+    /// The same scan of another range.
+    Scan between(RowKey first, RowKey end) {
+        return new Scan(first, end, rowCountMax, filter);
     }
 
     private static RowKey behind(RowKey key) {
@@ -124,7 +140,11 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
     Page partOf(Scan other, Page found) {
         boolean isInside =
                 filter.equals(other.filter) && from.compareTo(other.from) >= 0 && to.compareTo(other.to) <= 0;
-        if (!isInside || !filter.equals(ALL)) return null;
+        Page part = isInside && filter.equals(ALL) ? partOf(found) : null;
+        return part == null ? null : part.withDead(found.deadCount());
+    }
+
+    private @Nullable Page partOf(Page found) {
         List<Page.Row> rows = new ArrayList<>();
         for (Page.Row row : found.rows()) {
             if (row.key().compareTo(from) < 0) continue;

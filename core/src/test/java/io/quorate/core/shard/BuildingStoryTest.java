@@ -89,6 +89,19 @@ class BuildingStoryTest {
     }
 
     @Test
+    void theSweepReturnsToFieldsThatItHasLeftForACopy() {
+        var words = new StringBuilder("HSET hash");
+        for (int i = 0; i < ELEMENTS; i++) words.append(" field").append(i).append(" 1");
+        node.given(words.toString(), "HPEXPIRE hash 5000 FIELDS 1 field1");
+        node.rest();
+        begin("COPY hash copy");
+        node.env.advance(Duration.ofSeconds(6));
+        node.rest();
+        assertThat(client.heard()).containsExactly("1");
+        assertThat(node.store.rows(0).keySet()).noneMatch(row -> row.kind() == RowKey.DEADLINE_SPACE);
+    }
+
+    @Test
     void aTransactionThatWritesToItsSourceWaits() {
         begin("COPY set copy");
         other.say("MULTI").say("DEL set").say("EXEC");

@@ -69,7 +69,9 @@ class DeadlinePlanTest {
         plan.wrote(put(KEY.head()));
         assertThat(plan.next(500)).isNull();
         Scan step = Objects.requireNonNull(plan.next(501));
-        assertThat(step.from()).isEqualTo(Key.deadlinesFrom(0, GROUP, 0));
+        assertThat(step.from())
+                .as("behind the tombstones of earlier sweeps")
+                .isEqualTo(Key.deadlinesFrom(0, GROUP, 500));
         assertThat(step.to()).isEqualTo(Key.deadlinesFrom(0, GROUP + 1, 0));
     }
 
