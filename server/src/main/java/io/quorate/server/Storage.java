@@ -84,6 +84,7 @@ final class Storage implements AutoCloseable {
             RocksStore store = RocksStore.open(folder.rows(), rocksConfig(configuration), shard);
             opened.push(store);
             store.readFromPageCache(System::nanoTime, new DiskWitness(Path.of("/proc/thread-self/io")));
+            store.startCompactions();
             var disk = new MeasuredDisk(
                     inline -> {
                         FileDisk files = FileDisk.open(folder.log(), shard, inline);

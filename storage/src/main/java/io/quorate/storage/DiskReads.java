@@ -30,10 +30,13 @@ final class DiskReads implements AutoCloseable {
     private static final long YIELDING_NANOS_MAX = 50_000_000;
 
     private final RocksDB db;
+    private final Garbage garbage;
     private final ReadOptions ordinary = new ReadOptions();
 
-    DiskReads(RocksDB db) {
+    /// @param garbage is told of the dead rows that scans step over
+    DiskReads(RocksDB db, Garbage garbage) {
         this.db = db;
+        this.garbage = garbage;
     }
 
     /// True if a scan may take so long that it needs a thread of its own.
@@ -77,15 +80,17 @@ final class DiskReads implements AutoCloseable {
     ///
     /// @param iterator has the end of the scan as its upper bound
     /// @throws RocksDBException if the iterator fails
-    private static Page page(RocksIterator iterator, Run run, Scan scan) throws RocksDBException {
+    private Page page(RocksIterator iterator, Run run, Scan scan) throws RocksDBException {
         List<Page.Row> rows = new ArrayList<>();
         long startNanos = scan.filter().givesWay() ? System.nanoTime() : 0;
         giveWay(scan, startNanos);
+        var dead = new DeadRows(db);
         iterator.seek(run.keyOf(scan.from()));
+        int seen = 0;
         long bytes = 0;
         // An array that native code allocates costs more than a copy from this one.
         byte[] room = new byte[COPIED_BYTES_MAX];
-        for (int seen = 0; iterator.isValid() && seen < scan.rowCountMax() && !scan.isFull(bytes); seen++) {
+        for (; iterator.isValid() && seen < scan.rowCountMax() && !scan.isFull(bytes); seen++) {
             if (seen % ROWS_PER_YIELD == 0) giveWay(scan, startNanos);
             int keyLength = iterator.key(room);
             byte[] key = keyLength <= room.length ? Arrays.copyOf(room, keyLength) : iterator.key();
@@ -95,7 +100,7 @@ final class DiskReads implements AutoCloseable {
             iterator.next();
             if (rows.size() == scan.filter().keptCountMax()) break;
         }
-        return pageUpTo(iterator, run, rows);
+        return dead.noted(pageUpTo(iterator, run, rows), seen, run, scan, garbage);
     }
 
     /// Lets a thread run that waits for this processor, if the scan asks for that. Linux lets a running thread finish

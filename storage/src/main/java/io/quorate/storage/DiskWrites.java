@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
@@ -25,6 +26,8 @@ final class DiskWrites implements AutoCloseable {
     private static final long STALL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final RocksDB db;
+    private final Garbage garbage;
+    private final ReadOptions uncached = new ReadOptions().setFillCache(false);
     /// RocksDB refuses a write when all write buffers are full. If it waited instead, a full disk, which keeps it
     /// from flushing one, would block the call without an error.
     private final WriteOptions writeOptions =
@@ -35,8 +38,10 @@ final class DiskWrites implements AutoCloseable {
     private final SortedMap<Integer, AppliedRow> marks;
 
     /// @param marks those in the database
-    DiskWrites(RocksDB db, SortedMap<Integer, AppliedRow> marks) {
+    /// @param garbage is told of the rows that writes leave dead
+    DiskWrites(RocksDB db, SortedMap<Integer, AppliedRow> marks, Garbage garbage) {
         this.db = db;
+        this.garbage = garbage;
         this.marks = new TreeMap<>(marks);
     }
 
@@ -55,8 +60,21 @@ final class DiskWrites implements AutoCloseable {
 
     /// @param witness is shown each change to a single row before it is written
     OrderedStore.Outcome apply(List<RowBatch.Part> parts, Consumer<ChangedRow> witness) {
-        try (var rocksBatch = new WriteBatch(RowBatch.encode(parts, witness))) {
-            OrderedStore.Outcome outcome = take(rocksBatch);
+        var left = new BatchGarbage(db, uncached);
+        var both = new RowBatch.Witness() {
+            @Override
+            public void changes(Run run, ChangedRow row) {
+                witness.accept(row);
+                left.changes(run, row);
+            }
+
+            @Override
+            public void deletes(byte[] from, byte[] to) {
+                left.deletes(from, to);
+            }
+        };
+        try (var rocksBatch = new WriteBatch(RowBatch.encode(parts, both))) {
+            OrderedStore.Outcome outcome = take(rocksBatch, left);
             if (outcome instanceof OrderedStore.Outcome.Done) {
                 for (RowBatch.Part part : parts) {
                     marks.put(part.partition(), new AppliedRow(part.batch().mark(), part.run()));
@@ -73,10 +91,11 @@ final class DiskWrites implements AutoCloseable {
     /// @param row the new mark of `partition`, with the run of the taken rows
     OrderedStore.Outcome replace(int partition, @Nullable Run former, int by, AppliedRow row) {
         try (var rocksBatch = new WriteBatch()) {
-            if (former != null) rocksBatch.deleteRange(former.start(), former.end());
+            var left = new BatchGarbage(db, uncached);
+            if (former != null) drop(former, rocksBatch, left);
             rocksBatch.delete(AppliedRow.key(by).bytes());
             rocksBatch.put(AppliedRow.key(partition).bytes(), row.encode());
-            OrderedStore.Outcome outcome = take(rocksBatch);
+            OrderedStore.Outcome outcome = take(rocksBatch, left);
             if (outcome instanceof OrderedStore.Outcome.Done) {
                 marks.remove(by);
                 marks.put(partition, row);
@@ -92,9 +111,10 @@ final class DiskWrites implements AutoCloseable {
     /// @param former the partition's run
     OrderedStore.Outcome clear(int partition, Run former) {
         try (var rocksBatch = new WriteBatch()) {
-            rocksBatch.deleteRange(former.start(), former.end());
+            var left = new BatchGarbage(db, uncached);
+            drop(former, rocksBatch, left);
             rocksBatch.delete(AppliedRow.key(partition).bytes());
-            OrderedStore.Outcome outcome = take(rocksBatch);
+            OrderedStore.Outcome outcome = take(rocksBatch, left);
             if (outcome instanceof OrderedStore.Outcome.Done) marks.remove(partition);
             return outcome;
         } catch (RocksDBException failure) {
@@ -102,9 +122,15 @@ final class DiskWrites implements AutoCloseable {
         }
     }
 
-    private OrderedStore.Outcome take(WriteBatch rocksBatch) {
+    private static void drop(Run run, WriteBatch rocksBatch, BatchGarbage left) throws RocksDBException {
+        left.deletes(run.start(), run.end());
+        rocksBatch.deleteRange(run.start(), run.end());
+    }
+
+    private OrderedStore.Outcome take(WriteBatch rocksBatch, BatchGarbage left) {
         try {
             while (!isTaken(rocksBatch)) LockSupport.parkNanos(STALL_PAUSE_NANOS);
+            left.addTo(garbage);
             return new OrderedStore.Outcome.Done();
         } catch (RocksDBException failure) {
             return outcome(failure);
@@ -150,6 +176,7 @@ final class DiskWrites implements AutoCloseable {
 
     @Override
     public void close() {
+        uncached.close();
         writeOptions.close();
         flushOptions.close();
     }

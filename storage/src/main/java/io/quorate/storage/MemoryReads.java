@@ -28,8 +28,11 @@ final class MemoryReads implements AutoCloseable {
     private static final int KEY_BYTES = 1024;
     /// Largest value that fits the reused buffer; a larger or empty value costs a second lookup by `get`.
     private static final int VALUE_BYTES = 16 * 1024;
+    /// Most dead rows in a row that the shard's thread steps over: some milliseconds. A reader's thread takes more.
+    private static final int SKIPPED_MAX = 16_384;
 
     private final RocksDB db;
+    private final Garbage garbage;
     private final LookedPages looked = new LookedPages();
     private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final ReadOptions withFiles = new ReadOptions();
@@ -41,8 +44,10 @@ final class MemoryReads implements AutoCloseable {
     /// Null if files are never read.
     private @Nullable InlineReads inline;
 
-    MemoryReads(RocksDB db) {
+    /// @param garbage is told of the dead rows that scans step over
+    MemoryReads(RocksDB db, Garbage garbage) {
         this.db = db;
+        this.garbage = garbage;
     }
 
     /// Allows lookups in the files.
@@ -102,14 +107,16 @@ final class MemoryReads implements AutoCloseable {
         }
     }
 
-    /// @return null if a block that the scan needs is not in memory
+    /// @return null if a block that the scan needs is not in memory, or if the scan meets too many dead rows
     @Nullable
     Page look(Run run, Scan scan) {
         Page known = looked.get(run, scan);
         if (known != null) return known;
+        var dead = new DeadRows(db);
         Page page = seek(run, scan);
-        if (page != null) looked.put(run, scan, page);
-        return page;
+        if (page == null) return null;
+        looked.put(run, scan, page);
+        return dead.noted(page, page.rows().size(), run, scan, garbage);
     }
 
     /// Drops cached pages: rows have changed.
@@ -119,8 +126,10 @@ final class MemoryReads implements AutoCloseable {
 
     private @Nullable Page seek(Run run, Scan scan) {
         try (var end = new Slice(run.keyOf(scan.to()));
-                var options =
-                        new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER).setIterateUpperBound(end);
+                var options = new ReadOptions()
+                        .setReadTier(ReadTier.BLOCK_CACHE_TIER)
+                        .setMaxSkippableInternalKeys(SKIPPED_MAX)
+                        .setIterateUpperBound(end);
                 RocksIterator iterator = db.newIterator(options)) {
             List<Page.Row> rows = new ArrayList<>();
             long bytes = 0;

@@ -17,7 +17,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -57,6 +59,9 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final DiskReads diskReads;
     private final DiskWrites diskWrites;
     private final TokenFilter tokens;
+    private final Compactions compactions;
+    private final ScheduledExecutorService compactor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("rows-compact").daemon().factory());
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor ahead;
     /// A separate thread, so that reads of single rows do not wait for a long scan.
@@ -88,12 +93,14 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         T run() throws RocksDBException;
     }
 
-    private RocksStore(RocksDatabase database, RocksConfig config, Executor shard) {
+    private RocksStore(RocksDatabase database, Path folder, RocksConfig config, Executor shard) {
         this.database = database;
         this.shard = shard;
-        memoryReads = new MemoryReads(database.db());
-        diskReads = new DiskReads(database.db());
-        diskWrites = new DiskWrites(database.db(), database.applied());
+        var garbage = new Garbage();
+        memoryReads = new MemoryReads(database.db(), garbage);
+        diskReads = new DiskReads(database.db(), garbage);
+        diskWrites = new DiskWrites(database.db(), database.applied(), garbage);
+        compactions = new Compactions(database.db(), folder, garbage, diskWrites::flush);
         waitingReadsMax = config.waitingReadsMax();
         readers = threads("rows-read", config.readerCount(), waitingReadsMax);
         ahead = threads("rows-ahead", AHEAD_THREADS, WAITING_AHEAD_MAX);
@@ -130,7 +137,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     ///     reports a bug
     /// @throws UnusableStoreException if the folder is damaged, foreign, of a newer version or in use
     public static RocksStore open(Path folder, RocksConfig config, Executor shard) throws UnusableStoreException {
-        return new RocksStore(RocksDatabase.open(folder, config), config, shard);
+        return new RocksStore(RocksDatabase.open(folder, config), folder, config, shard);
     }
 
     /// Lets [#get] read rows from the files, too, for as long as that is fast: see [InlineReads]. Called before the
@@ -140,6 +147,24 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// @param hasReadDisk see [DiskWitness]
     public void readFromPageCache(LongSupplier nanoTime, BooleanSupplier hasReadDisk) {
         memoryReads.readFiles(new InlineReads(shard, nanoTime, hasReadDisk));
+    }
+
+    /// Starts to compact ranges with many deleted rows, on a thread of its own: see [Compactions].
+    @SuppressWarnings("FutureReturnValueIgnored") // a bug is thrown on the shard's thread
+    public void startCompactions() {
+        long millis = Compactions.LOOK_MILLIS;
+        compactor.scheduleWithFixedDelay(this::compactWhatIsDue, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /// One look of the compactions. Blocks.
+    void compactWhatIsDue() {
+        try {
+            compactions.look();
+        } catch (RuntimeException bug) {
+            tell(() -> {
+                throw bug;
+            });
+        }
     }
 
     @Override
@@ -314,6 +339,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public void close() {
         tokens.stop();
+        if (!compactor.isShutdown()) compactions.cancel();
+        compactor.close();
         for (ThreadPoolExecutor threads :
                 List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, tokenScans)) threads.close();
         open.writeLock().lock();
@@ -324,6 +351,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
             memoryReads.close();
             diskReads.close();
             diskWrites.close();
+            compactions.close();
             database.close();
         } finally {
             open.writeLock().unlock();

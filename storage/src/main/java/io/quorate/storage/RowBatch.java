@@ -7,7 +7,6 @@ import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes write sets as one RocksDB write batch, sorted by row and with only the last change of each row.
@@ -34,9 +33,19 @@ final class RowBatch {
     /// @param run the run that holds the partition's rows
     record Part(int partition, Run run, OrderedStore.Batch batch) {}
 
+    /// Is shown the changes of a batch before they are written.
+    interface Witness {
+        /// The last change to a single row.
+        void changes(Run run, ChangedRow row);
+
+        /// A range delete, with keys as the database has them.
+        default void deletes(byte[] from, byte[] to) {}
+    }
+
     /// A range delete, if there is one, and the changes to rows up to the next one. The delete covers earlier changes
     /// but not later ones.
     private static final class Step {
+        private final Run run;
         private final byte[] prefix;
         private final WriteSet.Change.@Nullable DeleteRange range;
         private final List<ChangedRow> rows = new ArrayList<>();
@@ -44,6 +53,7 @@ final class RowBatch {
         private int[] order = {};
 
         Step(Run run, WriteSet.Change.@Nullable DeleteRange range) {
+            this.run = run;
             prefix = run.prefix();
             this.range = range;
         }
@@ -67,15 +77,16 @@ final class RowBatch {
             return ByteSink.sizedBytes(prefix.length + keyLength);
         }
 
-        void put(ByteSink sink, Consumer<ChangedRow> witness) {
+        void put(ByteSink sink, Witness witness) {
             if (range != null) {
+                witness.deletes(run.keyOf(range.from()), run.keyOf(range.to()));
                 sink.putByte(DELETE_RANGE);
                 putKey(range.from().bytes(), 0, range.from().bytes().length, sink);
                 putKey(range.to().bytes(), 0, range.to().bytes().length, sink);
             }
             for (int index : order) {
                 ChangedRow row = rows.get(index);
-                witness.accept(row);
+                witness.changes(run, row);
                 sink.putByte(row.isDeleted() ? DELETE : PUT);
                 putKey(row.keyBytes(), row.keyFrom(), row.keyLength(), sink);
                 if (row.isDeleted()) continue;
@@ -97,9 +108,7 @@ final class RowBatch {
     ///
     /// The size is computed first: RocksDB needs an array of exactly that size, and growing or copying one would
     /// put a second large value on the heap.
-    ///
-    /// @param witness is shown each change to a single row that the batch has
-    static byte[] encode(List<Part> parts, Consumer<ChangedRow> witness) {
+    static byte[] encode(List<Part> parts, Witness witness) {
         List<Step> steps = stepsOf(parts);
         long bytes = Long.BYTES + Integer.BYTES;
         int count = 0;

@@ -37,7 +37,7 @@ class MemoryReadsTest {
     void whatIsInMemoryIsAnsweredWhateverItsSize() throws RocksDBException {
         try (var options = new Options();
                 RocksDB db = RocksDB.open(options, folder.toString());
-                var reads = new MemoryReads(db)) {
+                var reads = new MemoryReads(db, new Garbage())) {
             for (String key : new String[] {"empty", "large", "small"}) db.get(bytes(key));
             db.get(LARGE);
             assertThat(get(reads, bytes("small"))).isEqualTo(bytes("value"));
@@ -68,7 +68,7 @@ class MemoryReadsTest {
 
     private void assertNothingIsResident(Options options) throws RocksDBException {
         try (RocksDB db = RocksDB.open(options, folder.toString());
-                var reads = new MemoryReads(db)) {
+                var reads = new MemoryReads(db, new Garbage())) {
             for (byte[] key : new byte[][] {bytes("empty"), bytes("large"), bytes("small"), LARGE}) {
                 assertThat(OrderedStore.isNotResident(get(reads, key))).isTrue();
             }

@@ -33,7 +33,7 @@ class RowBatchTest {
         var plain = part(new OrderedStore.Applied(1, 1, 0, 1), put("b"));
         var other = new RowBatch.Part(7, Run.of(2), plain.batch());
         String prefix = "\u0080\0\0\0\2";
-        assertThat(decoded(RowBatch.encode(List.of(other, plain), _ -> {})))
+        assertThat(decoded(RowBatch.encode(List.of(other, plain), (_, _) -> {})))
                 .containsExactly("put b", "put " + prefix + "b", MARK, MARK + "\0\0\0\7");
     }
 
@@ -47,12 +47,12 @@ class RowBatchTest {
     @ValueSource(ints = {0, 127, 128, 16_383, 16_384, 3 << 20})
     void aBatchIsExactlyAsLongAsItsChanges(int valueBytes) {
         var put = new WriteSet.Change.Put(key("a"), new byte[valueBytes]);
-        byte[] bytes = RowBatch.encode(List.of(part(OrderedStore.Applied.NOTHING, put)), _ -> {});
+        byte[] bytes = RowBatch.encode(List.of(part(OrderedStore.Applied.NOTHING, put)), (_, _) -> {});
         assertThat(decoded(bytes)).containsExactly("put a", MARK);
     }
 
     private static List<String> encoded(WriteSet.Change... changes) {
-        return decoded(RowBatch.encode(List.of(part(new OrderedStore.Applied(1, 1, 0, 1), changes)), _ -> {}));
+        return decoded(RowBatch.encode(List.of(part(new OrderedStore.Applied(1, 1, 0, 1), changes)), (_, _) -> {}));
     }
 
     /// Decodes the changes in their order. [RocksStoreContractTest] shows that RocksDB reads them the same way.
