@@ -1,7 +1,8 @@
 /// Benchmarks: JMH for single parts, a load generator for clusters, and comparisons with other stores.
 ///
 /// Rooms: `load` sends requests and measures, `peer` starts servers and reads their resource usage, `figures`
-/// summarizes windows, `single` compares one node with Redis, `cluster` compares three nodes with other clusters.
+/// summarizes windows, `single` compares one node with Redis, `cluster` compares three nodes with other clusters,
+/// `aging` compares old data with new.
 ///
 /// May use nothing of Quorate. Used by `cli`.
 @NullMarked

@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.bench.aging.AgingBenchmark;
+import io.quorate.bench.aging.AgingOptions;
 import io.quorate.bench.cluster.ClusterBenchmark;
 import io.quorate.bench.cluster.ClusterOptions;
 import io.quorate.bench.costs.CommandCosts;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -30,6 +33,7 @@ import picocli.CommandLine.Parameters;
             BenchCommand.Cluster.class,
             BenchCommand.Batch.class,
             BenchCommand.Costs.class,
+            BenchCommand.Aging.class,
             BenchCommand.PartsOfARequest.class
         },
         synopsisSubcommandLabel = "COMMAND")
@@ -101,6 +105,84 @@ final class BenchCommand implements Runnable {
                 throw new IllegalArgumentException("--elements: " + elements + " (must be at least 100)");
             CommandCosts.run(elements, folder(folder), System.out);
             return 0;
+        }
+    }
+
+    /// `quorate bench aging`: data of constant size after many changes, compared with the same data after few.
+    @Command(
+            name = "aging",
+            description = {
+                "Keeps lists, sets, hashes, streams and keys at one size while it changes them, and compares the last"
+                        + " changes with the first.",
+                "Status 1 if a target is missed."
+            },
+            mixinStandardHelpOptions = true,
+            sortOptions = false)
+    static final class Aging implements Callable<Integer> {
+        @Option(
+                names = "--changes",
+                paramLabel = "N",
+                defaultValue = "1000000",
+                description = "Elements that each workload adds or removes (default: ${DEFAULT-VALUE}).")
+        private long changes;
+
+        @Option(
+                names = "--window",
+                paramLabel = "N",
+                defaultValue = "20000",
+                description = "Changes in the first window, and in the last (default: ${DEFAULT-VALUE}).")
+        private int windowChanges;
+
+        @Option(
+                names = "--warm-up",
+                paramLabel = "N",
+                defaultValue = "60000",
+                description = "Changes of each workload on other data before any window (default: ${DEFAULT-VALUE}).")
+        private int warmUpChanges;
+
+        @Option(
+                names = "--only",
+                paramLabel = "TEXT",
+                split = ",",
+                description = "Only workloads whose name contains one of these, ignoring case (default: all).")
+        private List<String> only = List.of();
+
+        @Option(
+                names = "--nodes",
+                paramLabel = "N",
+                defaultValue = "1",
+                description = "Number of nodes; more than one form a cluster (default: ${DEFAULT-VALUE}).")
+        private int nodes;
+
+        @Option(
+                names = "--port",
+                paramLabel = "PORT",
+                description = "First of the ports for the nodes, which take four each (default: free ports).")
+        private @Nullable Integer port;
+
+        @Option(names = "--markdown", description = "Print the report as a Markdown table.")
+        private boolean markdown;
+
+        @Option(
+                names = "--folder",
+                paramLabel = "DIR",
+                description = "Folder for the nodes' data (default: a temporary folder).")
+        private @Nullable Path folder;
+
+        @Override
+        @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
+        public Integer call() throws IOException, InterruptedException {
+            var options = new AgingOptions(
+                    launcher(),
+                    nodes,
+                    changes,
+                    windowChanges,
+                    warmUpChanges,
+                    only,
+                    port == null ? OptionalInt.empty() : OptionalInt.of(port),
+                    markdown,
+                    folder(folder));
+            return new AgingBenchmark(options).run(System.out, System.err) ? 0 : 1;
         }
     }
 

@@ -61,41 +61,13 @@ final class QuorateNodes implements RespStore.Routes {
         return Launch.all(
                 places.size(),
                 i -> cluster.launch(settings.launcher(), places.get(i), join, settings.folder()),
-                QuorateNodes::isServing,
+                ServerProcess::isServing,
                 servers -> cluster.loaded(servers, settings));
     }
 
-    /// True if a node carries requests out. It answers `PING` earlier, while it waits for its cluster.
-    static boolean isServing(InetSocketAddress node) {
-        try (var client = new RespClient(node, ANSWER_MILLIS)) {
-            client.call("DBSIZE");
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
-
     private ServerProcess launch(String launcher, Place place, String join, Path folder) throws IOException {
-        var words = List.of(
-                launcher,
-                "start",
-                "--name",
-                place.name,
-                "--zone",
-                place.name,
-                "--join",
-                join,
-                "--port",
-                "{port}",
-                "--data",
-                "{data}",
-                "--direct-port",
-                Integer.toString(place.direct),
-                "--admin-port",
-                Integer.toString(place.admin),
-                "--peer-port",
-                Integer.toString(place.peer));
-        return ServerProcess.launch(new ServerCommand("quorate", words), Durability.FSYNC, folder, place.port);
+        var command = ServerCommand.member(launcher, place.name, join, place.direct, place.admin, place.peer);
+        return ServerProcess.launch(command, Durability.FSYNC, folder, place.port);
     }
 
     private Store loaded(List<ServerProcess> servers, Settings settings) throws IOException {

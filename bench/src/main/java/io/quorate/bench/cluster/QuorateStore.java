@@ -85,7 +85,7 @@ final class QuorateStore implements Store {
 
     @Override
     public Failover.Watched failover() {
-        return new RespFailover(servers(), this::direct, QuorateNodes::isServing);
+        return new RespFailover(servers(), this::direct, ServerProcess::isServing);
     }
 
     private InetSocketAddress direct(ServerProcess server) {

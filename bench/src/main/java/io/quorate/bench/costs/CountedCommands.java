@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
 
 /// Runs commands one after the other on rows in RocksDB, like a shard without the log and the clients, and counts rows.
 ///
-/// Each write is applied before the next command, and there is no cache, so that every row that is read counts.
+/// Each write is applied before the next command, and there is no row cache, so that every row that is read counts.
 final class CountedCommands implements AutoCloseable {
     private static final long VALUE_BYTES_MAX = 64 << 20;
     private static final long BEGAN_MILLIS = 1_700_000_000_000L;
@@ -76,6 +76,11 @@ final class CountedCommands implements AutoCloseable {
         while (reply instanceof Reply.Continued(Continuation rest)) reply = piece(rest::run, arguments);
         long nanos = System.nanoTime() - began - (applyingNanos - applyingBefore);
         return new Cost(store.rowsRead() - readBefore, rowsWritten - writtenBefore, nanos, reply);
+    }
+
+    /// Number of tombstones and overwritten versions that all commands have stepped over.
+    long deadRows() {
+        return store.deadRows();
     }
 
     private Reply piece(Command.Body body, byte[][] arguments) throws InterruptedException {

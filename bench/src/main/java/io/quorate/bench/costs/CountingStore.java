@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class CountingStore implements OrderedStore {
     private final OrderedStore store;
     private long rowsRead;
+    private long deadRows;
 
     CountingStore(OrderedStore store) {
         this.store = store;
@@ -20,6 +21,16 @@ final class CountingStore implements OrderedStore {
     /// Number of rows read so far, including reads of rows that do not exist.
     long rowsRead() {
         return rowsRead;
+    }
+
+    /// Number of tombstones and overwritten versions that scans have stepped over so far.
+    long deadRows() {
+        return deadRows;
+    }
+
+    private void count(Page page) {
+        rowsRead += page.rows().size();
+        deadRows += page.deadCount();
     }
 
     @Override
@@ -37,7 +48,7 @@ final class CountingStore implements OrderedStore {
     @Override
     public @Nullable Page look(int partition, Scan scan) {
         Page page = store.look(partition, scan);
-        if (page != null) rowsRead += page.rows().size();
+        if (page != null) count(page);
         return page;
     }
 
@@ -50,8 +61,7 @@ final class CountingStore implements OrderedStore {
     @Override
     public void fetch(int partition, Scan scan, Consumer<Fetched<Page>> then) {
         store.fetch(partition, scan, fetched -> {
-            if (fetched instanceof Fetched.Value<Page>(Page page))
-                rowsRead += page.rows().size();
+            if (fetched instanceof Fetched.Value<Page>(Page page)) count(page);
             then.accept(fetched);
         });
     }

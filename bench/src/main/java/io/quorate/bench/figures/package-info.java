@@ -1,6 +1,6 @@
 /// Measurements of any server: windows, repeats, the machine, and tables for them.
 ///
-/// May use `load` and `peer`. Used by `single` and `cluster`.
+/// May use `load` and `peer`. Used by `aging`, `single` and `cluster`.
 @NullMarked
 package io.quorate.bench.figures;
 

@@ -53,6 +53,18 @@ public record ServerCommand(String name, List<String> words) {
                         "maxclients=16000"));
     }
 
+    /// A node of a Quorate cluster, in a zone of its own.
+    ///
+    /// @param join the addresses of all nodes' peer ports, with commas between them
+    public static ServerCommand member(
+            String launcher, String name, String join, int directPort, int adminPort, int peerPort) {
+        return new ServerCommand("quorate", List.of(launcher, "start", "--port", "{port}", "--data", "{data}"))
+                .with(List.of("--name", name, "--zone", name, "--join", join))
+                .with(List.of("--direct-port", Integer.toString(directPort)))
+                .with(List.of("--admin-port", Integer.toString(adminPort)))
+                .with(List.of("--peer-port", Integer.toString(peerPort)));
+    }
+
     /// Splits a command line at spaces; quotes of both kinds group words. No other character is special.
     ///
     /// @throws IllegalArgumentException if a quote is not closed or a placeholder is missing

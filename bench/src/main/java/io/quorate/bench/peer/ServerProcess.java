@@ -238,6 +238,16 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
+    /// The probe for a node of a cluster, which answers `PING` before it carries requests out.
+    public static boolean isServing(InetSocketAddress node) {
+        try (var client = new RespClient(node, ANSWER_MILLIS)) {
+            client.call("DBSIZE");
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
     /// The probe for servers that accept connections only once they are ready.
     public static boolean listens(InetSocketAddress server) {
         try (var socket = new Socket()) {

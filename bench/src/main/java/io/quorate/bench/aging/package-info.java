@@ -1,0 +1,9 @@
+/// Whether data of constant size get slower with age: the first changes of each workload beside its last.
+///
+/// Begin at [AgingBenchmark]; [Churn] lists the workloads. Run it with `./quorate bench aging`.
+///
+/// May use `figures`, `peer` and `server.client`. Used by `cli`.
+@NullMarked
+package io.quorate.bench.aging;
+
+import org.jspecify.annotations.NullMarked;
