@@ -83,6 +83,26 @@ final class Mixture {
         }
     }
 
+    /// Uses the services that make the cluster one server, from each node to the next. Each service has a kind of
+    /// messages, on whose number the releases must agree. The first release has none of these services.
+    void checkServices(String when) throws IOException {
+        for (int node = 0; node < cluster.size(); node++) {
+            try (var here = new RespClient(cluster.port(node));
+                    var there = new RespClient(cluster.port((node + 1) % cluster.size()))) {
+                String text = when + ", through " + node;
+                String script = (String) Lister.ask(here, "SCRIPT", "LOAD", "return '" + text + "'");
+                assertThat(Lister.ask(there, "EVALSHA", script, "0")).isEqualTo(text);
+
+                String id = Lister.ask(there, "CLIENT", "ID").toString();
+                assertThat(Lister.ask(here, "CLIENT", "UNBLOCK", id)).as(text).isEqualTo(0L);
+
+                Lister.ask(there, "SUBSCRIBE", "news");
+                Lister.ask(here, "PUBLISH", "news", text);
+                assertThat(there.receive()).isEqualTo(List.of("message", "news", text));
+            }
+        }
+    }
+
     private static void check(RespClient client, String when, String tag) throws IOException {
         for (List<String> step : STEPS) check(client, when, tag, step);
         checkWatched(client, when, tag);

@@ -22,7 +22,7 @@ final class Released {
 
     /// The feature levels of the available programs: the newest that each one supports.
     static List<Integer> levels() {
-        return List.of(0);
+        return List.of(0, 3);
     }
 
     /// The jars of a program, without its libraries.
@@ -53,15 +53,14 @@ final class Released {
     /// Unpacks data that a release has written.
     ///
     /// @param name name of the archive, such as `format-3/node`
-    /// @param into folder for the data; must not exist yet
-    /// @return the keys that a client must read from it
+    /// @param into folder for `data` and, if the data has a file of users, `users.acl`
+    /// @return the content that a client must read from the data
     static Listing unpack(String name, Path into) throws IOException {
         Listing listing = null;
         try (var archive = new ZipInputStream(open(name + ".zip"))) {
             for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
-                String[] place = entry.getName().split("/", 2);
-                Path file = into.resolve(place.length < 2 ? "" : place[1]).normalize();
-                if (place.length < 2) listing = Listing.read(archive);
+                Path file = into.resolve(entry.getName()).normalize();
+                if (entry.getName().equals("listing.jsonl")) listing = Listing.read(archive);
                 else if (entry.isDirectory()) Files.createDirectories(file);
                 else Files.copy(archive, file);
             }

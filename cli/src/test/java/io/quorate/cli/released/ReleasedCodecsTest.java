@@ -106,7 +106,7 @@ class ReleasedCodecsTest {
     @MethodSource("levels")
     void repliesAreReadByBoth(int level) throws Exception {
         try (URLClassLoader old = program(level)) {
-            var codec = new Codec("route.ReplyCodec", "", "", "command.Reply");
+            var codec = new Codec(level == 0 ? "route.ReplyCodec" : "command.ReplyCodec", "", "", "command.Reply");
             var present = new Codec("command.ReplyCodec", "", "", "command.Reply");
             for (Reply reply : REPLIES) {
                 byte[] here = encode(getClass().getClassLoader(), present, reply);
@@ -126,7 +126,7 @@ class ReleasedCodecsTest {
             assertThat(requestReadBy(old, requestReadBy(today, ofTheDefaultUser)))
                     .isEqualTo(ofTheDefaultUser);
             assertThat(requestReadBy(today, ofAlice)).isEqualTo(ofAlice);
-            assertThat(requestReadBy(old, ofAlice)).isEqualTo(ofTheDefaultUser);
+            assertThat(requestReadBy(old, ofAlice)).isEqualTo(level == 0 ? ofTheDefaultUser : ofAlice);
         }
     }
 

@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+import io.quorate.server.config.FreePorts;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,8 +25,8 @@ class ReleasedDataTest {
     private static final long OPENED_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(3);
     private static final long POLL_MILLIS = 1;
 
-    /// The tables in both sets of data, that of a single node and that of a cluster.
-    private static final List<String> TABLES = List.of(
+    /// The tables of format 3, whose listings have only keys.
+    private static final List<String> FIRST_TABLES = List.of(
             "default replication=log n=3 zones=any ack=majority read=linearizable reads=confirmed durability=fsync",
             "quick replication=log n=3 zones=any ack=majority read=linearizable reads=confirmed durability=buffered");
 
@@ -33,14 +36,14 @@ class ReleasedDataTest {
     private Path folder;
 
     static List<String> formats() {
-        return List.of("format-3");
+        return List.of("format-3", "format-6");
     }
 
     @ParameterizedTest
     @MethodSource("formats")
     void aNodesFolderIsOpenedThoughTheFirstTriesAreKilled(String format) throws Exception {
         Path data = folder.resolve("data");
-        Listing written = Released.unpack(format + "/node", data);
+        Listing written = Released.unpack(format + "/node", folder);
         killWhileItOpens(data, "LOCK");
         killWhileItOpens(data, "rows");
         try (var node = start(data)) {
@@ -54,13 +57,22 @@ class ReleasedDataTest {
     @ParameterizedTest
     @MethodSource("formats")
     void aBackupIsRestored(String format) throws Exception {
-        Path backup = folder.resolve("backup");
-        Path data = folder.resolve("data");
-        Listing written = Released.unpack(format + "/backup", backup);
-        try (var restore = NodeProcess.run(List.of(), "restore", backup.toString(), data.toString())) {
-            assertThat(restore.awaitEnd()).as(restore::output).isZero();
+        Listing written = Released.unpack(format + "/backup", folder);
+        try (var node = start(restored())) {
+            compareAndWrite(node.port(), written);
         }
-        try (var node = start(data)) {
+    }
+
+    @Test
+    void aClustersBackupIsRestoredAndFoundsACluster() throws Exception {
+        Listing written = Released.unpack("format-6/cluster-backup", folder);
+        int peerPort = FreePorts.next();
+        try (var node = start(
+                restored(),
+                "--name=n1",
+                "--join=127.0.0.1:" + peerPort,
+                "--peer-port=" + peerPort,
+                "--direct-port=" + FreePorts.next())) {
             compareAndWrite(node.port(), written);
         }
     }
@@ -70,7 +82,7 @@ class ReleasedDataTest {
     void aClustersFoldersAreOpenedUnderOtherAddresses(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster", folder);
         List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
-                .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve(ClusterProcesses.name(node))))
+                .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
                 .toList();
         try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF)) {
             compareAndWrite(cluster.port(0), written);
@@ -81,12 +93,25 @@ class ReleasedDataTest {
         }
     }
 
-    private static NodeProcess start(Path data) throws IOException {
-        return NodeProcess.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data.toString());
+    private Path restored() throws IOException {
+        Path data = folder.resolve("restored");
+        try (var restore = NodeProcess.run(
+                ClusterProcesses.BRIEF, "restore", folder.resolve("data").toString(), data.toString())) {
+            assertThat(restore.awaitEnd()).as(restore::output).isZero();
+        }
+        return data;
+    }
+
+    private NodeProcess start(Path data, String... options) throws IOException {
+        var words = new ArrayList<>(List.of("start", "--port=0", "--admin-port=-1", "--data=" + data));
+        words.addAll(List.of(options));
+        Path users = folder.resolve("users.acl");
+        if (Files.exists(users)) words.add("--set=aclfile=" + users);
+        return NodeProcess.run(ClusterProcesses.BRIEF, words.toArray(String[]::new));
     }
 
     /// Sends `kill -9` as soon as the node has changed a part of its folder.
-    private static void killWhileItOpens(Path data, String part) throws IOException, InterruptedException {
+    private void killWhileItOpens(Path data, String part) throws IOException, InterruptedException {
         String before = look(data.resolve(part));
         try (var _ = start(data)) {
             long began = System.nanoTime();
@@ -105,24 +130,29 @@ class ReleasedDataTest {
     }
 
     private static void compareAndWrite(int port, Listing written) throws IOException {
+        compare(port, written);
         try (var client = new RespClient(port)) {
-            compare(client, written);
             for (String key : SINCE)
-                assertThat(Listing.ask(client, "SET", key, "v")).isEqualTo("OK");
+                assertThat(Lister.ask(client, "SET", key, "v")).isEqualTo("OK");
         }
     }
 
     /// Compares again after `kill -9`, which a buffered write also survives.
     private static void compareAgain(int port, Listing written) throws IOException {
-        try (var client = new RespClient(port)) {
-            compare(client, written.and(SINCE, "v"));
-        }
+        compare(port, written.and(SINCE, "v"));
     }
 
-    private static void compare(RespClient client, Listing written) throws IOException {
-        Listing found = Listing.of(client);
-        assertThat(written.living(System.currentTimeMillis()).differences(found))
-                .isEmpty();
-        assertThat(client.ask("TABLE", "LIST")).isEqualTo(TABLES);
+    private static void compare(int port, Listing written) throws IOException {
+        long now = System.currentTimeMillis();
+        Listing expected = written.living(now);
+        Listing found = Lister.list(port, written.hasLeases(now));
+        assertThat(expected.differences(found)).isEmpty();
+        if (!expected.others().isEmpty()) {
+            assertThat(found.others()).containsExactlyElementsOf(expected.others());
+            return;
+        }
+        try (var client = new RespClient(port)) {
+            assertThat(client.ask("TABLE", "LIST")).isEqualTo(FIRST_TABLES);
+        }
     }
 }

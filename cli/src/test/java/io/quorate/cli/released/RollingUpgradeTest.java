@@ -9,6 +9,7 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import io.quorate.core.identity.FeatureLevel;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -56,11 +57,13 @@ class RollingUpgradeTest {
                 mixture.check("old");
                 run(cluster, workload, 0, Released.today());
                 mixture.check("one new");
-                checkSessions(cluster);
+                if (level < FeatureLevel.SESSIONS) checkSessions(cluster);
+                else mixture.checkServices("one new");
                 run(cluster, workload, 1, Released.today());
                 mixture.check("two new");
                 run(cluster, workload, 0, old);
                 mixture.check("one taken back");
+                if (level >= FeatureLevel.SESSIONS) mixture.checkServices("one taken back");
                 run(cluster, workload, 2, Released.today());
                 run(cluster, workload, 0, Released.today());
                 mixture.check("new");
@@ -77,7 +80,7 @@ class RollingUpgradeTest {
         try (var client = new RespClient(cluster.port(0))) {
             for (int number = 0; number < SESSION_KEYS; number++) {
                 Object empty = client.ask("SESSION", "RESET");
-                Listing.ask(client, "SET", "session:" + number, "v");
+                Lister.ask(client, "SET", "session:" + number, "v");
                 String token = (String) Objects.requireNonNull(client.ask("SESSION"));
                 assertThat(token).isNotEqualTo(empty);
                 assertThat(client.ask("AFTER", token, "GET", "session:" + number))
@@ -119,7 +122,7 @@ class RollingUpgradeTest {
             throws IOException, InterruptedException {
         long began = System.nanoTime();
         while (client.ask("NODE", "REPLACE", former, successor) instanceof RespClient.Refused refused) {
-            boolean isUnheard = refused.message().contains("does not answer") || Listing.isPassing(refused);
+            boolean isUnheard = refused.message().contains("does not answer") || Lister.isPassing(refused);
             if (!isUnheard || System.nanoTime() - began > WHOLE_WITHIN_NANOS) throw new AssertionError(refused);
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
@@ -136,7 +139,7 @@ class RollingUpgradeTest {
 
     private static boolean isMember(ClusterProcesses cluster, String name) throws IOException {
         try (var client = new RespClient(cluster.port(0))) {
-            return ClusterReport.ask(() -> (String) Listing.ask(client, "NODE", "REPORT"))
+            return ClusterReport.ask(() -> (String) Lister.ask(client, "NODE", "REPORT"))
                     .isMember(name);
         }
     }
