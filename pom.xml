@@ -41,6 +41,13 @@
     <!-- Fixed, so that the same sources always give identical jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The commit that `quorate version` shows. ./quorate sets it. -->
+    <quorate.commit/>
+    <!-- The tests to run, as an expression of JUnit's tags. ./quorate test sets it to one of its two levels. The
+         modules on Spark ignore it: all their tests are slow. -->
+    <quorate.tags/>
+    <quorate.module.tags>${quorate.tags}</quorate.module.tags>
+
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- 2.51 and 2.52 depend on org.safere:safere, which could not be resolved. -->
@@ -312,7 +319,6 @@
         </executions>
       </plugin>
 
-      <!-- Wall: warnings of javac, Error Prone and NullAway are errors. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -320,29 +326,6 @@
           <!-- javac runs inside Maven's JVM: a separate javac for the sources and the tests of each module
                takes twice the time. .mvn/jvm.config gives Error Prone access to the compiler's internals. -->
           <fork>false</fork>
-          <failOnWarning>true</failOnWarning>
-          <compilerArgs>
-            <!-- Disabled warnings: classfile and path (about third-party jars), options and processing (about
-                 the way Maven calls javac), serial (no exception is ever serialized), this-escape (any
-                 constructor that passes on a callback), overloads (any two overloads that take a lambda). -->
-            <arg>-Xlint:all,-classfile,-options,-overloads,-path,-processing,-serial,-this-escape</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <!-- A single argument, so it has to be on one line. Generated sources (JMH's) are not checked. -->
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=${nullaway.filled.fields} -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup ${errorprone.checks}</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
 
@@ -377,6 +360,7 @@
         <version>3.6.0</version>
         <configuration>
           <argLine>-Xmx768m -Xshare:auto ${quorate.jvm.flags}</argLine>
+          <groups>${quorate.module.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <!-- The root of the repository, where tests look for files. -->
@@ -426,6 +410,96 @@
   </build>
 
   <profiles>
+    <!-- Wall: warnings of javac, Error Prone and NullAway are errors. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <failOnWarning>true</failOnWarning>
+              <compilerArgs>
+                <!-- Disabled warnings: classfile and path (about third-party jars), options and processing (about
+                     the way Maven calls javac), serial (no exception is ever serialized), this-escape (any
+                     constructor that passes on a callback), overloads (any two overloads that take a lambda). -->
+                <arg>-Xlint:all,-classfile,-options,-overloads,-path,-processing,-serial,-this-escape</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- A single argument, so it has to be on one line. Generated sources (JMH's) are not checked. -->
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=${nullaway.filled.fields} -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup ${errorprone.checks}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- The build of ./quorate before it runs a command: no tests, no lint. It has folders of its own, or the next
+         full build would take its classes for checked. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/quick</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Not maven.test.skip: other modules could then not resolve the jar of core's tests, which is empty here. -->
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- The fuzzer, used only by ./quorate fuzz. It runs the test classes named ...Fuzz. -->
     <profile>
       <id>fuzz</id>

@@ -110,7 +110,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/quorate/lib</directory>
+                  <directory>${project.basedir}/target/quorate/lib</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -120,7 +120,7 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/quorate/lib</outputDirectory>
+          <outputDirectory>${project.basedir}/target/quorate/lib</outputDirectory>
         </configuration>
       </plugin>
       <plugin>
@@ -134,7 +134,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/quorate/lib</outputDirectory>
+              <outputDirectory>${project.basedir}/target/quorate/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>

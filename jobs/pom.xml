@@ -17,6 +17,7 @@
     <!-- The executors of a cluster may run on Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <quorate.module.tags/>
   </properties>
 
   <dependencies>
@@ -54,6 +55,13 @@
   <build>
     <finalName>${project.artifactId}</finalName>
     <plugins>
+      <!-- ./quorate runs this jar, whichever build has made it. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${project.basedir}/target</outputDirectory>
+        </configuration>
+      </plugin>
       <!-- Spark's own dependencies do not converge. -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -87,7 +95,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/classpath</outputFile>
+              <outputFile>${project.basedir}/target/classpath</outputFile>
             </configuration>
           </execution>
         </executions>

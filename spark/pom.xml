@@ -17,6 +17,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Tests run nodes in their own process, and nodes need Java 25. -->
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <quorate.module.tags/>
   </properties>
 
   <dependencies>
@@ -63,7 +64,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <outputFile>${project.build.directory}/quorate-spark-all.jar</outputFile>
+              <outputFile>${project.basedir}/target/quorate-spark-all.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <includes>
@@ -153,7 +154,7 @@
             <configuration>
               <groups>essential</groups>
               <reportNameSuffix>newest-spark</reportNameSuffix>
-              <classesDirectory>${project.build.directory}/quorate-spark-all.jar</classesDirectory>
+              <classesDirectory>${project.basedir}/target/quorate-spark-all.jar</classesDirectory>
               <classpathDependencyScopeExclude>compile</classpathDependencyScopeExclude>
               <additionalClasspathDependencies>
                 <additionalClasspathDependency>

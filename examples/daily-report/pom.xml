@@ -17,6 +17,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <quorate.module.tags/>
   </properties>
 
   <dependencies>
@@ -51,6 +52,13 @@
   <build>
     <finalName>quorate-daily-report</finalName>
     <plugins>
+      <!-- ./quorate runs this jar, whichever build has made it. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${project.basedir}/target</outputDirectory>
+        </configuration>
+      </plugin>
       <!-- Spark's own dependencies do not converge. -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -84,7 +92,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/classpath</outputFile>
+              <outputFile>${project.basedir}/target/classpath</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParseResult;
         footer = {
             "",
             "From a checkout also:",
-            "  ./quorate test     all tests",
+            "  ./quorate test     the fast tests; with --slow all others",
             "  ./quorate mvn ...  Maven on the right JDK",
             "  ./quorate package  a tarball with its own runtime"
         })
