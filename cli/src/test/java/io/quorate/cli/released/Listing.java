@@ -40,7 +40,8 @@ record Listing(SortedMap<String, Key> keys, SortedSet<String> others) {
     /// Reads the output of `listing.py`.
     static Listing read(InputStream in) throws IOException {
         var listing = new Listing(new TreeMap<>(), new TreeSet<>());
-        for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+        for (String line :
+                new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
             List<?> parts = (List<?>) Objects.requireNonNull(plain(JsonParser.parseString(line)));
             String name = (String) parts.getFirst();
             if (name.startsWith("#")) {

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.node.NodeProcess;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.config.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import io.quorate.server.config.FreePorts;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -82,7 +82,8 @@ class ReleasedDataTest {
     void aClustersFoldersAreOpenedUnderOtherAddresses(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster", folder);
         List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
-                .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
+                .mapToObj(node ->
+                        ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
                 .toList();
         try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF)) {
             compareAndWrite(cluster.port(0), written);

@@ -127,6 +127,11 @@ public final class Replicas {
         return needed == FeatureLevel.FIRST || needed <= env.level(peer);
     }
 
+    /// The feature level of the program on another node: see [NodeEnv#level].
+    public int level(NodeId peer) {
+        return env.level(peer);
+    }
+
     Outbox outbox() {
         return outbox;
     }

@@ -38,6 +38,7 @@ final class Inlet {
     private final ArrayDeque<RemoteSession> queue = new ArrayDeque<>();
 
     private final SortedMap<Long, RemoteSession> sessions = new TreeMap<>();
+    private final PresenceQuestions questions = new PresenceQuestions(this::askForPresence);
     private long keptBytes;
     private boolean isSaying;
     private long heardNanos;
@@ -59,7 +60,18 @@ final class Inlet {
 
     /// False if the other process would get no message, as far as is known.
     boolean isInReach() {
-        return !isClosed && !router.isLost(name.origin());
+        return !isClosed && !router.isLost(name.origin()) && !questions.isOverdue(router.nowNanos());
+    }
+
+    /// See [io.quorate.core.shard.Client#isPresent]. An older program would not answer, and is not asked.
+    boolean isPresent(long moment, Runnable then) {
+        boolean isAsked =
+                rules.hold(Rule.WAITER_IS_PRESENT) && router.level(name.origin().node()) >= PresenceQuestions.LEVEL;
+        return !isAsked || questions.isAnswered(moment, router.nowNanos(), then);
+    }
+
+    private void askForPresence() {
+        outflow.say(Answer.askAgain(PresenceQuestions.SESSION).encoded(), router.nowNanos());
     }
 
     /// Most bytes under way at a time.
@@ -92,6 +104,10 @@ final class Inlet {
     }
 
     private void take(Ask ask) {
+        if (ask.session() == PresenceQuestions.SESSION) {
+            questions.answered(router.nowNanos());
+            return;
+        }
         RemoteSession session = sessions.get(ask.session());
         if (session == null) {
             if (ask.isEnd()) return;

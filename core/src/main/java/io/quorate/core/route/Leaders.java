@@ -1,5 +1,6 @@
 package io.quorate.core.route;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.util.Optional;
@@ -43,6 +44,11 @@ public interface Leaders {
     /// True if a node is known to be down: nobody hears it.
     default boolean isLost(NodeId node) {
         return false;
+    }
+
+    /// The feature level of the program that another node runs.
+    default int level(NodeId node) {
+        return FeatureLevel.NEWEST;
     }
 
     /// The display name of a node.

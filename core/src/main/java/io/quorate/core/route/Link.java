@@ -80,6 +80,10 @@ final class Link {
     }
 
     private void take(Answer answer) {
+        if (answer.session() == PresenceQuestions.SESSION) {
+            router.later(this::confirmPresence); // behind the closed connections that this turn finds
+            return;
+        }
         Session session = sessions.get(answer.session());
         if (session == null) return; // given up
         if (answer.isUnasked()) {
@@ -91,6 +95,10 @@ final class Link {
         session.unanswered().remove();
         answered(first);
         session.route().answered(session, first, answer);
+    }
+
+    private void confirmPresence() {
+        if (!isClosed) outflow.say(Ask.endOf(PresenceQuestions.SESSION).encoded(), router.nowNanos());
     }
 
     /// Repeats messages that may be lost, and checks for silence.

@@ -73,10 +73,12 @@ final class RemoteSession implements Client {
     }
 
     private boolean mayBegin(Ask next) {
-        if (!unsaid.isEmpty() || awaited.size() >= underWayMax) return false;
+        if (!unsaid.isEmpty()) return false;
+        if (next.isEnd()) return true;
+        if (awaited.size() >= underWayMax) return false;
         // The shard reads the user when a request begins, which may be later than it receives the request. So the
         // requests of another user wait until all before them are answered.
-        return next.isEnd() || awaited.isEmpty() || next.user().equals(user);
+        return awaited.isEmpty() || next.user().equals(user);
     }
 
     private void carryOut(Ask ask) {
@@ -107,7 +109,19 @@ final class RemoteSession implements Client {
 
     @Override
     public boolean isInReach() {
-        return inlet.isInReach();
+        return !hasLeft() && inlet.isInReach();
+    }
+
+    @Override
+    public boolean isPresent(long moment, Runnable then) {
+        return inlet.isPresent(moment, () -> {
+            if (!hasLeft()) then.run();
+        });
+    }
+
+    /// True if the end of the session waits behind answers.
+    private boolean hasLeft() {
+        return !waiting.isEmpty() && waiting.getLast().isEnd();
     }
 
     private void answer(Reply reply, boolean isNotDone) {

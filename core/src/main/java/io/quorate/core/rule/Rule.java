@@ -222,6 +222,8 @@ public enum Rule {
     /// A blocking command that was forwarded once stays forwarded, to its own node if that leads next. A leader may run
     /// it unasked at any time, so a direct run could take data a second time.
     WAIT_STAYS_FORWARDED(Part.ROUTE, "a waiting client is in the leader's line twice"),
+    /// A leader pops for the client of another node only after that node has said that the client is still there.
+    WAITER_IS_PRESENT(Part.ROUTE, "pop for a client that has left"),
     /// If a message about changed keys is lost, clients drop all that they have read.
     LOST_CHANGE_DROPS_ALL(Part.TRACKING, "a lost message about changed keys goes unnoticed"),
     /// While a leader cannot be heard, clients drop again and again what they have read.
@@ -322,6 +324,9 @@ public enum Rule {
 
     /// A reply which means that nothing was applied does not use its token up.
     REFUSAL_LEAVES_TOKEN(Part.ONCE, "repeat a refusal"),
+    /// The nil of a blocking pop is stored with its token. An attempt that arrives late would else take data that
+    /// nobody gets.
+    NIL_OF_POP_IS_FINAL(Part.ONCE, "pop for a token that has got nil"),
 
     // ---- Sessions ----
 

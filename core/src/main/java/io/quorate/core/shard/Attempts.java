@@ -141,10 +141,7 @@ final class Attempts {
             return Waiting.Reason.SCRIPT;
         }
         if (waiting.keepsFromWriting(connection, () -> writtenKeys(connection, request))) return Waiting.Reason.KEYS;
-        if (!request.hasGivenWay && waiting.holdsUp(connection, () -> keysOf(connection, request))) {
-            request.hasGivenWay = true;
-            return Waiting.Reason.KEYS;
-        }
+        if (waiting.holdsUp(connection, request, () -> keysOf(connection, request))) return Waiting.Reason.KEYS;
         return runs.run(connection, request);
     }
 
@@ -172,6 +169,8 @@ final class Attempts {
                 waiting.begin(connection, request, Waiting.Reason.DATA);
                 // A new leader knows nothing of the wait.
                 if (forwarding.epochOf(request) != request.askedEpoch) waiting.dataReady(connection);
+            } else if (request.isLastRun && mayAskAgain(held.reply())) {
+                waiting.wake(connection, request, UNKNOWN);
             } else if (request.keyWait != null && mayAskAgain(held.reply())) {
                 waiting.begin(connection, request, Waiting.Reason.DATA);
                 waiting.retryLater(connection);

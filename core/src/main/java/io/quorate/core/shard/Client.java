@@ -32,6 +32,15 @@ public interface Client {
         return true;
     }
 
+    /// True if the client's node has answered, after a moment, that the client is still there. Otherwise the node is
+    /// asked. Only for other nodes.
+    ///
+    /// @param moment a count of the shard's that only grows; a question covers all moments up to its own
+    /// @param then runs when the answer has come; not at all if the result is true
+    default boolean isPresent(long moment, Runnable then) {
+        return true;
+    }
+
     /// True if the client has come with TLS, and so is to be sent to the TLS ports of other nodes.
     default boolean isTls() {
         return false;

@@ -145,6 +145,7 @@ final class Forwarding {
         // A request that has waited may have been carried out by an earlier leader, also if that was this node.
         long first = request.keyWait == null ? 1 : 2;
         Ticket ticket = last == null ? new Ticket(route.name(), ++connection.ticketCount, first) : last.again();
+        if (request.isLastRun) ticket = ticket.forLastRun();
         request.ticket = ticket;
         request.mayBeDone = true;
         request.isForwarded = rules.hold(Rule.WAIT_STAYS_FORWARDED);

@@ -74,7 +74,11 @@ final class GuardedRuns {
         } catch (Refusal refused) {
             reply = refused.reply();
         }
-        if (reply instanceof Reply.Blocked blocked) return token.awaitedWith(blocked);
+        if (reply instanceof Reply.Blocked blocked) {
+            boolean isLastRun = request.isLastRun || request.ticket != null && request.ticket.isLastRun();
+            if (!isLastRun) return token.awaitedWith(blocked);
+            reply = blocked.nothing();
+        }
         if (!isCarriedOut(request.command, isExec, execution, reply) || !rules.hold(Rule.TOKEN_IS_STORED)) return reply;
         if (ReplyCodec.bytesOf(reply) > OnceToken.REPLY_BYTES_MAX) {
             throw takenBack(
@@ -133,7 +137,22 @@ final class GuardedRuns {
             return !command.is(Command.Flag.WRITE) && execution.transaction().hasWrittenBesideExpiry();
         }
         boolean isNil = reply instanceof Reply.Null || reply instanceof Reply.NullArray;
-        return !isNil || !isExec && !command.is(Command.Flag.BLOCKING);
+        if (!isNil) return true;
+        if (isPop(command)) return rules.hold(Rule.NIL_OF_POP_IS_FINAL);
+        return !isExec && !command.is(Command.Flag.BLOCKING);
+    }
+
+    /// True for the blocking commands that take data, which are lost unless a client gets them. A lock is not lost: it
+    /// is free again after its lease.
+    static boolean isPop(Command command) {
+        return command.is(Command.Flag.BLOCKING)
+                && command.mayWrite()
+                && !command.name().equals("lock");
+    }
+
+    /// True if a request that has waited in vain runs a last time, which stores the nil with its token.
+    static boolean keepsNil(Request request) {
+        return isPop(request.command) && request.terms.guards().once().isPresent();
     }
 
     /// A request for several tables has the longest time of all.

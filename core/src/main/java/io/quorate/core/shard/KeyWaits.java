@@ -52,6 +52,8 @@ final class KeyWaits {
         private boolean isReading;
         /// The reply if the request finds nothing once more; null to go on waiting.
         private @Nullable Reply answer;
+        /// The moment of the data for which the request runs again: see [Client#isPresent].
+        private long moment;
 
         private Wait(long place, Connection connection, Request request, Reply.Blocked blocked, long nowNanos) {
             this.place = place;
@@ -76,6 +78,15 @@ final class KeyWaits {
         /// Learns that the request runs again now.
         void runs() {
             isRunning = true;
+        }
+
+        long moment() {
+            return moment;
+        }
+
+        /// The rows for which the request waits.
+        List<RowKey> rows() {
+            return blocked.rows().stream().map(RowKey::new).toList();
         }
 
         /// The reply when the time is over.
@@ -111,6 +122,9 @@ final class KeyWaits {
         private boolean hasData;
         /// The last place when the key was written: later requests have seen the data.
         private long end;
+        /// The moment at which the key last got data.
+        private long moment;
+
         private boolean isReady;
         /// The request that ran last; null if the first one is next.
         private @Nullable Wait last;
@@ -152,6 +166,10 @@ final class KeyWaits {
     private final SortedMap<Integer, Group> groups = new TreeMap<>();
     private final IntToLongFunction epochs;
     private long lastPlace;
+    /// Counts the times that keys got data.
+    private long lastMoment;
+    /// True while waiting requests run.
+    private boolean isServing;
 
     /// @param epochs the newest epoch of each partition: [Elsewhere#epochOf]
     KeyWaits(IntToLongFunction epochs) {
@@ -367,6 +385,8 @@ final class KeyWaits {
     /// @param type of the key's new value; `ANY_CHANGE` if it was deleted
     private void wrote(List<Line> all, int type) {
         for (Line line : all) {
+            // The rest that a waiting request leaves in a key is no new data.
+            if (!isServing || !line.hasData) line.moment = nextMoment();
             line.hasData = line.type == type || line.type == Reply.Blocked.ANY_CHANGE;
             if (!line.hasData) continue;
             line.last = null;
@@ -382,6 +402,29 @@ final class KeyWaits {
     }
 
     // ---- The next request to run ----
+
+    /// Runs waiting requests, unless that is under way already.
+    void serve(Runnable requests) {
+        if (isServing) return;
+        isServing = true;
+        try {
+            requests.run();
+        } finally {
+            isServing = false;
+        }
+    }
+
+    /// Learns that requests run again for data of an unknown age.
+    List<Wait> mayHaveData(List<Wait> waits) {
+        long moment = nextMoment();
+        for (Wait wait : waits) wait.moment = moment;
+        return waits;
+    }
+
+    /// A moment after all writes so far.
+    long nextMoment() {
+        return ++lastMoment;
+    }
 
     /// True if [#next] may return a request.
     boolean isAnyReady() {
@@ -402,6 +445,7 @@ final class KeyWaits {
                 continue;
             }
             line.last = next;
+            next.moment = line.moment;
             return next;
         }
         return null;

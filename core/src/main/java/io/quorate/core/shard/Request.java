@@ -41,6 +41,8 @@ final class Request {
     /// True if the request has waited once for another one to take data. It does not wait again: under constant writes
     /// there might always be a next one.
     boolean hasGivenWay;
+    /// True if the request has waited in vain under `ONCE`: if it finds nothing once more, that is its reply.
+    boolean isLastRun;
     /// The reason why this node does not carry it out; answered if no other node does, either.
     Reply refusal = Reply.NULL;
     /// The leader's epoch when another node was asked to run it.
@@ -54,6 +56,8 @@ final class Request {
     boolean mayBeDone;
     /// True if another node has sent the request, was told to wait, and has not sent it again since.
     boolean isUnasked;
+    /// True if the node that has sent the request was asked whether the client is still there.
+    boolean isPresenceAsked;
     /// Its place among the requests that wait for the same keys; null if it has none.
     KeyWaits.@Nullable Wait keyWait;
     /// Rows and pages that its last run has missed; null if none has missed any.

@@ -179,7 +179,20 @@ final class Runs {
         if (reply instanceof Reply.Continued(Continuation rest) && rest.isExclusive() && !longRun.take(connection)) {
             return Waiting.Reason.PLACE;
         }
+        if (request.ticket != null && takesData(request, execution, reply) && !waiting.isPresent(connection, request)) {
+            return Waiting.Reason.CLIENT;
+        }
         return finish(connection, request, execution, reply, began);
+    }
+
+    private static boolean takesData(Request request, Execution execution, Reply reply) {
+        boolean hasNone = reply instanceof Reply.Blocked
+                || reply instanceof Reply.Error
+                || reply instanceof Reply.Null
+                || reply instanceof Reply.NullArray;
+        return !hasNone
+                && GuardedRuns.isPop(request.command)
+                && execution.transaction().hasWrittenBesideExpiry();
     }
 
     private Reply execute(Connection connection, Request request, Execution execution) {

@@ -18,6 +18,18 @@ record Ticket(byte[] client, long number, long attempt) {
     /// Length of the marker of a database, which may stand behind the ticket: see `Databases`.
     private static final int SHORTER = 2;
 
+    /// Added to the attempt of a last run. Older programs take the sum for one more attempt.
+    private static final long LAST_RUN = 1L << 48;
+
+    /// The ticket for a last run: see [Request#isLastRun].
+    Ticket forLastRun() {
+        return new Ticket(client, number, attempt | LAST_RUN);
+    }
+
+    boolean isLastRun() {
+        return attempt >= LAST_RUN;
+    }
+
     /// The ticket for the next attempt.
     Ticket again() {
         return new Ticket(client, number, attempt + 1);

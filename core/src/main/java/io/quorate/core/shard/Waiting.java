@@ -39,7 +39,7 @@ final class Waiting {
         /// The place of the one request that runs in pieces. The line is in [LongRun].
         PLACE,
         /// Keys that another request keeps for itself: the one in pieces, or one that has waited for their data and
-        /// reads rows before it takes them. [LongRun] and [KeyWaits] have the lines.
+        /// is about to take them. [LongRun], [KeyWaits] and [PresenceChecks] have the lines.
         KEYS,
         /// The end of a long script that keeps the partition for itself, or the place of the one long script. The line
         /// is in [LongScript]; see [#refuseLate].
@@ -51,6 +51,8 @@ final class Waiting {
         /// The answer of another node to a blocking command. It may be that the keys have no data: then the request
         /// waits for [#DATA] here.
         ELSEWHERE,
+        /// The answer of another node that its client is still there, before a pop for it: see [#isPresent].
+        CLIENT,
         /// The next turn, in which the request runs its next piece.
         TURN,
         /// A reply that the command completes later. The request has been carried out.
@@ -105,8 +107,8 @@ final class Waiting {
     private final Map<Reason, Integer> counts = new EnumMap<>(Reason.class);
 
     private final PassedOver passedOver;
+    private final PresenceChecks checks = new PresenceChecks();
 
-    private boolean isServingKeys;
     /// When the timer for the first timeout is due; [Long#MAX_VALUE] if there is none.
     private long timerDueNanos = Long.MAX_VALUE;
     /// Numbers the timers: only the newest runs.
@@ -165,6 +167,7 @@ final class Waiting {
             }
             // The connection was put in line when it was refused the place or the keys.
             case PLACE, KEYS, SCRIPT -> partition.fetches().release(request);
+            case CLIENT -> {} // its node was asked by isPresent
             case ASIDE -> longScript.start(() -> wake(connection, request, null));
             case DATA -> awaitData(connection, request);
             case ELSEWHERE -> {
@@ -271,13 +274,12 @@ final class Waiting {
     /// Runs the requests whose keys have data now. Called after each request that may have written, and before the
     /// next one, so that no later request of any client takes the data first.
     void serveKeys() {
-        if (!keyWaits.isAnyReady() || isServingKeys) return;
-        isServingKeys = true;
-        try {
-            for (KeyWaits.Wait next; (next = keyWaits.next()) != null; ) runAgain(next);
-        } finally {
-            isServingKeys = false;
-        }
+        if (keyWaits.isAnyReady()) keyWaits.serve(this::runReady);
+    }
+
+    private void runReady() {
+        for (KeyWaits.Wait next; (next = keyWaits.next()) != null; ) runAgain(next);
+        wakeAll(checks.released());
     }
 
     /// Holds a request up if it may write to a key that the request in pieces protects.
@@ -287,13 +289,16 @@ final class Waiting {
         return longRun.holdsUp(connection, written);
     }
 
-    /// Holds a request up while another one, which has waited for data in one of its keys, reads rows before it takes
-    /// them.
+    /// Holds a request up while another one, which has waited for data in one of its keys, is about to take them: it
+    /// reads rows first, or its client's node is asked.
     ///
     /// @param named the keys of the request
     /// @return whether the request has to wait for [Reason#KEYS]
-    boolean holdsUp(Connection connection, Supplier<List<Key>> named) {
-        return keyWaits.holdsUp(connection, named);
+    boolean holdsUp(Connection connection, Request request, Supplier<List<Key>> named) {
+        boolean isHeld = checks.holdsUp(connection, request, named)
+                || !request.hasGivenWay && keyWaits.holdsUp(connection, named);
+        request.hasGivenWay |= isHeld;
+        return isHeld;
     }
 
     /// Runs a request again. Those behind it on its connection follow when all waiting requests are served.
@@ -323,12 +328,41 @@ final class Waiting {
             return false;
         }
         passedOver.remove(wait);
+        if (wait.request().command.mayWrite() && !connection.client().isPresent(wait.moment(), () -> checked(wait))) {
+            checks.begin(wait);
+            return false;
+        }
         connection.promised = null;
         wait.request().isUnasked = true;
         connection
                 .client()
                 .runsUnasked(Objects.requireNonNull(wait.request().ticket).encoded());
         return true;
+    }
+
+    /// True if a blocking command that has found data at once may take them. The client of another node may have left
+    /// while its request was on its way, and before the data came.
+    ///
+    /// @return false if the request has to wait for [Reason#CLIENT]
+    boolean isPresent(Connection connection, Request request) {
+        if (request.isUnasked || request.isPresenceAsked) return true;
+        request.isPresenceAsked = true;
+        return connection.client().isPresent(keyWaits.nextMoment(), () -> wake(connection, request, null));
+    }
+
+    /// Continues a request whose client's node has answered, or has not answered in time.
+    private void checked(KeyWaits.Wait wait) {
+        if (!checks.end(wait)) return;
+        keyWaits.serve(() -> {
+            runAgain(wait);
+            runReady();
+        });
+    }
+
+    /// Learns that a request of another node does not wait for its node any more.
+    private void endChecks(KeyWaits.Wait wait) {
+        passedOver.remove(wait);
+        if (checks.end(wait)) env.schedule(0, () -> keyWaits.serve(this::runReady));
     }
 
     /// Asks the leader about the waiting request of a connection again.
@@ -372,7 +406,7 @@ final class Waiting {
                 && Arrays.deepEquals(wait.request().arguments, request.arguments);
         if (wait != null && isSame) {
             connection.promised = null;
-            passedOver.remove(wait);
+            endChecks(wait);
             // Another leader that was asked meanwhile may have carried it out.
             if (isNext(wait.request().ticket, request.ticket)) request.mayBeDone = false;
             keyWaits.resume(wait, request);
@@ -396,7 +430,7 @@ final class Waiting {
         KeyWaits.Wait wait = connection.promised;
         if (wait == null) return;
         connection.promised = null;
-        passedOver.remove(wait);
+        endChecks(wait);
         keyWaits.leave(wait.request());
         if (keyWaits.isAnyReady()) env.schedule(0, this::serveKeys);
     }
@@ -414,7 +448,13 @@ final class Waiting {
         boolean isWaiting = wait.equals(wait.request().keyWait);
         if (!isWaiting || !keyWaits.end(wait, reply)) return;
         Connection connection = wait.connection();
-        if (woken.stopWaiting(connection, wait.request(), reply)) {
+        Request request = wait.request();
+        if (!(reply instanceof Reply.Error) && !request.isLastRun && GuardedRuns.keepsNil(request)) {
+            request.isLastRun = true;
+            wait.runs();
+            keyWaits.end(wait, reply); // for an older leader, which tells the request to wait on
+            wake(connection, request, null);
+        } else if (woken.stopWaiting(connection, wait.request(), reply)) {
             keyWaits.leave(wait.request());
             become(connection, Reason.ELSEWHERE);
             if (keyWaits.isAnyReady()) env.schedule(0, this::serveKeys);
@@ -447,8 +487,9 @@ final class Waiting {
     void tick(long version) {
         longScript.look();
         refuseLate();
-        for (KeyWaits.Wait wait : keyWaits.outdated(version)) runAgain(wait);
-        for (KeyWaits.Wait wait : passedOver.back()) runAgain(wait);
+        checks.overdue().forEach(this::checked);
+        for (KeyWaits.Wait wait : keyWaits.mayHaveData(keyWaits.outdated(version))) runAgain(wait);
+        for (KeyWaits.Wait wait : keyWaits.mayHaveData(passedOver.back())) runAgain(wait);
         serveKeys();
     }
 

@@ -8,6 +8,8 @@ import io.quorate.core.store.KeptRows;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients of a cluster that wait for elements, each through a node of its own.
 class ForwardedWaitTest {
@@ -24,6 +26,85 @@ class ForwardedWaitTest {
     private void push(String line) {
         cluster.node(3).connectPlain().say(line);
         cluster.settle();
+    }
+
+    /// Pushes at the leader, and cuts node 2 off as soon as it has said that its clients are there. So the leader takes
+    /// data for them, and its replies are lost.
+    private void pushAndCutOff(String... lines) {
+        for (String line : lines) cluster.node(1).connectPlain().say(line);
+        for (long node : List.of(1, 2)) {
+            cluster.work(node);
+            cluster.deliver();
+        }
+        cluster.isolate(2);
+        cluster.settle();
+        var reader = cluster.node(1).connectPlain().say("LPOS list a");
+        cluster.settle();
+        assertThat(reader.heard()).as("the first element is taken").containsExactly("nil");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BRPOP list 0", "BLMOVE list {list}to LEFT LEFT 0", "ONCE t BLMPOP 0 1 list LEFT"})
+    void aClientThatHasLeftTakesNothingThoughThePushIsFirstAtTheLeader(String pop) {
+        var gone = waitingAt(2, pop);
+        gone.leave();
+        var producer = cluster.node(1).connectPlain().say("LPUSH list a", "LLEN list");
+        cluster.settle();
+        assertThat(producer.heard()).containsExactly("1", "1");
+    }
+
+    @Test
+    void aClientThatHasLeftTakesNothingThoughThePushOvertakesItsRequest() {
+        var gone = cluster.node(2).connectPlain().say("BRPOP list 0");
+        cluster.work(2);
+        gone.leave();
+        var producer = cluster.node(1).connectPlain().say("LPUSH list a");
+        cluster.settle();
+        producer.say("LLEN list");
+        cluster.settle();
+        assertThat(producer.heard()).containsExactly("1", "1");
+    }
+
+    @Test
+    void theNextClientGetsTheElementOfOneThatHasLeft() {
+        var gone = waitingAt(2, "BLPOP list 0");
+        var next = waitingAt(3, "BLPOP list 0");
+        gone.leave();
+        var newcomer = cluster.node(1).connectPlain().say("RPUSH list a", "LPOP list");
+        cluster.settle();
+        assertThat(next.heard()).containsExactly("[list, a]");
+        assertThat(newcomer.heard()).containsExactly("1", "nil");
+    }
+
+    /// The first attempt lies in a paused node while the second one waits in vain.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aLateAttemptTakesNothingAfterTheNilOfItsToken(long node) {
+        var repeat = waitingAt(node, "ONCE t BLPOP list 1");
+        cluster.rest();
+        assertThat(repeat.heard()).containsExactly("nil");
+        push("RPUSH list a");
+        var late = cluster.node(2).connectPlain().say("ONCE t BLPOP list 1", "LLEN list");
+        cluster.settle();
+        assertThat(late.heard()).containsExactly("nil", "1");
+    }
+
+    @Test
+    void aNilThatNoLeaderHasStoredIsUncertain() {
+        var client = waitingAt(2, "ONCE t BLPOP list 4");
+        cluster.isolate(2);
+        cluster.rest(Duration.ofSeconds(30));
+        assertThat(client.heard()).singleElement().asString().startsWith("UNCERTAIN the time is over");
+    }
+
+    @Test
+    void anElementThatWasTakenInTimeIsTheReplyToItsToken() {
+        var client = waitingAt(2, "ONCE t BLPOP list 4");
+        pushAndCutOff("RPUSH list a");
+        cluster.rest(Duration.ofMillis(4_500));
+        cluster.heal();
+        cluster.rest();
+        assertThat(client.heard()).containsExactly("[list, a]");
     }
 
     @Test
@@ -114,16 +195,19 @@ class ForwardedWaitTest {
     }
 
     @Test
-    void aNodeThatIsSilentDoesNotHoldOthersUp() {
+    void aNodeThatIsSilentIsPassedOverAndKeepsItsPlace() {
         var first = waitingAt(2, "BLPOP list 0");
         var second = waitingAt(3, "BLPOP list 0");
         cluster.isolate(2);
         push("RPUSH list a");
-        push("RPUSH list b");
-        assertThat(second.heard()).containsExactly("[list, b]");
+        cluster.rest(Duration.ofMillis(300));
+        assertThat(second.heard()).containsExactly("[list, a]");
+        var third = waitingAt(3, "BLPOP list 0");
         cluster.heal();
         cluster.rest(Duration.ofSeconds(5));
-        assertThat(first.heard()).containsExactly("[list, a]");
+        push("RPUSH list b");
+        assertThat(first.heard()).containsExactly("[list, b]");
+        assertThat(third.heard()).isEmpty();
     }
 
     /// The client's node ends the wait, but its message may be lost.
@@ -166,10 +250,7 @@ class ForwardedWaitTest {
         var list = waitingAt(2, "BLPOP list 0");
         var scores = waitingAt(2, "BZPOPMIN scores 0");
         var moved = waitingAt(2, "BLMOVE {list}from {list}to LEFT RIGHT 0");
-        cluster.isolate(2);
-        push("RPUSH list a b");
-        push("ZADD scores 1 x 2 y");
-        push("RPUSH {list}from c d");
+        pushAndCutOff("RPUSH list a b", "ZADD scores 1 x 2 y", "RPUSH {list}from c d");
         cluster.heal();
         cluster.isolate(1);
         cluster.lead(2, 3).rest(Duration.ofSeconds(5));
@@ -184,8 +265,7 @@ class ForwardedWaitTest {
     @Test
     void anElementIsNotLostWhenTheNodeOfTheClientLeadsNext() {
         var client = waitingAt(2, "BLPOP list 0");
-        cluster.isolate(2);
-        push("RPUSH list a b");
+        pushAndCutOff("RPUSH list a b");
         cluster.heal();
         cluster.isolate(1);
         cluster.lead(2, 2).rest(Duration.ofSeconds(5));
@@ -215,8 +295,7 @@ class ForwardedWaitTest {
     @Test
     void aLateReplyOfTheFormerLeaderIsTheOnlyReply() {
         var client = waitingAt(2, "BLPOP list 0");
-        cluster.isolate(2);
-        push("RPUSH list a b");
+        pushAndCutOff("RPUSH list a b");
         cluster.lead(2, 2).rest(Duration.ofMillis(300));
         assertThat(client.heard()).isEmpty();
         cluster.heal();
@@ -241,8 +320,7 @@ class ForwardedWaitTest {
     @Test
     void anElementIsNotLostWhenItsClientRunsOutOfTime() {
         var client = waitingAt(2, "BLPOP list 4");
-        cluster.isolate(2);
-        push("RPUSH list a");
+        pushAndCutOff("RPUSH list a");
         cluster.rest(Duration.ofMillis(4_500));
         assertThat(client.heard()).isEmpty();
         cluster.heal();

@@ -174,12 +174,24 @@ class OnceStoryTest {
     }
 
     @Test
-    void aWaitWithoutDataLeavesTheToken() {
+    void theNilOfAWaitWithoutDataIsFinal() {
         Node.Session waiter = node.connect().say("ONCE t BLPOP l 1");
         node.rest();
         assertThat(waiter.heard()).containsExactly("nil");
-        assertThat(ask("RPUSH l a b", "ONCE t BLPOP l 1", "ONCE t BLPOP l 1", "LLEN l"))
-                .containsExactly("2", "[l, a]", "[l, a]", "1");
+        assertThat(ask("RPUSH l a b", "ONCE t BLPOP l 1", "LLEN l")).containsExactly("2", "nil", "2");
+    }
+
+    @Test
+    void aWaitForALockThatEndsInVainLeavesTheToken() {
+        ask("LOCK k 1500");
+        Node.Session waiter = node.connect().say("ONCE t LOCK k 1000 WAIT 100");
+        node.rest();
+        node.rest();
+        assertThat(waiter.heard()).containsExactly("nil");
+        assertThat(ask("ONCE t LOCK k 1000 WAIT 100"))
+                .singleElement()
+                .asString()
+                .containsOnlyDigits();
     }
 
     @Test

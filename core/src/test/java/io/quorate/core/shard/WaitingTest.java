@@ -6,10 +6,14 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Waiting.Reason;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -113,6 +117,7 @@ class WaitingTest {
                 cluster.node(1).connect().say("RPUSH list a");
                 yield waiting(cluster, node, node.connectPlain().say("BLPOP list 0"));
             }
+            case CLIENT -> popOfAnotherNode();
             case TURN -> {
                 Node node = withKeys();
                 yield waiting(node, after(node, reason, node.connect().say("KEYS *")));
@@ -133,6 +138,40 @@ class WaitingTest {
                 yield waiting(cluster, node, node.connectPlain().say("KEYS *"));
             }
         };
+    }
+
+    /// A forwarded pop that finds an element at once. Its node answers when the story says so.
+    private static Story popOfAnotherNode() {
+        Node node = Node.serving();
+        node.given("RPUSH list a");
+        List<String> heard = new ArrayList<>();
+        List<Runnable> questions = new ArrayList<>();
+        var client = new Client() {
+            @Override
+            public void reply(Reply reply) {
+                heard.add(reply.toString());
+            }
+
+            @Override
+            public boolean isPresent(long moment, Runnable then) {
+                questions.add(then);
+                return false;
+            }
+
+            @Override
+            public User user() {
+                return User.DEFAULT;
+            }
+        };
+        Connection connection = node.shard.connect(client, Connection.Kind.REMOTE);
+        byte[][] pop = Stream.of("BLPOP", "list", "0")
+                .map(word -> word.getBytes(StandardCharsets.US_ASCII))
+                .toArray(byte[][]::new);
+        node.shard.receive(connection, new Ticket(new byte[] {1}, 1, 1).on(pop));
+        return new Story(node.shard, connection, heard, () -> {
+            questions.forEach(Runnable::run);
+            node.rest();
+        });
     }
 
     /// A node with more keys, and a larger set, than a request reads in one turn.

@@ -46,6 +46,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     private final NearCaches caches;
     private final Deliveries deliveries;
     private final QueueWorkers workers;
+    private final LeavingWorkers leavers;
     private final List<NodeId> members;
 
     CommandCluster(ClusterRun<CommandProcess> run, Rules rules) {
@@ -64,6 +65,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         caches = new NearCaches(run, partitioning);
         deliveries = new Deliveries(run, partitioning);
         workers = new QueueWorkers(run, partitioning);
+        leavers = new LeavingWorkers(run, partitioning);
     }
 
     private SimNode<CommandProcess> node(NodeId id, SlotMap map, Rules rules) {
@@ -122,6 +124,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         caches.begin();
         deliveries.act();
         workers.begin();
+        leavers.begin();
         trouble();
     }
 

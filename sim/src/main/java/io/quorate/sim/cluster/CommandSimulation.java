@@ -86,6 +86,7 @@ public final class CommandSimulation {
             Rule.WAITER_REPLY_IS_STORED,
             Rule.WAIT_ENDS_AT_LEADER,
             Rule.WAIT_STAYS_FORWARDED,
+            Rule.WAITER_IS_PRESENT,
             Rule.LOST_CHANGE_DROPS_ALL,
             Rule.EARLY_DROP_IS_REPEATED);
 

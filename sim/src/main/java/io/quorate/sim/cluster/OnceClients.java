@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 /// - Its token with another command gets an error.
 /// - A token that was refused works once the reason is gone.
 /// - An item that is pushed once is popped once, also by a command that waits.
+/// - After the nil of a pop, no attempt with its token takes an item.
 final class OnceClients {
     private static final int CLIENTS = 4;
     private static final long THINK_NANOS_MAX = 300_000_000;
@@ -86,6 +87,7 @@ final class OnceClients {
             case 5 -> misuse(sender, chance.oneOf(done));
             case 6 -> passItem(sender, token, counter + token);
             case 7 -> sender.send("ONCE " + token + " INCR " + counter.replace("long", "brief"), _ -> {});
+            case 8 -> pollInVain(sender, token, counter + token);
             default -> increment(sender, token, counter, "ONCE " + token + " INCR " + counter);
         }
     }
@@ -136,6 +138,15 @@ final class OnceClients {
         Runnable changeAgain = () -> expect(sender, change, "OK", pop);
         Runnable push = () -> expect(sender, "ONCE " + token + "r RPUSH " + list + " item", "1", changeAgain);
         expect(sender, change, "no such key", push);
+    }
+
+    /// Waits for an item in vain, pushes one, repeats the wait, and counts the items.
+    private void pollInVain(OnceSender sender, String token, String list) {
+        String pop = "ONCE " + token + " BLPOP " + list + " 0.1";
+        String nil = Replies.toString(Reply.NULL_ARRAY);
+        Runnable isThere = () -> expect(sender, "ONCE " + token + "e RPUSHX " + list + " more", "2", () -> {});
+        Runnable popAgain = () -> expect(sender, pop, nil, isThere);
+        expect(sender, pop, nil, () -> expect(sender, "ONCE " + token + "r RPUSH " + list + " item", "1", popAgain));
     }
 
     private void expect(OnceSender sender, String request, String words, Runnable then) {

@@ -53,7 +53,7 @@ final class OnceSender {
         client.ended(process);
     }
 
-    /// Sends commands that are separated by `;`, on one connection. A nil of a blocking command is not final.
+    /// Sends commands that are separated by `;`, on one connection.
     ///
     /// @param then takes the final reply to the last command
     void send(String commands, Consumer<Reply> then) {
@@ -84,8 +84,7 @@ final class OnceSender {
     }
 
     private static boolean isFinal(Reply reply) {
-        if (reply instanceof Reply.Error(String text)) return PASSING.stream().noneMatch(text::startsWith);
-        return !(reply instanceof Reply.NullArray);
+        return !(reply instanceof Reply.Error(String text)) || PASSING.stream().noneMatch(text::startsWith);
     }
 
     private void repeat(Consumer<Reply> then) {

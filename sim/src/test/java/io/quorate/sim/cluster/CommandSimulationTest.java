@@ -39,6 +39,7 @@ class CommandSimulationTest {
                 "WAITER_REPLY_IS_STORED",
                 "WAIT_ENDS_AT_LEADER",
                 "WAIT_STAYS_FORWARDED",
+                "WAITER_IS_PRESENT",
                 "LOST_CHANGE_DROPS_ALL",
                 "EARLY_DROP_IS_REPEATED"
             })
