@@ -21,6 +21,64 @@ class ScriptNodeTest {
         }
     }
 
+    /// Each `KEYS` misses rows. A coroutine is the one variable that shows how often a function has begun.
+    @Test
+    void aScriptWithManyCallsWaitsForRowsInsteadOfStartingAgain() throws Exception {
+        String library = """
+            #!lua name=lib
+            local starts
+            redis.register_function('prepare', function()
+                starts = coroutine.wrap(function() for i = 1, 1e9 do coroutine.yield(i) end end)
+            end)
+            redis.register_function('list', function()
+                local start, found = starts(), 0
+                for i = 1, 200 do
+                    redis.call('set', 'k' .. i, i)
+                    found = found + #redis.call('keys', 'k' .. i .. '*')
+                    assert(redis.call('randomkey'))
+                end
+                return {start, found}
+            end)
+            """;
+        try (var node = RunningNode.start(folder);
+                var client = new LineClient(node.port())) {
+            client.ask("FUNCTION LOAD \"" + library.replace("\n", "\\n") + "\"", "lib");
+            client.ask("FCALL prepare 0", "$-1");
+            assertThat(client.ask("FCALL list 0", 3)).isEqualTo("*2 :2 :200");
+        }
+    }
+
+    @Test
+    void aScriptReadsAndChangesManyKeysThatAreOnDisk() throws Exception {
+        String each = "EVAL \"local n = 0 for i = 1, 1000 do %s end return n\" 0";
+        try (var node = RunningNode.start(folder);
+                var client = new LineClient(node.port())) {
+            String fill = "redis.call('set', 'k' .. i, i) for j = 1, i % 100 == 0 and 2000 or 0 do"
+                    + " redis.call('sadd', 's' .. i, j) end";
+            client.ask(each.formatted(fill), ":0");
+        }
+        try (var node = RunningNode.start(folder);
+                var client = new LineClient(node.port())) {
+            String change = "n = n + redis.call('incr', 'k' .. i) + #redis.call('spop', 's' .. i, 3)"
+                    + " + #redis.call('smembers', 's' .. i)";
+            assertThat(client.ask(each.formatted(change), 1)).isEqualTo(":" + (501_500 + 20_000));
+            String sum = "n = n + redis.call('get', 'k' .. i) + redis.call('scard', 's' .. i)";
+            assertThat(client.ask(each.formatted(sum), 1)).isEqualTo(":" + (501_500 + 19_970));
+        }
+    }
+
+    @Test
+    void aScriptThatWaitsForRowsCanBeKilled() throws Exception {
+        try (var node = RunningNode.start(folder);
+                var client = new LineClient(node.port());
+                var other = new LineClient(node.port())) {
+            client.send("EVAL \"for i = 1, 1e9 do redis.call('set', 'a', i) redis.call('keys', i) end\" 0");
+            other.askUntil("SCRIPT KILL", 1, "+OK");
+            assertThat(client.read(1)).startsWith("-ERR Script killed");
+            assertThat(client.ask("KEYS *", 1)).isEqualTo("*0");
+        }
+    }
+
     @Test
     void keysFindsAFewAmongManyThatAreOnDisk() throws Exception {
         try (var node = RunningNode.start(folder);

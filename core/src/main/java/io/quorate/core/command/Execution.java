@@ -30,6 +30,7 @@ public final class Execution {
     private boolean isInScript;
     private PartObserver partObserver = PartObserver.NONE;
     private @Nullable List<Runnable> effects;
+    private final long seed;
     private long randomState;
     /// The run of which this one is a part; null if there is none.
     private @Nullable Execution outer;
@@ -53,6 +54,7 @@ public final class Execution {
         this.arguments = arguments;
         this.transaction = transaction;
         this.caller = caller;
+        this.seed = seed;
         this.randomState = seed;
         this.isAlone = isAlone;
     }
@@ -73,6 +75,12 @@ public final class Execution {
         Execution part = part(partArguments);
         part.isInScript = true;
         return part;
+    }
+
+    /// Prepares another run of this part, with the same random numbers: others could miss other rows, without end.
+    public void rewind() {
+        randomState = seed;
+        effects = null;
     }
 
     /// True if a script has called the command.

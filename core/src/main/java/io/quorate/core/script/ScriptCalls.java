@@ -5,10 +5,14 @@ import io.quorate.core.acl.Denial;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Flag;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.LongScript;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,10 @@ final class ScriptCalls implements Calls {
     /// Commands of one run that `MONITOR` shows: they are kept until the run has succeeded.
     private static final int SHOWN_MAX = 10_000;
 
+    /// Most calls that are repeated for a missing row: about a millisecond. A script with more becomes a long one, or n
+    /// missing rows would cost n runs.
+    private static final int REPEATED_CALLS_MAX = 500;
+
     private final Surroundings node;
     private final CommandTable commands;
     private final Execution outer;
@@ -35,6 +43,7 @@ final class ScriptCalls implements Calls {
     /// The database that the script has selected. The caller keeps its own.
     private int database;
 
+    private long callCount;
     private int shownCount;
     private boolean hasRead;
 
@@ -73,12 +82,29 @@ final class ScriptCalls implements Calls {
             outer.effect(() -> node.show(part.database(), arguments));
         }
         try {
-            requireRows(command, arguments);
-            Reply reply = outer.run(command, part);
+            Reply reply = run(command, part);
             database = part.database();
             return reply instanceof Reply.Later later && later.isComplete() ? later.reply() : reply;
         } catch (Refusal refusal) {
             return refusal.reply();
+        }
+    }
+
+    /// Runs a command. A long run waits for the rows that the command misses; any other is dropped.
+    private Reply run(Command command, Execution part) {
+        Transaction transaction = outer.transaction();
+        callCount++;
+        while (true) {
+            Transaction.Mark mark = transaction.mark();
+            try {
+                requireRows(command, part.arguments());
+                return outer.run(command, part);
+            } catch (NotResidentException missing) {
+                LongScript longScript = node.longScript();
+                if (callCount > REPEATED_CALLS_MAX && !longScript.isRunning(transaction)) throw new CutShort();
+                if (!transaction.rewind(mark) || !longScript.awaitRows(transaction, missing)) throw missing;
+                part.rewind();
+            }
         }
     }
 

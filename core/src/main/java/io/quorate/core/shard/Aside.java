@@ -1,6 +1,7 @@
 package io.quorate.core.shard;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// Runs work beside the shard's thread, for requests that take longer than a turn of that thread.
 ///
@@ -12,6 +13,14 @@ public interface Aside {
     interface Work {
         /// Has the work end soon: it gets a [CutShort] when it asks for a turn, or earlier.
         void cutShort();
+
+        /// Waits without a turn for something that the shard's thread completes. Called by the work itself, in a turn.
+        ///
+        /// @param begin begins it, and takes the task to run when it is complete
+        /// @return true in a new turn; false at once, with nothing begun, if this kind of work cannot wait
+        default boolean await(Consumer<Runnable> begin) {
+            return false;
+        }
     }
 
     /// Starts some work, after this call has returned.

@@ -7,6 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Fetched;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// its partition for itself, so that the script finds one state, and that state is still the newest when the script's
 /// writes are appended. Other requests for the partition wait. After a time they are refused with `BUSY`, as in Redis.
 ///
-/// The run starts again if its state is not the newest any more, or if rows are missing.
+/// The run starts again if its state is not the newest any more, or if rows are missing that it cannot [wait
+/// for][#awaitRows].
 public final class LongScript {
     /// A script that runs.
     ///
@@ -94,6 +96,11 @@ public final class LongScript {
         private final @Nullable Fetched fetched;
         private Aside.@Nullable Work work;
         private boolean hasEnded;
+        /// True while rows are fetched for the run.
+        private boolean isFetching;
+        /// Ends a run that was cut short during a fetch. A request must not have two fetches at a time.
+        private @Nullable Runnable afterFetch;
+
         private @Nullable Reply reply;
         private @Nullable Throwable thrown;
 
@@ -167,10 +174,35 @@ public final class LongScript {
     void start(Runnable then) {
         Attempt next = attempt;
         if (next == null || next.work != null) return;
-        next.work = env.aside().start(next::run, () -> isValid(next), () -> {
+        Runnable end = () -> {
             next.hasEnded = true;
             if (next.equals(attempt)) then.run();
+        };
+        next.work = env.aside().start(next::run, () -> isValid(next), () -> {
+            if (next.isFetching) next.afterFetch = end;
+            else end.run();
         });
+    }
+
+    /// Has the run wait for rows that it has missed, instead of starting again. Nothing writes to its partition
+    /// meanwhile.
+    ///
+    /// @param transaction that of the run which calls
+    /// @return true if the transaction now finds the rows; false if the run must be dropped
+    public boolean awaitRows(Transaction transaction, NotResidentException missing) {
+        Attempt now = attempt;
+        Request its = request;
+        if (now == null || its == null || now.work == null || !isRunning(transaction) || !isValid(now)) return false;
+        if (now.fetched == null) return false; // the transaction has no place for rows before the first fetch
+        boolean hasWaited = now.work.await(done -> {
+            now.isFetching = true;
+            its.target.partition().fetches().fetch(its, missing, _ -> {
+                now.isFetching = false;
+                done.run();
+                if (now.afterFetch != null) now.afterFetch.run();
+            });
+        });
+        return hasWaited && its.error == null && isValid(now);
     }
 
     /// True while a run is under way, and may go on.

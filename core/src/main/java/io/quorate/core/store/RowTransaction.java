@@ -309,6 +309,11 @@ abstract sealed class RowTransaction permits Transaction {
         if (readBytes > readBytesMax()) throw TooLargeException.read(readBytesMax());
     }
 
+    /// Bytes that count towards the limit for reads so far.
+    final long readBytes() {
+        return readBytes;
+    }
+
     /// Most bytes that the transaction may read.
     public final long readBytesMax() {
         return rows.memory().readBytesMax();

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// So a client learns that the key has expired only once the log has the deletion.
 public final class Transaction extends RowTransaction {
     private final long nowMillis;
+    /// Number of times that [#changes] was asked for.
+    private long noteCount;
+
     private long hitCount;
     private long missCount;
     private long expiredCount;
@@ -101,6 +104,7 @@ public final class Transaction extends RowTransaction {
     }
 
     private KeyChanges changes() {
+        noteCount++;
         if (changes == null) changes = new KeyChanges();
         return changes;
     }
@@ -321,6 +325,25 @@ public final class Transaction extends RowTransaction {
     /// True if more was written than the deletion of keys that were found past their deadlines.
     public boolean hasWrittenBesideExpiry() {
         return !isReadOnly() && writeCount() > expiryWriteCount;
+    }
+
+    /// The counts of a transaction before one of its commands.
+    public record Mark(long effectCount, long hitCount, long missCount, long readBytes) {}
+
+    /// The present counts, for [#rewind].
+    public Mark mark() {
+        return new Mark(writeCount() + noteCount, hitCount, missCount, readBytes());
+    }
+
+    /// Forgets the reads since a mark, so that a command which has missed rows may run again in this transaction.
+    ///
+    /// @return false if the command has written or announced something, and so must not run again
+    public boolean rewind(Mark mark) {
+        if (writeCount() + noteCount != mark.effectCount()) return false;
+        hitCount = mark.hitCount();
+        missCount = mark.missCount();
+        countRead(mark.readBytes() - readBytes());
+        return true;
     }
 
     /// Number of lookups that found a key.

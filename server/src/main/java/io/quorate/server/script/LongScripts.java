@@ -5,6 +5,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.script.Calls;
 import io.quorate.core.script.Outcome;
 import io.quorate.core.shard.Aside;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -116,12 +117,34 @@ public final class LongScripts implements Aside {
         @Override
         public void cutShort() {
             isCut = true;
+            signal();
+        }
+
+        private void signal() {
             lock.lock();
             try {
                 changed.signalAll();
             } finally {
                 lock.unlock();
             }
+        }
+
+        @Override
+        public boolean await(Consumer<Runnable> begin) {
+            var isComplete = new AtomicBoolean();
+            begin.accept(() -> {
+                isComplete.set(true);
+                signal();
+            });
+            giveBack();
+            lock.lock();
+            try {
+                while (!isComplete.get() && !isCut) changed.awaitUninterruptibly();
+            } finally {
+                lock.unlock();
+            }
+            take();
+            return true;
         }
 
         /// True if the script must end.

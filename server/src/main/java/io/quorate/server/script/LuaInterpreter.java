@@ -67,8 +67,8 @@ final class LuaInterpreter implements Interpreter {
     /// Reference of the function that changes the globals for code that is loaded.
     private int loading;
 
-    /// Holds the functions through which C calls this object.
-    private final Arena arena = Arena.ofAuto();
+    /// Holds the functions through which C calls this object. They keep it reachable, so no collector would free them.
+    private final Arena arena = Arena.ofShared();
 
     private final long watch;
     private final int next;
@@ -85,7 +85,7 @@ final class LuaInterpreter implements Interpreter {
     LuaInterpreter(long memoryBytesMax, long takenBytesMax, boolean hasJournal) {
         main = Lua.newState();
         if (main == 0) throw new OutOfMemoryError("no memory for Lua");
-        memory = new LuaMemory(main, memoryBytesMax, this::mayGoOn);
+        memory = new LuaMemory(main, memoryBytesMax, this::mayGoOn, arena);
         lua = new LuaStrings(memory, takenBytesMax, this::look);
         values = new Values(lua);
         journal = new Journal(main, lua, hasJournal);
@@ -319,6 +319,7 @@ final class LuaInterpreter implements Interpreter {
     /// Gives the memory back. No method may be called afterwards.
     void close() {
         Lua.close(main);
+        arena.close();
     }
 
     // ---- Scripts ----

@@ -58,7 +58,6 @@ final class LuaMemory {
     /// Most memory of all values, with garbage that is not collected yet.
     private final long bytesMax;
     private final BooleanSupplier mayGoOn;
-    private final Arena arena = Arena.ofAuto();
     private final MemorySegment usual;
     private final long bounded;
 
@@ -76,7 +75,8 @@ final class LuaMemory {
     /// @param main the interpreter's main thread
     /// @param bytesMax most memory of all values, with garbage that is not collected yet
     /// @param mayGoOn false if the running script has used up its time
-    LuaMemory(long main, long bytesMax, BooleanSupplier mayGoOn) {
+    /// @param arena holds the allocator; closed after the interpreter
+    LuaMemory(long main, long bytesMax, BooleanSupplier mayGoOn, Arena arena) {
         this.bytesMax = bytesMax;
         this.main = main;
         this.mayGoOn = mayGoOn;

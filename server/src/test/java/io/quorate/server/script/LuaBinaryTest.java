@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -27,8 +28,8 @@ class LuaBinaryTest {
     void stringsThatDifferOnlyInAnIdHaveHashesOfTheirOwn(int length, int place) {
         int count = 4_000;
         long main = Lua.newState();
-        try {
-            var lua = new LuaStrings(new LuaMemory(main, 64 << 20, () -> true), 1 << 20, () -> {});
+        try (Arena arena = Arena.ofConfined()) {
+            var lua = new LuaStrings(new LuaMemory(main, 64 << 20, () -> true, arena), 1 << 20, () -> {});
             byte[] text = "x".repeat(length).getBytes(StandardCharsets.US_ASCII);
             Set<Integer> hashes = new HashSet<>();
             for (int id = 0; id < count; id++) {

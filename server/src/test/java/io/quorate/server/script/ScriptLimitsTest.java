@@ -7,6 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.script.Calls;
 import io.quorate.core.script.Script;
 import io.quorate.core.store.TooLargeException;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -119,6 +120,20 @@ class ScriptLimitsTest {
         assertThatThrownBy(() -> run(code))
                 .isInstanceOf(TooLargeException.class)
                 .hasMessage("may run for at most 200 ms");
+    }
+
+    /// The interpreter of a long script refers to the script's whole transaction.
+    @Test
+    void anInterpreterThatIsClosedIsGarbage() {
+        WeakReference<LuaInterpreter> closed = closedInterpreter();
+        System.gc();
+        assertThat(closed.get()).isNull();
+    }
+
+    private static WeakReference<LuaInterpreter> closedInterpreter() {
+        var other = new LuaInterpreter(MEMORY_BYTES_MAX, TAKEN_BYTES_MAX);
+        other.close();
+        return new WeakReference<>(other);
     }
 
     @Test
