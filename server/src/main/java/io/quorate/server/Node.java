@@ -290,6 +290,7 @@ public final class Node {
                 this::fail,
                 this::stop);
         host = shardHost;
+        if (cluster == null) facts.alsoWarn(shardHost.timekeeper()::alarms); // a cluster's node has them with its own
         shardHost.start(() -> {
             if (clientPorts != null) clientPorts.accept(shardHost.clients(), shardHost.shard());
             if (cluster != null) cluster.compareDivision();

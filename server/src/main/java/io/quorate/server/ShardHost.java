@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
+import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
@@ -33,6 +34,7 @@ import io.quorate.server.command.Facts;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.NodeCommands;
 import io.quorate.server.command.StoreCheckpoints;
+import io.quorate.server.command.Timekeeper;
 import io.quorate.server.command.Topology;
 import io.quorate.server.command.WholeCluster;
 import io.quorate.server.config.AbuseKeys;
@@ -120,6 +122,7 @@ final class ShardHost implements Figures {
     /// Commands that run longer are kept in the slow log.
     private long slowNanos;
     private volatile Configuration configuration;
+    private final Timekeeper timekeeper;
 
     /// @param maker creates the shard with its engine
     /// @param failed called once, with the reason, when the shard has stopped by itself
@@ -163,7 +166,9 @@ final class ShardHost implements Figures {
         sampleLatency(configuration);
         encodings.become(bounds(configuration));
         cacheBlocks = new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration)::bytes);
-        env = new EventLoopEnv(loop, clock, this::happened, this::bug, longScripts, cacheBlocks);
+        SteadyClock time = clock.steady(configuration.get(Keys.MAX_CLOCK_SKEW));
+        env = new EventLoopEnv(loop, time, this::happened, this::bug, longScripts, cacheBlocks);
+        timekeeper = new Timekeeper(this, env, time, storage::rewindsTime);
         engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
         shard().rights().listen(denials);
         shard().rights().follow(users::accounts);
@@ -276,6 +281,7 @@ final class ShardHost implements Figures {
                 .tornTail()
                 .ifPresent(tail -> happened(new Event.TornTailCut(tail.segment(), tail.position(), tail.why())));
         clients.start();
+        timekeeper.start();
         loop.scheduleAtFixedRate(
                 () -> rates.sample(commandStats, clients.traffic(), System.nanoTime()), 0, 1, TimeUnit.SECONDS);
         engine.start(() -> users().whenKnown(() -> {
@@ -402,6 +408,11 @@ final class ShardHost implements Figures {
     @Override
     public Optional<Membership> membership() {
         return engine.membership();
+    }
+
+    @Override
+    public Timekeeper timekeeper() {
+        return timekeeper;
     }
 
     @Override

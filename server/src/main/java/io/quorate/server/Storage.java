@@ -186,6 +186,19 @@ final class Storage implements AutoCloseable {
         }
     }
 
+    /// Keeps programs that know no eras of time from opening the folder.
+    ///
+    /// @return as [#changesStreams()]
+    boolean rewindsTime() {
+        try {
+            data.rewindsTime();
+            return true;
+        } catch (IOException failure) {
+            NodeLog.warn("disk.format", "why", failure);
+            return false;
+        }
+    }
+
     /// True if anything was ever written to the folder.
     boolean hasData() {
         return !store.applied().isEmpty() || recovered.records().hasNext() || hasUsers();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
+import io.quorate.storage.Restore;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,12 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ClockGuardTest {
     private static final int NODES = 3;
     private static final String ALARM = "the clock of this node is ";
+    private static final String AHEAD = "send NODE REWIND to this node";
+    private static final long DAY_MILLIS = 86_400_000;
+    private static final int KEYS = 24;
     private static final Pattern OFFSET = Pattern.compile("from (n\\d) to (n\\d) offset-us (-?\\d+) error-us (\\d+)");
 
     @TempDir
     private Path folder;
 
     private final List<Node> nodes = new ArrayList<>();
+    private final List<Configuration> configurations = new ArrayList<>();
     /// For each node its plain, direct, peer and admin port.
     private final List<List<Integer>> ports = new ArrayList<>();
 
@@ -63,8 +68,14 @@ class ClockGuardTest {
                     "data=" + folder.resolve("n" + (i + 1)))) {
                 configuration = Sources.set(configuration, assignment);
             }
-            nodes.add(Node.start(configuration));
+            configurations.add(configuration);
         }
+        startAll();
+    }
+
+    private void startAll() throws StartException {
+        nodes.clear();
+        for (Configuration configuration : configurations) nodes.add(Node.start(configuration));
         for (Node node : nodes) while (node.whyNotReady().isPresent()) Thread.onSpinWait();
     }
 
@@ -147,5 +158,109 @@ class ClockGuardTest {
             assertThat(ask(1, "WITHRECEIPT SET device:1 own")).contains("+OK", "answered-by\r\n$2\r\nn1\r\n");
             assertThat(ask(2, "GET device:1")).startsWith("$3\r\nown\r\n");
         }
+    }
+
+    /// A node's port for clients, as [#ask] uses it.
+    private interface Asked {
+        String ask(String request) throws IOException;
+    }
+
+    /// Repeats a request until its reply is no error.
+    private static String surely(Asked node, String request) throws IOException {
+        String reply = node.ask(request);
+        while (reply.startsWith("-")) reply = node.ask(request);
+        return reply;
+    }
+
+    private static void awaitInfo(Asked node, String text, boolean isThere) throws IOException {
+        while (node.ask("INFO quorate").contains(text) != isThere) Thread.onSpinWait();
+    }
+
+    private Asked node(int number) {
+        return request -> ask(number, request);
+    }
+
+    /// Checks for keys of many partitions that deadlines count by the true time.
+    private static void assertDeadlinesHold(Asked node, String table) throws IOException {
+        long inAnHour = System.currentTimeMillis() + 3_600_000;
+        for (int i = 0; i < KEYS; i++) {
+            surely(node, "SET " + table + "stays" + i + " v PXAT " + inAnHour);
+            assertThat(surely(node, "GET " + table + "stays" + i)).startsWith("$1");
+            surely(node, "SET " + table + "goes" + i + " v PX 1");
+        }
+        for (int i = 0; i < KEYS; i++) {
+            while (!surely(node, "GET " + table + "goes" + i).startsWith("$-1")) Thread.onSpinWait();
+        }
+    }
+
+    private static long number(String reply) {
+        return Long.parseLong(reply.lines()
+                .filter(line -> line.startsWith(":"))
+                .findFirst()
+                .orElseThrow()
+                .substring(1));
+    }
+
+    @Test
+    void aClockThatIsADayAheadForAWhileMovesNoDeadline() throws Exception {
+        for (int node = 1; node <= NODES; node++) assertMeasured(node, 0);
+        setClock(3, DAY_MILLIS);
+        alarms(3, true);
+        assertDeadlinesHold(node(3), "");
+        setClock(3, 0);
+        alarms(3, false);
+        assertDeadlinesHold(node(1), "");
+        assertThat(ask(3, "NODE REWIND")).startsWith("-ERR nothing was done");
+    }
+
+    /// Plays "The way back" of docs/clocks.md, in a cluster and on a single node.
+    @Test
+    void aTimeThatAllClocksHavePushedAheadIsRewound() throws Exception {
+        assertThat(ask(1, "TABLE CREATE device replication=quorum r=2 w=2 conflict=lww"))
+                .startsWith("+OK");
+        for (int node = 1; node <= NODES; node++) setClock(node, DAY_MILLIS);
+        long inHalfADay = System.currentTimeMillis() + DAY_MILLIS / 2;
+        while (number(surely(node(1), "WATERMARK default")) < inHalfADay) Thread.onSpinWait();
+        surely(node(1), "SET device:1 ahead");
+        long token = number(surely(node(1), "LOCK first 1"));
+        for (int node = 1; node <= NODES; node++) setClock(node, 0);
+        for (int node = 1; node <= NODES; node++) awaitInfo(node(node), AHEAD, true);
+        Path ahead = folder.resolve("ahead");
+        surely(node(1), "BACKUP " + ahead);
+
+        surely(node(2), "NODE REWIND");
+
+        for (int node = 1; node <= NODES; node++) awaitInfo(node(node), AHEAD, false);
+        assertThat(number(surely(node(1), "WATERMARK default"))).isLessThan(inHalfADay);
+        stop();
+        startAll();
+        assertDeadlinesHold(node(3), "");
+        assertDeadlinesHold(node(3), "device:");
+        surely(node(2), "SET device:1 later");
+        assertThat(surely(node(3), "GET device:1")).startsWith("$5\r\nlater");
+        assertThat(number(surely(node(1), "LOCK second 1"))).isGreaterThan(token);
+        assertThat(ask(1, "INFO quorate")).doesNotContain(AHEAD);
+
+        assertRewoundAlone(ahead);
+    }
+
+    private void assertRewoundAlone(Path backup) throws Exception {
+        Path data = folder.resolve("alone");
+        Restore.run(backup, data);
+        try (var alone = RunningNode.start(data)) {
+            Asked node = request -> alone.talk(request + "\r\nQUIT\r\n");
+            awaitInfo(node, AHEAD, true);
+            assertThat(node.ask("NODE REWIND")).contains("follows the clock again");
+            awaitInfo(node, AHEAD, false);
+        }
+        assertThat(data.resolve("FORMAT")).hasContent("quorate data 7");
+        Path rewound = folder.resolve("rewound");
+        try (var alone = RunningNode.start(data)) {
+            Asked node = request -> alone.talk(request + "\r\nQUIT\r\n");
+            assertDeadlinesHold(node, "");
+            surely(node, "BACKUP " + rewound);
+        }
+        Restore.run(rewound, folder.resolve("again"));
+        assertThat(folder.resolve("again/FORMAT")).hasContent("quorate data 7");
     }
 }

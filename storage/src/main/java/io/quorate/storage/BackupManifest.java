@@ -1,6 +1,7 @@
 package io.quorate.storage;
 
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.time.HybridTime;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -49,6 +50,9 @@ public record BackupManifest(
     static final int BYTES_MAX = 8 << 20;
 
     private static final String FIRST_LINE = "quorate backup ";
+    /// Follows a time that was rewound. Programs that know no eras refuse the line; they would expire every deadline.
+    private static final String REWOUND = " (rewound: needs a newer release)";
+
     private static final int VERSION = 2;
     private static final int FUNCTIONS_VERSION = 3;
     private static final int USERS_VERSION = 4;
@@ -78,6 +82,10 @@ public record BackupManifest(
                 .sum();
     }
 
+    boolean isRewound() {
+        return HybridTime.era(applied.time()) > 0;
+    }
+
     byte[] encode() {
         var text = new StringBuilder();
         text.append(FIRST_LINE)
@@ -86,7 +94,10 @@ public record BackupManifest(
         text.append("lsn ").append(applied.lsn()).append('\n');
         text.append("keys ").append(applied.keyCount()).append('\n');
         text.append("expiring ").append(applied.expiringCount()).append('\n');
-        text.append("time ").append(applied.time()).append('\n');
+        text.append("time ")
+                .append(applied.time())
+                .append(isRewound() ? REWOUND : "")
+                .append('\n');
         text.append("made ").append(made).append('\n');
         functions.ifPresent(file -> text.append("functions " + file.bytes() + " " + hex(file.crc()) + "\n"));
         users.ifPresent(file -> text.append("users " + file.bytes() + " " + hex(file.crc()) + "\n"));
@@ -124,7 +135,7 @@ public record BackupManifest(
                     Long.parseLong(after("lsn ", lines.get(1))),
                     Long.parseLong(after("keys ", lines.get(2))),
                     Long.parseLong(after("expiring ", lines.get(3))),
-                    Long.parseLong(after("time ", lines.get(4))));
+                    Long.parseLong(after("time ", lines.get(4)).replace(REWOUND, "")));
             Instant made = Instant.parse(after("made ", lines.get(5)));
             Deque<String> rest = new ArrayDeque<>(lines.subList(6, lines.size()));
             Optional<File> functions = extra(rest, "functions ", DataFolder.FUNCTIONS);

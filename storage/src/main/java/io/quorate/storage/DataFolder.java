@@ -41,6 +41,9 @@ public final class DataFolder implements AutoCloseable {
     /// The version of a folder that may have locks and tokens of `ONCE`. Format 5 otherwise.
     static final int KEPT_ROWS_VERSION = 6;
 
+    /// The version of a folder with anything that programs of format 6 would misread, such as a rewound time.
+    static final int NEWEST_VERSION = 7;
+
     /// Name of the file with the libraries of functions.
     public static final String FUNCTIONS = "FUNCTIONS";
 
@@ -169,11 +172,11 @@ public final class DataFolder implements AutoCloseable {
                             + " give another folder with --data",
                     e);
         }
-        if (version < FORMAT_VERSION || version > KEPT_ROWS_VERSION) {
+        if (version < FORMAT_VERSION || version > NEWEST_VERSION) {
             throw new UnusableStoreException(file + " says format " + version + ", and this program knows "
-                    + FORMAT_VERSION + " to " + KEPT_ROWS_VERSION
+                    + FORMAT_VERSION + " to " + NEWEST_VERSION
                     + ": start the version of Quorate that wrote the folder"
-                    + (version > KEPT_ROWS_VERSION ? ", or a later one" : ", or give another folder with --data"));
+                    + (version > NEWEST_VERSION ? ", or a later one" : ", or give another folder with --data"));
         }
     }
 
@@ -192,9 +195,14 @@ public final class DataFolder implements AutoCloseable {
         raise(KEPT_ROWS_VERSION);
     }
 
+    /// Keeps programs that know no eras of time from opening the folder. Durable when the call returns.
+    public void rewindsTime() throws IOException {
+        raise(NEWEST_VERSION);
+    }
+
     private void raise(int version) throws IOException {
         String format = format();
-        for (int known = version; known <= KEPT_ROWS_VERSION; known++) {
+        for (int known = version; known <= NEWEST_VERSION; known++) {
             if ((FORMAT_WORDS + known).equals(format)) return;
         }
         writeFormat(version);

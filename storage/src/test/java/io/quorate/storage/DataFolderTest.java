@@ -92,10 +92,10 @@ class DataFolderTest {
 
     @Test
     void aNewerVersionIsRefused() throws Exception {
-        Files.writeString(temp.resolve("FORMAT"), "quorate data 7\n");
+        Files.writeString(temp.resolve("FORMAT"), "quorate data 8\n");
 
         refused(
-                "says format 7, and this program knows 3 to 6",
+                "says format 8, and this program knows 3 to 7",
                 "start the version of Quorate that wrote the folder, or a later one");
     }
 
@@ -103,7 +103,7 @@ class DataFolderTest {
     void anOlderVersionIsRefused() throws Exception {
         Files.writeString(temp.resolve("FORMAT"), "quorate data 1\n");
 
-        refused("says format 1, and this program knows 3 to 6", "start the version of Quorate that wrote the folder");
+        refused("says format 1, and this program knows 3 to 7", "start the version of Quorate that wrote the folder");
     }
 
     @Test

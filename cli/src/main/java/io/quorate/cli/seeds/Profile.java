@@ -74,7 +74,12 @@ public enum Profile {
     /// A cluster whose clients repeat their writes under `ONCE`.
     ONCE(OnceSimulation.RULES, OnceSimulation.RARE_EVENTS, Map.of(), OnceSimulation::run, OnceSimulation::runWithout),
     /// Clusters of each kind whose clocks go wrong.
-    CLOCKS(List.of(), ClockSimulation.RARE_EVENTS, Map.of(), ClockSimulation::run, ClockSimulation::runWithout);
+    CLOCKS(
+            ClockSimulation.RULES,
+            ClockSimulation.RARE_EVENTS,
+            Map.of(),
+            ClockSimulation::run,
+            ClockSimulation::runWithout);
 
     private final List<Rule> rules;
     private final List<String> rareEvents;

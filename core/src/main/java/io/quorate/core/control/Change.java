@@ -6,6 +6,7 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.Versioned;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
+import io.quorate.core.time.HybridTime;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -225,6 +226,21 @@ public sealed interface Change extends Versioned {
         @Override
         public int levelNeeded() {
             return FeatureLevel.LIBRARIES;
+        }
+    }
+
+    /// Sets the time of all partitions back, by beginning the next era of hybrid time.
+    ///
+    /// @param millis the time at which they go on, in era milliseconds
+    record TimeRewound(long millis) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.ERAS;
+        }
+
+        /// True if this era, or a later one, has begun.
+        boolean isMadeIn(TableTimes times) {
+            return HybridTime.era(HybridTime.of(times.rewoundMillis(), 0)) >= HybridTime.era(HybridTime.of(millis, 0));
         }
     }
 

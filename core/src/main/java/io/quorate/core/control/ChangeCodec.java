@@ -37,6 +37,7 @@ public final class ChangeCodec {
     private static final int TABLE_LEFT = 24;
     private static final int USERS_CHANGED = 25;
     private static final int LIBRARIES_CHANGED = 26;
+    private static final int TIME_REWOUND = 32;
 
     private ChangeCodec() {}
 
@@ -163,6 +164,10 @@ public final class ChangeCodec {
                 Fields.put(sink, changed.removed(), (name, to) -> to.putText(name));
                 sink.putLong(changed.wish());
             }
+            case Change.TimeRewound rewound -> {
+                sink.putByte(TIME_REWOUND);
+                sink.putVarint(rewound.millis());
+            }
             case Change.Raised raised -> {
                 sink.putByte(RAISED);
                 sink.putVarint(raised.level());
@@ -242,6 +247,7 @@ public final class ChangeCodec {
                         LibraryList.codes(source),
                         Fields.list(source, 1, ByteSource::getText),
                         source.getLong());
+            case TIME_REWOUND -> new Change.TimeRewound(source.getVarint());
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);
         };

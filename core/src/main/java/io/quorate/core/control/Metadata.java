@@ -119,6 +119,7 @@ public record Metadata(
                         filled.partition(), seating -> seating.filled(filled.version(), filled.node())));
             case Change.UsersChanged changed -> with(users.changed(changed));
             case Change.LibrariesChanged changed -> with(libraries.changed(changed, rules));
+            case Change.TimeRewound rewound -> with(tables.with(tables.times().rewound(rewound)));
             case Change.Raised raised -> raised(raised.level());
         };
     }

@@ -29,6 +29,12 @@ public sealed interface Rearrangement {
     /// A node's replicas move to the other nodes; then it is removed.
     record Remove(String node) implements Rearrangement {}
 
+    /// The time of all partitions goes back: see [Change.TimeRewound].
+    record Rewind(long millis) implements Rearrangement {
+        /// The answer once the time is rewound.
+        public static final String DONE = "the time of all partitions follows the clock again";
+    }
+
     /// The judgement on a request.
     sealed interface Answer {
         /// Make this change.
@@ -52,11 +58,21 @@ public sealed interface Rearrangement {
                 case Add(String node) -> add(metadata, named(metadata, node));
                 case Replace(String node, String by) ->
                     replace(metadata, named(metadata, node), named(metadata, by), isAlive);
+                case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis));
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
             };
         } catch (RefusedException refused) {
             return new Answer.Refused(refused.reason());
         }
+    }
+
+    private static Answer rewind(Metadata metadata, Change.TimeRewound change) {
+        if (change.isMadeIn(metadata.tables().times())) return new Answer.Begun(Rewind.DONE);
+        int level = change.levelNeeded();
+        if (metadata.members().level() < level) {
+            throw new RefusedException("nothing was done: a node runs an older release. Upgrade all nodes first");
+        }
+        return new Answer.Make(metadata.level() < level ? new Change.Raised(level) : change, Rewind.DONE);
     }
 
     /// The newest node with this name: a removed node's name may be used again.

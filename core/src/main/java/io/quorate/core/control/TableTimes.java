@@ -11,11 +11,16 @@ import java.util.TreeMap;
 ///
 /// The time is the least one of the old partitions, as a watermark is. So one wrong clock does not spread.
 ///
-/// @param byName only tables that have begun to move
+/// A rewind gives all tables a time in the next era, which is above every time before it.
+///
+/// @param byName only tables that have begun to move, and an entry for all tables after a rewind
 public record TableTimes(SortedMap<String, Time> byName) {
     static final TableTimes NONE = new TableTimes(Collections.emptySortedMap());
 
-    /// The times of one table, in milliseconds since 1970.
+    /// The name of the entry for all tables; no table can have it.
+    private static final String ALL = "*";
+
+    /// The times of one table, in era milliseconds: milliseconds since 1970, with the number of rewinds above them.
     ///
     /// @param floorMillis the time after the last complete move; 0 if there was none
     /// @param version the definition that `leastMillis` belongs to
@@ -30,6 +35,16 @@ public record TableTimes(SortedMap<String, Time> byName) {
     public long floorMillis(String table) {
         Time time = byName.get(table);
         return time == null ? 0 : time.floorMillis();
+    }
+
+    /// The time at which the last rewind went on; 0 if there was none.
+    public long rewoundMillis() {
+        return floorMillis(ALL);
+    }
+
+    TableTimes rewound(Change.TimeRewound rewound) {
+        RefusedException.unless(!rewound.isMadeIn(this), "the time was rewound meanwhile");
+        return new TableTimes(Sorted.with(byName, ALL, new Time(rewound.millis(), 0, 0)));
     }
 
     /// Records the time of a partition that a table leaves.

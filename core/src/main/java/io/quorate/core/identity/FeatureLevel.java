@@ -70,6 +70,10 @@ public final class FeatureLevel {
     /// The level that a new cluster needs to keep the ids of the users that its founder brings. None is raised for it.
     public static final int USER_IDS = 4;
 
+    /// The level that a cluster needs to rewind its time: an older node would take the next era for a time centuries
+    /// ahead. The first rewind raises a cluster.
+    public static final int ERAS = 4;
+
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 record Deadline(long millis, long time) {
     static final Deadline NONE = new Deadline(0, 0);
 
-    private static final int COUNTER_MAX = 0xffff;
-
     /// The deadline in a cell.
     static Deadline of(@Nullable Cell cell) {
         if (!(cell instanceof Dotted dotted) || dotted.isRemoved()) return NONE;
@@ -46,6 +44,7 @@ record Deadline(long millis, long time) {
 
     /// True if a cell is gone at a hybrid time.
     boolean hides(Cell cell, long now) {
-        return isPast(now) && cell.newest().time() <= Math.max(HybridTime.of(millis, COUNTER_MAX), time);
+        long written = cell.newest().time();
+        return isPast(now) && (HybridTime.millis(written) <= millis || written <= time);
     }
 }

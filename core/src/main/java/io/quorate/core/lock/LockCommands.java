@@ -19,6 +19,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -117,7 +118,8 @@ public final class LockCommands {
         long floor = last.isPresent() && rules.hold(Rule.TOKEN_ONLY_GROWS)
                 ? last.get().token() + 1
                 : 1;
-        long token = Math.max(floor, execution.nowMillis());
+        long token =
+                Math.max(floor, HybridTime.eraMillis(execution.transaction().time()));
         lease(execution, row, token, millis);
         return Reply.integer(token);
     }

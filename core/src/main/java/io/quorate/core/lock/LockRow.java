@@ -2,6 +2,7 @@ package io.quorate.core.lock;
 
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
+import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///     | until u64 | 0 u8 | token u64 |                                                    released
 ///     | until u64 | 1 u8 | token u64 | length varint | end u64 | clock u64 | end u64 |    leased
 ///
-/// `until` is never below the token. So the partition's time has passed the token when the row is deleted.
+/// A token is in era milliseconds, and `until` is never below its milliseconds. So the partition's time has passed the
+/// token when the row is deleted.
 ///
 /// @param token the newest one
 /// @param lease null if the holder has released the lock
@@ -54,7 +56,8 @@ public record LockRow(long token, @Nullable Lease lease) {
 
     void write(Transaction transaction, RowKey row) {
         var sink = new ByteSink(BYTES);
-        sink.putLong(Math.max(token, lease == null ? transaction.nowMillis() : lease.endMillis()));
+        long tokenMillis = HybridTime.millis(HybridTime.of(token, 0));
+        sink.putLong(Math.max(tokenMillis, lease == null ? transaction.nowMillis() : lease.endMillis()));
         sink.putByte(lease == null ? 0 : 1);
         sink.putLong(token);
         if (lease != null) {

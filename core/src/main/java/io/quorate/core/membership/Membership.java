@@ -26,6 +26,9 @@ public final class Membership {
     /// Most members. Bounds each row in a heartbeat to about 1.5 KB.
     public static final int MEMBERS_MAX = 128;
 
+    /// Age at which a heartbeat says nothing about its sender's wall clock any more.
+    private static final long CLOCK_AGE_NANOS_MAX = 2_000_000_000L;
+
     private final NodeId self;
     private final MembershipEnv env;
     private final MembershipConfig config;
@@ -40,6 +43,7 @@ public final class Membership {
     private long lastActiveNanos;
 
     private long lastRound;
+    private boolean knowsMembers;
 
     /// A process that knows no members yet: see [#setMembers].
     ///
@@ -68,6 +72,7 @@ public final class Membership {
         excuseOwnPause(now); // must come first: new peers were not affected by the pause
         peers.keySet().retainAll(members);
         gossip.retain(members);
+        knowsMembers = !members.isEmpty();
         for (NodeId member : members) {
             if (!member.equals(self)) peers.computeIfAbsent(member, id -> new Peer(id, config, now));
         }
@@ -159,6 +164,14 @@ public final class Membership {
         return Optional.ofNullable(peers.get(node))
                 .filter(peer -> peer.sight() == Sight.HEARD)
                 .flatMap(peer -> peer.clockHistory().reading());
+    }
+
+    /// The wall clocks of the peers that were heard lately.
+    public PeerClocks peerClocks() {
+        long since = env.monotonicNanos() - CLOCK_AGE_NANOS_MAX;
+        List<PeerClocks.Span> heard = new ArrayList<>();
+        for (Peer peer : peers.values()) peer.wallClockSince(since).ifPresent(heard::add);
+        return new PeerClocks(knowsMembers ? peers.size() + 1 : 0, heard);
     }
 
     /// True if both clocks of the newest measurement of a peer were read after a moment of our monotonic clock.

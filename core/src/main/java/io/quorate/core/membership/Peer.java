@@ -29,6 +29,8 @@ final class Peer {
 
     private Optional<ClockOffset> clockOffset = Optional.empty();
     private final ClockHistory clockHistory = new ClockHistory();
+    /// The wall clock in the newest heartbeat.
+    private Optional<PeerClocks.Span> wallClock = Optional.empty();
 
     /// @param start start number of the process that sent the heartbeat
     /// @param sentNanos time of sending, on the peer's monotonic clock
@@ -71,6 +73,11 @@ final class Peer {
 
     ClockHistory clockHistory() {
         return clockHistory;
+    }
+
+    /// The peer's wall clock; empty if its last heartbeat arrived before a moment of our monotonic clock.
+    Optional<PeerClocks.Span> wallClockSince(long nanos) {
+        return newest.filter(last -> last.atNanos() - nanos >= 0).flatMap(_ -> wallClock);
     }
 
     double phi(long nowNanos) {
@@ -149,6 +156,7 @@ final class Peer {
             if (start != last.start()) detector = new PhiDetector(config, nowNanos);
         }
         newest = Optional.of(new Arrival(start, stamps.sentNanos(), nowNanos));
+        wallClock = Optional.of(new PeerClocks.Span(stamps.wallMicros() - nowNanos / 1_000, PeerClocks.Span.UNBOUNDED));
         detector.heard(nowNanos);
         evidenceNanos = nowNanos;
         hasEnded = false;
@@ -171,6 +179,8 @@ final class Peer {
         clockOffset =
                 Optional.of(clockOffset.map(known -> known.improvedBy(newer)).orElse(newer));
         clockHistory.add(newer);
+        long lowMicros = stamps.wallMicros() - nowNanos / 1_000;
+        wallClock = Optional.of(new PeerClocks.Span(lowMicros, lowMicros + boundedNanos / 1_000));
     }
 
     /// Discounts a time in which this process was stopped (M1).

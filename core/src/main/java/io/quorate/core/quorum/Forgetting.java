@@ -22,6 +22,7 @@ final class Forgetting {
     }
 
     void tick() {
+        if (!site.env.isClockChecked()) return; // the time of a round binds all replicas for good
         long now = site.env.monotonicNanos();
         boolean isDue = now - lastNanos >= site.config.forgetTime().toNanos();
         Seats seats = site.seats();

@@ -153,8 +153,9 @@ final class Hints {
     private void look() {
         long now = site.env.monotonicNanos();
         if (isReading || now < nextPageNanos) return;
-        long tooOld = HybridTime.of(
-                Math.max(0, site.env.wallMillis() - site.config.hintTime().toMillis()), 0);
+        long tooOld = HybridTime.inEra(
+                HybridTime.era(site.stamps.latest()),
+                site.env.wallMillis() - site.config.hintTime().toMillis());
         if (nextNode.equals(FIRST_NODE) && nextRow.equals(FIRST_ROW)) {
             long version = site.seats().version();
             if (!isChanged && oldest >= tooOld && version == lookedVersion) return;

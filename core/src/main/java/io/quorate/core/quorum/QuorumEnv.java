@@ -12,6 +12,11 @@ public interface QuorumEnv {
     /// Milliseconds since 1970 by this machine's clock, which may be wrong.
     long wallMillis();
 
+    /// False while a starting node has compared its clock with no other node's.
+    default boolean isClockChecked() {
+        return true;
+    }
+
     void schedule(long delayNanos, Runnable task);
 
     /// False if a node is known to be down. It is then sent nothing but hints, later.

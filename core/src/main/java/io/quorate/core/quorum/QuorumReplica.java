@@ -219,9 +219,14 @@ public final class QuorumReplica {
         else then.accept(new ClosedTime(0, Optional.of("it is not ready yet"), Optional.of(site.node())));
     }
 
-    /// The time of this replica in milliseconds since 1970: not before any time that it has helped to close.
+    /// The time of this replica in era milliseconds: not before any time that it has helped to close.
     public long nowMillis() {
-        return HybridTime.millis(site.stamps.now());
+        return HybridTime.eraMillis(site.stamps.now());
+    }
+
+    /// The highest hybrid time that the replica's clock has issued or followed.
+    public long latestTime() {
+        return site.stamps.latest();
     }
 
     /// Lets all later stamps be above a hybrid time.

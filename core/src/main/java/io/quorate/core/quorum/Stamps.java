@@ -57,7 +57,8 @@ public final class Stamps {
     ///
     /// @return false if it is
     boolean follow(long time) {
-        boolean isCredible = HybridTime.millis(time) <= wallMillis.getAsLong() + skewMillisMax;
+        long limit = HybridTime.inEra(HybridTime.era(clock.latest()), wallMillis.getAsLong() + skewMillisMax);
+        boolean isCredible = HybridTime.eraMillis(time) <= HybridTime.eraMillis(limit);
         if (isCredible) clock.witness(time);
         return isCredible;
     }
@@ -70,5 +71,10 @@ public final class Stamps {
     /// The time now, without a new stamp.
     long now() {
         return clock.now(wallMillis.getAsLong());
+    }
+
+    /// The highest time issued or followed, without lifted ones.
+    long latest() {
+        return clock.latest();
     }
 }

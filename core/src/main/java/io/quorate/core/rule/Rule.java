@@ -360,6 +360,18 @@ public enum Rule {
     /// A causal write is applied only to a log that has the session's positions.
     WRITE_FOLLOWS_SESSION(Part.SESSION, "apply a write although the one before was cut off"),
 
+    /// A node's time makes a large step only to where the clocks of a majority are.
+    JUMP_NEEDS_MAJORITY(Part.CLOCK, "follow the node's own clock wherever it jumps"),
+
+    /// A jump that some clock has not made is followed only once it has lasted.
+    DISPUTED_JUMP_WAITS(Part.CLOCK, "follow at once when a majority of the clocks jumps"),
+
+    /// A node's time follows a jump that all clocks have made.
+    AGREED_JUMP_IS_FOLLOWED(Part.CLOCK, "keep the former time although all clocks were set"),
+
+    /// A starting node lets no partition take its time before it has heard another node's clock.
+    START_CLOCK_IS_CHECKED(Part.CLOCK, "trust the clock with which a node starts"),
+
     /// A node that knows older tables than a token does not answer from its own copy.
     SESSION_KNOWS_TABLES(Part.SESSION, "read a key in the partition that its table has left");
 
@@ -385,6 +397,9 @@ public enum Rule {
 
         /// Writes that are carried out once.
         ONCE,
+
+        /// The time that a node keeps when clocks go wrong.
+        CLOCK,
 
         /// Sessions and causal reads.
         SESSION

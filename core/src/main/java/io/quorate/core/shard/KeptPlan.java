@@ -117,4 +117,9 @@ final class KeptPlan implements SweepPlan {
     public void lookAnew() {
         isKnown = false;
     }
+
+    @Override
+    public void rewound() {
+        pauseEndMillis = 0;
+    }
 }

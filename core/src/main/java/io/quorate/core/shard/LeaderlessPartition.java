@@ -52,6 +52,12 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     /// Least time between two ticks of the replica. This copy may be asked to tick a little early.
     private static final long TICK_NANOS_MIN = QuorumReplica.TICK_NANOS * 3 / 4;
 
+    /// Time for which a starting node waits to hear another node's clock. Then it stamps writes by its own.
+    private static final long UNCHECKED_NANOS = 2_000_000_000L;
+
+    private static final Reply UNCHECKED = Reply.error(
+            "TRYAGAIN nothing was done: this node has just started, and has not compared its clock with another yet");
+
     private final ShardParts parts;
     private final SlotMap map;
     private final LeaderlessPorts ports;
@@ -77,6 +83,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     private long tickedNanos;
     private long expiredNanos;
     private boolean isRecovered;
+    private long recoveredNanos;
     /// True while it is looked up which seat the rows belong to.
     private boolean isLooking;
     /// LSN of the record that has dropped the rows; 0 while there are any.
@@ -122,6 +129,8 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     /// The reason why this node must not start a write to the table; null if it may.
     @Nullable
     Reply writeRefusal() {
+        ShardEnv env = parts.env();
+        if (!env.isClockChecked() && env.monotonicNanos() - recoveredNanos < UNCHECKED_NANOS) return UNCHECKED;
         OptionalLong skew = ports.skewMillis();
         boolean isByClock = table().flatMap(Table::quorum)
                 .filter(its -> its.conflict() == Conflict.LWW)
@@ -153,6 +162,11 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     private void takeTime() {
         if (replica == null || !parts.rules().hold(Rule.MOVED_TABLE_KEEPS_TIME)) return;
         replica.stampAbove(HybridTime.of(map.floorMillisOf(ports.partition()), 0));
+    }
+
+    /// The highest hybrid time of the replica's clock; 0 without a replica.
+    long latestTime() {
+        return replica == null ? 0 : replica.latestTime();
     }
 
     String nameOf(NodeId node) {
@@ -192,6 +206,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     @Override
     public void recovered() {
         isRecovered = true;
+        recoveredNanos = parts.env().monotonicNanos();
         if (seating != null) begin(seating);
     }
 
@@ -314,7 +329,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     /// Drops old discards, now and then.
     private void expireDiscards() {
         long now = parts.env().monotonicNanos();
-        if (now - expiredNanos < EXPIRE_NANOS) return;
+        if (now - expiredNanos < EXPIRE_NANOS || !parts.env().isClockChecked()) return;
         expiredNanos = now;
         copy.own(cells -> cells.discards().expire(parts.env().wallMillis()), isDone -> {
             if (!isDone) expiredNanos -= EXPIRE_NANOS;
@@ -338,6 +353,8 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     public Reception receive(NodeId from, int kind, ByteSource message) {
         QuorumReplica its = replica;
         if (its == null) return Reception.NO_COPY;
+        // An answer may take a stamp. The message counts as lost; a heartbeat of its sender is due.
+        if (!parts.env().isClockChecked()) return Reception.TAKEN;
         its.receive(from, QuorumCodec.decode(message));
         return Reception.TAKEN;
     }
@@ -352,7 +369,8 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         table().ifPresent(table -> its.terms(readers(table), writers(table)));
         its.tick();
         expireDiscards();
-        if (seating != null) duties.tick(its, seating, parts.env().wallMillis());
+        if (seating != null && parts.env().isClockChecked())
+            duties.tick(its, seating, parts.env().wallMillis());
     }
 
     @Override
@@ -435,6 +453,11 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         @Override
         public long wallMillis() {
             return parts.env().wallMillis();
+        }
+
+        @Override
+        public boolean isClockChecked() {
+            return parts.env().isClockChecked();
         }
 
         @Override

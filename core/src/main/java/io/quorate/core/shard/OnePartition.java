@@ -7,6 +7,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Terms;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.table.Table;
+import io.quorate.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,11 @@ final class OnePartition implements Partitions {
     @Override
     public long origin() {
         return origin;
+    }
+
+    @Override
+    public int era() {
+        return HybridTime.era(all.getFirst().latestTime());
     }
 
     @Override

@@ -90,4 +90,9 @@ final class OutcomePlan implements SweepPlan {
     public void lookAnew() {
         dueMillis = 0;
     }
+
+    @Override
+    public void rewound() {
+        dueMillis = 0;
+    }
 }

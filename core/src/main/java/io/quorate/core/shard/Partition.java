@@ -130,7 +130,7 @@ final class Partition {
     /// Begins a run of a request on the newest state, with the rows that were fetched for it. The time of the
     /// run is later than that of every earlier run and of every record in the log.
     Transaction begin(Request request) {
-        long wallMillis = env.wallMillis();
+        long wallMillis = checkedMillis();
         long time = rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
         return new Transaction(rows, fetchedFor(request), time, rules)
                 .noting(keyEvents)
@@ -141,8 +141,13 @@ final class Partition {
     ///
     /// @param offset not below the offset that the store contains
     Transaction beginReading(Request request, long offset) {
-        long time = clock.now(env.wallMillis());
+        long time = env.isClockChecked() ? clock.now(env.wallMillis()) : clock.peek(env.wallMillis());
         return Transaction.reading(rows, fetchedFor(request), time, offset, rules);
+    }
+
+    /// The node's time; 0 while it is unchecked, so that the partition's time stands still.
+    private long checkedMillis() {
+        return env.isClockChecked() ? env.wallMillis() : 0;
     }
 
     private static Fetched fetchedFor(Request request) {
@@ -151,7 +156,9 @@ final class Partition {
 
     /// Advances the clock to a time found in the log.
     void witness(long time) {
-        if (rules.hold(Rule.TIME_ABOVE_LOG)) clock.witness(time);
+        if (!rules.hold(Rule.TIME_ABOVE_LOG)) return;
+        if (HybridTime.era(time) > HybridTime.era(clock.latest())) sweepPlans.forEach(SweepPlan::rewound);
+        clock.witness(time);
     }
 
     /// Highest hybrid time found in the log or handed out since.
@@ -161,7 +168,7 @@ final class Partition {
 
     /// The current time, milliseconds since 1970.
     long nowMillis() {
-        return HybridTime.millis(clock.now(env.wallMillis()));
+        return HybridTime.millis(clock.now(checkedMillis()));
     }
 
     // ---- Writes ----

@@ -170,6 +170,12 @@ interface Partitions {
     /// @throws Refusal if they cannot yet
     default void admitSessions() {}
 
+    /// The era that the cluster has decided, or that of a single node: see [io.quorate.core.time.HybridTime].
+    int era();
+
+    /// Advances the clocks of the partitions to the times that the cluster has decided.
+    default void takeTimes() {}
+
     /// All partitions, in the order of their numbers.
     Iterable<Partition> all();
 }

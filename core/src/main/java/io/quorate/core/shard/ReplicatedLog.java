@@ -65,7 +65,7 @@ final class ReplicatedLog implements PartitionLog {
     public @Nullable Reply refusal() {
         if (interim.isOpen()) return interim.isFull() ? CROWDED : null;
         Reign reign = replica.reign();
-        if (reign != null && reign.isServing()) return replies.isFull() ? OVERLOADED : null;
+        if (reign != null && reign.isServing() && env.isClockChecked()) return replies.isFull() ? OVERLOADED : null;
         if (reign != null || replica.isTakingOver()) return TAKING_OVER;
         return replica.leader()
                 .map(leader -> Reply.error("TRYAGAIN node " + leader.value() + " leads these slots: nothing was done"))
@@ -76,7 +76,7 @@ final class ReplicatedLog implements PartitionLog {
     public boolean isServing() {
         if (interim.isOpen()) return !interim.isFull();
         Reign reign = replica.reign();
-        return reign != null && reign.isServing() && !replies.isFull();
+        return reign != null && reign.isServing() && env.isClockChecked() && !replies.isFull();
     }
 
     @Override

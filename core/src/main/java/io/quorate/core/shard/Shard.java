@@ -560,6 +560,11 @@ public final class Shard {
                 .toList();
     }
 
+    /// The times of the partitions.
+    public PartitionTimes times() {
+        return new PartitionTimes(env, home.partitions(), backpressure);
+    }
+
     // ---- Checkpoints and the end ----
 
     /// Answers once everything appended so far is applied to the store and flushed.

@@ -8,8 +8,13 @@ public interface ShardEnv {
     /// Monotonic time in nanoseconds from an arbitrary start.
     long monotonicNanos();
 
-    /// The wall clock, milliseconds since 1970. It may jump either way.
+    /// The node's time, milliseconds since 1970. It may jump either way.
     long wallMillis();
+
+    /// False while a starting node has compared its time with no other node's. Partitions then keep nothing of it.
+    default boolean isClockChecked() {
+        return true;
+    }
 
     /// A random number, uniform over all 64-bit numbers.
     long random();

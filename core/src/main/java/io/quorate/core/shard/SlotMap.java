@@ -63,6 +63,11 @@ public interface SlotMap {
         return 0;
     }
 
+    /// The time at which the last rewind went on, in era milliseconds; 0 if there was none.
+    default long rewoundMillis() {
+        return 0;
+    }
+
     /// True if a table that moves takes its time along: the cluster may have answered `WATERMARK`.
     default boolean keepsTimes() {
         return false;

@@ -62,8 +62,14 @@ final class SlotPartitions implements Partitions {
         timedVersion = -1;
     }
 
-    /// Advances the clocks of the partitions to the times that their tables have brought along.
-    private void takeTimes() {
+    @Override
+    public int era() {
+        return HybridTime.era(HybridTime.of(map.rewoundMillis(), 0));
+    }
+
+    @Override
+    public void takeTimes() {
+        if (timedVersion == map.version()) return;
         timedVersion = map.version();
         if (!rules.hold(Rule.MOVED_TABLE_KEEPS_TIME)) return;
         for (Partition partition : all()) partition.witness(HybridTime.of(map.floorMillisOf(partition.number()), 0));
@@ -107,7 +113,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Target targetOf(Connection connection, Command command, byte[][] arguments, Terms terms) {
-        if (timedVersion != map.version()) takeTimes();
+        takeTimes();
         boolean isExec = transactionCommands.isExec(command);
         boolean isRefusedAnyway = isExec
                 ? !connection.isTransactionWhole()
@@ -359,7 +365,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public Target targetIn(int partition, Command command) {
-        if (timedVersion != map.version()) takeTimes();
+        takeTimes();
         Demand demand = NONE;
         for (Table table : map.tablesOf(partition)) demand = demand.and(demandOf(table));
         boolean mayWrite = command.mayWrite();

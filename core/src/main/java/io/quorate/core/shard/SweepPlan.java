@@ -29,4 +29,7 @@ interface SweepPlan {
 
     /// Forgets all it knows about the rows, because they were cut or replaced.
     void lookAnew();
+
+    /// Learns that the partition's time was rewound: a pause must not last until the former time.
+    default void rewound() {}
 }

@@ -89,7 +89,7 @@ final class TableDuties {
         if (backpressure.room(mark) != Room.READY) return;
         long offset = partition.append(mark, COMMITTED);
         var search = new KeySearch(target, entry.table().name(), entry.phase() == Phase.ERASING);
-        long millis = entry.phase() == Phase.MOVING && map.keepsTimes() ? HybridTime.millis(mark.time()) : 0;
+        long millis = entry.phase() == Phase.MOVING && map.keepsTimes() ? HybridTime.eraMillis(mark.time()) : 0;
         duties.put(entry.version(), new Duty(entry, search, offset, millis));
     }
 

@@ -203,7 +203,7 @@ public final class TableMap implements SlotMap {
     @Override
     public long floorMillisOf(int partition) {
         refresh();
-        long floor = 0;
+        long floor = rewoundMillis();
         for (String name : known.tables().times().byName().keySet()) {
             boolean isHere = known.tables()
                     .find(name)
@@ -212,6 +212,11 @@ public final class TableMap implements SlotMap {
             if (isHere) floor = Math.max(floor, known.tables().times().floorMillis(name));
         }
         return floor;
+    }
+
+    @Override
+    public long rewoundMillis() {
+        return newest.get().tables().times().rewoundMillis();
     }
 
     @Override

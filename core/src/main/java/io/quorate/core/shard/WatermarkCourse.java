@@ -94,7 +94,7 @@ final class WatermarkCourse implements Course {
                 byReason.computeIfAbsent(why, _ -> new ArrayList<>()).add(partition);
             if (closed.millis() > 0 || rules.hold(Rule.WATERMARK_WAITS_FOR_ALL))
                 least = Math.min(least, closed.millis());
-            known = Math.max(known, closed.knownMillis());
+            known = Math.max(known, watermarks.heard(closed.knownMillis()));
             hasAll &= closed.millis() > 0;
         }
         long millis = watermarks.note(table, site, Math.max(least, known));
@@ -107,7 +107,7 @@ final class WatermarkCourse implements Course {
         if (!hasAll || PartitionId.of(site.areas().getFirst().partition()).isLeaderless())
             return new Step.Answer(reply);
         result = reply;
-        return askAll(Watermarks.CLOSED, table, Long.toString(site.lastGone()), Long.toString(millis));
+        return askAll(Watermarks.CLOSED, table, Long.toString(site.lastGone()), Long.toString(watermarks.told(millis)));
     }
 
     private String whyBehind(long closedMillis) {

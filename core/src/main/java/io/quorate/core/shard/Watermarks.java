@@ -34,7 +34,8 @@ import java.util.function.Supplier;
 /// closedat table last-gone time    -> OK; the node knows this watermark from now on
 /// ```
 ///
-/// Times are milliseconds since 1970, and include the whole millisecond; 0 stands for none.
+/// Times are milliseconds since 1970, and include the whole millisecond; 0 stands for none. A rewind of the time voids
+/// all watermarks, so nodes tell each other known ones in era milliseconds.
 final class Watermarks {
     static final String CLOSE = "closeat";
     static final String CLOSED = "closedat";
@@ -53,6 +54,9 @@ final class Watermarks {
 
     /// [TableSite#lastGone()] of these tables.
     private long lastGone;
+
+    /// The era of these watermarks.
+    private int era;
 
     Watermarks(ShardEnv env, Supplier<Partitions> partitions, Rules rules) {
         this.env = env;
@@ -139,9 +143,21 @@ final class Watermarks {
     /// @return the highest one that this node knows
     long note(String table, TableSite site, long millis) {
         if (site.lastGone() < lastGone) return millis;
-        if (site.lastGone() > lastGone) known.clear();
+        if (site.lastGone() > lastGone || partitions.get().era() != era) known.clear();
+        era = partitions.get().era();
         lastGone = site.lastGone();
         return known.merge(table, millis, Math::max);
+    }
+
+    /// A watermark as other nodes are told it.
+    long told(long millis) {
+        return HybridTime.eraMillis(HybridTime.inEra(partitions.get().era(), millis));
+    }
+
+    /// A watermark that another node has told; 0 if it is of another era.
+    long heard(long eraMillis) {
+        long time = HybridTime.of(eraMillis, 0);
+        return HybridTime.era(time) == partitions.get().era() ? HybridTime.millis(time) : 0;
     }
 
     // ---- The partitions ----
@@ -149,7 +165,7 @@ final class Watermarks {
     private Reply close(Execution execution) {
         String table = Errors.quoted(execution.argument(1));
         TableSite site = siteIn(table, execution.partition());
-        return part(closeIn(execution), note(table, site, 0), "");
+        return part(closeIn(execution), told(note(table, site, 0)), "");
     }
 
     private long closeIn(Execution execution) {
@@ -177,7 +193,8 @@ final class Watermarks {
         }
         copy.replica().close(closed -> {
             String who = closed.node().map(node -> copy.nameOf(node) + ": ").orElse("");
-            long millis = Math.max(0, HybridTime.millis(closed.time()) - 1);
+            boolean isVoid = HybridTime.era(closed.time()) < partitions.get().era();
+            long millis = isVoid ? 0 : Math.max(0, HybridTime.millis(closed.time()) - 1);
             then.accept(part(millis, 0, closed.whyStill().map(why -> who + why).orElse("")));
         });
     }
@@ -189,7 +206,7 @@ final class Watermarks {
     private Reply learn(Execution execution) {
         String table = Errors.quoted(execution.argument(1));
         TableSite site = siteOf(table);
-        if (site.lastGone() == execution.integer(2)) note(table, site, execution.integer(3));
+        if (site.lastGone() == execution.integer(2)) note(table, site, heard(execution.integer(3)));
         return Reply.OK;
     }
 }

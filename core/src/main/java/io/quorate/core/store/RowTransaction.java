@@ -56,7 +56,7 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     /// The hybrid time of the transaction.
-    final long time() {
+    public final long time() {
         return time;
     }
 

@@ -11,7 +11,7 @@ public final class HybridClock {
     ///
     /// @param wallMillis the wall clock's reading, milliseconds since 1970
     public long next(long wallMillis) {
-        latest = Math.max(HybridTime.of(wallMillis, 0), latest + 1);
+        latest = Math.max(peek(wallMillis), latest + 1);
         return latest;
     }
 
@@ -19,8 +19,13 @@ public final class HybridClock {
     ///
     /// @param wallMillis the wall clock's reading, milliseconds since 1970
     public long now(long wallMillis) {
-        latest = Math.max(HybridTime.of(wallMillis, 0), latest);
+        latest = peek(wallMillis);
         return latest;
+    }
+
+    /// As [#now], but later times may be lower: the reading of the wall clock is not kept.
+    public long peek(long wallMillis) {
+        return Math.max(HybridTime.inEra(HybridTime.era(latest), wallMillis), latest);
     }
 
     /// Takes note of a time from elsewhere, such as a log or a message: all later events are after it.

@@ -94,6 +94,7 @@ final class MetadataJudge {
                     Change.LearnerAdded _,
                     Change.LearnerDropped _,
                     Change.UsersChanged _,
+                    Change.TimeRewound _,
                     Change.Raised _ -> {}
         }
         epochs.forEach((partition, given) -> {

@@ -15,6 +15,7 @@ import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Replication;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.Zones;
+import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -58,7 +59,15 @@ final class MetadataStorm {
         for (int step = 0; step < STEPS && judge.verdict().isEmpty(); step++) apply(change());
         changeUsers();
         changeLibraries();
+        rewindTime();
         return judge.verdict();
+    }
+
+    private void rewindTime() {
+        apply(new Change.Raised(FeatureLevel.ERAS));
+        for (int step = 0; step < 3; step++) {
+            apply(new Change.TimeRewound(HybridTime.eraMillis(HybridTime.inEra(random.nextInt(3), step))));
+        }
     }
 
     /// Upgrades all nodes, and changes users in whatever metadata the storm has left.

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Raises alarms about clocks that differ by more than `max-clock-skew`.
 ///
@@ -23,6 +24,7 @@ final class ClockWatch {
     private final Function<NodeId, String> names;
     private final long allowedMicros;
 
+    private Supplier<List<String>> more = List::of;
     private boolean isOff;
 
     /// The nodes with an alarm, and how far their clocks are ahead of this node's, milliseconds.
@@ -41,6 +43,11 @@ final class ClockWatch {
         return alarms;
     }
 
+    /// Adds a source of further alarms about time.
+    void also(Supplier<List<String>> source) {
+        more = source;
+    }
+
     /// Brings the alarms up to date, and logs changes. On the shard's thread.
     void look() {
         OptionalLong skew = node.skewMillis();
@@ -56,6 +63,7 @@ final class ClockWatch {
             differing.forEach((other, millis) -> now.add("the clock of " + names.apply(other) + " is " + lead(millis)
                     + " this node's: CLOCKS says which is probably wrong"));
         }
+        now.addAll(more.get());
         alarms = List.copyOf(now);
     }
 

@@ -25,6 +25,7 @@ import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.membership.ClockReading;
+import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.HostedReplica;
 import io.quorate.core.node.LeaderlessCopy;
 import io.quorate.core.node.LeaderlessPorts;
@@ -71,6 +72,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A node of a cluster: the protocols, the shard above them, and the connections between the nodes, on one thread.
@@ -263,6 +265,16 @@ public final class ClusterNode implements PeerListener, Membership {
     /// This node's newest measurement of another node's clock; empty if there is none.
     Optional<ClockReading> clockOf(NodeId other) {
         return Optional.ofNullable(clockSurvey).flatMap(survey -> survey.reading(other));
+    }
+
+    @Override
+    public PeerClocks peerClocks() {
+        return node.membership().peerClocks();
+    }
+
+    @Override
+    public void reportAlso(Supplier<List<String>> alarms) {
+        clockWatch.also(alarms);
     }
 
     @Override

@@ -67,6 +67,9 @@ public interface Host {
     /// The same cluster, as one server.
     Optional<WholeCluster> wholeCluster();
 
+    /// The keeper of the node's time.
+    Timekeeper timekeeper();
+
     /// The store's checkpoints.
     StoreCheckpoints checkpoints();
 

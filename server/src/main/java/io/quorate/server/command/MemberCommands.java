@@ -12,7 +12,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.MemberRequests.Outcome;
 
-/// `NODE`: lists, adds, replaces and removes the nodes of the cluster.
+/// `NODE`: lists, adds, replaces and removes the nodes of the cluster, and rewinds their time.
 final class MemberCommands {
     private static final String ALONE =
             "ERR this node does not belong to a cluster: start it with --join, see docs/operations.md";
@@ -47,6 +47,9 @@ final class MemberCommands {
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
                         .syntax("name")
                         .does(execution -> rearrange(execution, new Rearrangement.Remove(word(execution, 2)))))
+                .subcommand(named("rewind", 2, "Sets the time of data that are ahead of the clocks back to the clocks.")
+                        .flags(ADMIN, NOSCRIPT, NO_MULTI)
+                        .does(this::rewind))
                 .subcommand(named("report", 2, "Returns this node's view of its cluster, in JSON.")
                         .complexity("O(N) where N is the number of partitions")
                         .does(_ -> Reply.bulk(cluster().report())))
@@ -73,6 +76,12 @@ final class MemberCommands {
         Membership cluster = cluster();
         var reply = new Reply.Later();
         execution.effect(() -> cluster.rearrange(wish, outcome -> reply.complete(() -> replyTo(outcome))));
+        return reply;
+    }
+
+    private Reply rewind(Execution execution) {
+        var reply = new Reply.Later();
+        execution.effect(() -> host.timekeeper().rewind(outcome -> reply.complete(() -> replyTo(outcome))));
         return reply;
     }
 

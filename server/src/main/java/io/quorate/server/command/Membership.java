@@ -3,8 +3,11 @@ package io.quorate.server.command;
 import io.quorate.core.clocks.ClockTable;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.MemberRequests;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The cluster that a node belongs to, for the `NODE` commands. On the shard's thread.
 public interface Membership {
@@ -19,7 +22,13 @@ public interface Membership {
     /// @param then receives them, never inside the call
     void compareClocks(Consumer<ClockTable> then);
 
-    /// Adds, replaces or removes a node.
+    /// The clocks of the other nodes, as this node has heard them lately.
+    PeerClocks peerClocks();
+
+    /// Adds a source of alarms about time to [#report()].
+    void reportAlso(Supplier<List<String>> alarms);
+
+    /// Adds, replaces or removes a node, or rewinds the time.
     ///
     /// @param then receives the outcome
     void rearrange(Rearrangement wish, Consumer<MemberRequests.Outcome> then);

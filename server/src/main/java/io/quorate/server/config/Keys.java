@@ -79,7 +79,7 @@ public final class Keys {
             """
             How far the clock of a node may differ from the others. A node whose clock is further off, as a majority \
             of the nodes agree, starts no write to tables with `conflict=lww`. Both nodes of a pair that differs by \
-            more raise an alarm.\
+            more raise an alarm. It is also the largest jump of its clock that a node follows at once.\
             """);
     public static final Key<Boolean> PEER_FAULTS = fixed("peer-faults", new Flag(), false, """
         Lets anybody who reaches the admin port isolate this node from others, drop and delay its messages to \

@@ -1,6 +1,7 @@
 package io.quorate.server.net;
 
 import io.netty.channel.EventLoop;
+import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.shard.Aside;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.ShardEnv;
@@ -20,7 +21,7 @@ public final class EventLoopEnv implements ShardEnv {
     private static final long GRID_NANOS = 25_000_000;
 
     private final EventLoop loop;
-    private final WallClock clock;
+    private final SteadyClock clock;
     private final Consumer<Event> events;
     private final Consumer<Throwable> bugs;
     private final Aside aside;
@@ -32,7 +33,7 @@ public final class EventLoopEnv implements ShardEnv {
     /// @param aside runs the requests that take longer than a turn
     public EventLoopEnv(
             EventLoop loop,
-            WallClock clock,
+            SteadyClock clock,
             Consumer<Event> events,
             Consumer<Throwable> bugs,
             Aside aside,
@@ -53,6 +54,11 @@ public final class EventLoopEnv implements ShardEnv {
     @Override
     public long wallMillis() {
         return clock.millis();
+    }
+
+    @Override
+    public boolean isClockChecked() {
+        return clock.isChecked();
     }
 
     @Override

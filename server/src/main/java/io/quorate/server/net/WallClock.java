@@ -1,5 +1,8 @@
 package io.quorate.server.net;
 
+import io.quorate.core.clocks.SteadyClock;
+import io.quorate.core.rule.Rules;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 
@@ -21,5 +24,10 @@ public final class WallClock {
     /// Sets how far the clock is ahead, negative if it is behind.
     public void ahead(long millis) {
         aheadMillis = millis;
+    }
+
+    /// The node's time by this clock, for one thread.
+    public SteadyClock steady(Duration skewMax) {
+        return new SteadyClock(this::micros, System::nanoTime, skewMax, Rules.ALL);
     }
 }

@@ -107,7 +107,13 @@ class ClientConnectionTest {
             throw new AssertionError("there are no scripts");
         };
         var shard = new Shard(
-                new EventLoopEnv(channel.eventLoop(), new WallClock(), _ -> {}, bugs, noScripts, CacheBlocks.HEAP),
+                new EventLoopEnv(
+                        channel.eventLoop(),
+                        new WallClock().steady(Duration.ofSeconds(1)),
+                        _ -> {},
+                        bugs,
+                        noScripts,
+                        CacheBlocks.HEAP),
                 List.of(
                         command("ping", _ -> new Reply.Simple("PONG")),
                         command("echo", ClientConnectionTest::echo),

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A cluster with the real control plane, commands and routers, whose clocks are right but for [ClockFaults].
+/// A cluster with the real control plane, commands and routers, whose clocks are right but for faults.
+///
+/// Either every fault of [ClockFaults] reaches the partitions, as if a majority had agreed with it; or the nodes keep
+/// their time as in production, and [OutvotedClock] watches it.
 final class ClockCluster implements ClusterRun.Scenario<TableProcess> {
     /// Longest time until the cluster serves after the last fault.
     private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
@@ -23,15 +26,19 @@ final class ClockCluster implements ClusterRun.Scenario<TableProcess> {
     private final ClockCalls calls;
     private final ClockClients clients;
     private final ClockLeases leases;
+    private final OutvotedClock outvoted;
+    private final boolean isSteady;
 
-    ClockCluster(ClusterRun<TableProcess> run, Rules rules) {
+    ClockCluster(ClusterRun<TableProcess> run, Rules rules, boolean isSteady) {
         this.run = run;
+        this.isSteady = isSteady;
         Chance chance = run.chance();
         government = new Government<>(run.fleet());
         faults = new ClockFaults(run);
         calls = new ClockCalls(run);
         clients = new ClockClients(run, calls);
         leases = new ClockLeases(run, calls, faults);
+        outvoted = new OutvotedClock(run, calls);
         var terms = new LeaseTerms(chance.between(50_000_000, 300_000_000), ControlledProcess.DRIFT_PPM_MAX);
         Change.Formed founding = Draws.founding(chance, 3, 2);
         founding.founders()
@@ -47,7 +54,8 @@ final class ClockCluster implements ClusterRun.Scenario<TableProcess> {
                 10_000_000L,
                 1 << 20,
                 Duration.ofSeconds(1));
-        var settings = new TableProcess.Settings(founding, Draws.node(its, terms), Draws.log(its), shard, true, rules);
+        var settings = new TableProcess.Settings(
+                founding, Draws.node(its, terms), Draws.log(its), shard, true, isSteady, rules);
         return new SimNode<>(
                 id,
                 run.time(),
@@ -59,9 +67,13 @@ final class ClockCluster implements ClusterRun.Scenario<TableProcess> {
 
     @Override
     public void begin() {
-        faults.begin();
         clients.begin();
-        leases.begin();
+        if (isSteady) {
+            outvoted.begin();
+        } else {
+            faults.begin();
+            leases.begin();
+        }
     }
 
     @Override
@@ -97,6 +109,7 @@ final class ClockCluster implements ClusterRun.Scenario<TableProcess> {
     @Override
     public void check() {
         if (!run.await(calls::isIdle, RECOVERY_NANOS_MAX)) run.violate("a client waits in the calm");
+        else if (isSteady) outvoted.finish();
     }
 
     @Override

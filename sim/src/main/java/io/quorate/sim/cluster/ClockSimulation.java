@@ -11,13 +11,17 @@ import java.util.function.Function;
 ///
 /// | seed modulo 8 | cluster |
 /// | --- | --- |
-/// | 0, 4 | the real commands: locks, fences, `ONCE`, `reads=confirmed` and `reads=lease` ([ClockCluster]) |
+/// | 0 | the real commands, on nodes that keep their time as in production ([OutvotedClock]) |
+/// | 4 | the real commands: locks, fences, `ONCE`, `reads=confirmed` and `reads=lease` ([ClockCluster]) |
 /// | 1 | the log protocol with each kind of `ack` and `durability`, often with leases ([Cluster]) |
 /// | 2, 3, 5, 6 | no leaders: `lww`, `siblings`, counters, sets ([QuorumCluster]) |
 /// | 7 | watermarks ([WatermarkCluster]) |
 public final class ClockSimulation {
     /// Number of seeds after which the kinds of clusters repeat.
     public static final int KINDS = 8;
+
+    /// The rules of a node's time.
+    public static final List<Rule> RULES = Rule.of(Rule.Part.CLOCK);
 
     /// Rare events that must each happen somewhere in a thousand seeds.
     public static final List<String> RARE_EVENTS = List.of(
@@ -26,6 +30,8 @@ public final class ClockSimulation {
             ClockFaults.DRIFTS,
             ClockFaults.REPEATS,
             ClockLeases.JUMPED,
+            OutvotedClock.STARTS,
+            OutvotedClock.REWOUND,
             ClockClients.FENCED,
             ClockClients.RETRIED);
 
@@ -57,7 +63,8 @@ public final class ClockSimulation {
                 ClockSimulation.<QuorumProcess>withFaults(
                         seed, run -> new QuorumCluster(run, rules, QuorumMembers::new));
             case 7 -> ClockSimulation.<TableProcess>withFaults(seed, run -> new WatermarkCluster(run, rules));
-            default -> new ClusterRun<TableProcess>(seed, run -> new ClockCluster(run, rules)).run();
+            case 4 -> new ClusterRun<TableProcess>(seed, run -> new ClockCluster(run, rules, false)).run();
+            default -> new ClusterRun<TableProcess>(seed, run -> new ClockCluster(run, rules, true)).run();
         };
     }
 

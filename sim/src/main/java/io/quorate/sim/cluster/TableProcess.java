@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.DataCommands;
@@ -49,13 +50,26 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
     /// The configuration of a node's processes.
     ///
     /// @param isRouting whether the process forwards requests to other nodes
+    /// @param isSteady whether the shard has a [SteadyClock], as in production. Without one every jump of the wall
+    ///     clock reaches the partitions
     record Settings(
             Change.Formed founding,
             NodeConfig node,
             CommitLogConfig log,
             ShardConfig shard,
             boolean isRouting,
-            Rules rules) {}
+            boolean isSteady,
+            Rules rules) {
+        Settings(
+                Change.Formed founding,
+                NodeConfig node,
+                CommitLogConfig log,
+                ShardConfig shard,
+                boolean isRouting,
+                Rules rules) {
+            this(founding, node, log, shard, isRouting, false, rules);
+        }
+    }
 
     private final SimNodeEnv env;
     private final Settings settings;
@@ -90,8 +104,9 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
         List<Command> commands = new ArrayList<>(DataCommands.all(new CommandLimits(1 << 20, 1_000, 1 << 20)));
         commands.add(new TableCommands(node::tables).command());
         Router router = settings.isRouting() ? router(self, life) : null;
+        var plain = new SimShardEnv(self, life, machine.clocks(), chance, around);
         shard = new ClusterShard(
-                new SimShardEnv(self, life, machine.clocks(), chance, around),
+                settings.isSteady() ? SteadyShardEnv.of(plain, node, settings.node(), settings.rules()) : plain,
                 commands,
                 machine.store(),
                 log.getFirst(),
@@ -101,6 +116,7 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
                 router == null ? new TableMap(node::metadata) : new TableMap(node::metadata, node::propose),
                 this,
                 router == null ? Elsewhere.NONE : router);
+        if (settings.isSteady()) node.onLeaderless(ports -> shard.host(slotsOf(ports.partition()), ports));
         if (router != null) router.serve(shard.shard());
         node.recover(recovered.records());
         shard.start();
@@ -147,14 +163,18 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
                 node.replicas()::carry);
     }
 
-    private ReplicatedPartition host(ReplicaPorts ports) {
-        int code = ports.partition();
+    private SlotRange slotsOf(int code) {
         PartitionId id = PartitionId.of(code);
         Partitioning partitioning =
                 id.among(new Partitioning(settings.founding().partitionCount()));
+        return new SlotRange(partitioning.firstSlot(id.number()), partitioning.slotCount());
+    }
+
+    private ReplicatedPartition host(ReplicaPorts ports) {
+        int code = ports.partition();
         ReplicatedPartition hosted = shard.host(
                 code,
-                new SlotRange(partitioning.firstSlot(id.number()), partitioning.slotCount()),
+                slotsOf(code),
                 (listener, snapshots) -> new WitnessedReplica(
                                 env, ports, settings.node().logLimits(), settings.rules(), listener, snapshots)
                         .replica());

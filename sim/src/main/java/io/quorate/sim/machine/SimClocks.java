@@ -74,4 +74,9 @@ public final class SimClocks {
         long most = chance.oneIn(2) ? wallOffNanosMax : Math.min(wallOffNanosMax, WALL_SLIP_NANOS);
         wallOffsetNanos = EPOCH_NANOS + time.nowNanos() - monotonicNanos() + chance.between(-most, most);
     }
+
+    /// The true time, milliseconds since 1970.
+    public long trueMillis() {
+        return (EPOCH_NANOS + time.nowNanos()) / 1_000_000;
+    }
 }

@@ -1,0 +1,64 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.core.clocks.SteadyClock;
+import io.quorate.core.node.Node;
+import io.quorate.core.node.NodeConfig;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.Aside;
+import io.quorate.core.shard.Event;
+import io.quorate.core.shard.ShardEnv;
+
+/// The environment of a shard whose time is that of a [SteadyClock].
+record SteadyShardEnv(SimShardEnv machine, SteadyClock clock) implements ShardEnv {
+    /// An environment whose clock begins to look at those of a node's peers.
+    static SteadyShardEnv of(SimShardEnv machine, Node node, NodeConfig config, Rules rules) {
+        var clock = new SteadyClock(
+                machine.clocks()::wallMicros,
+                machine::monotonicNanos,
+                config.quorum().skewMax(),
+                rules);
+        var env = new SteadyShardEnv(machine, clock);
+        env.look(node);
+        return env;
+    }
+
+    private void look(Node node) {
+        clock.look(node.membership().peerClocks());
+        schedule(SteadyClock.LOOK_NANOS, () -> look(node));
+    }
+
+    @Override
+    public long wallMillis() {
+        return clock.millis();
+    }
+
+    @Override
+    public boolean isClockChecked() {
+        return clock.isChecked();
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return machine.monotonicNanos();
+    }
+
+    @Override
+    public long random() {
+        return machine.random();
+    }
+
+    @Override
+    public void schedule(long delayNanos, Runnable task) {
+        machine.schedule(delayNanos, task);
+    }
+
+    @Override
+    public void report(Event event) {
+        machine.report(event);
+    }
+
+    @Override
+    public Aside aside() {
+        return machine.aside();
+    }
+}
