@@ -22,6 +22,9 @@ public final class Reign {
     private final LogLimits limits;
     private final Rules rules;
     private final Map<NodeId, Follower> followers = new TreeMap<>();
+    /// For each node that was given up in this epoch, the first offset that was appended after it came back; the
+    /// highest `long` until it does. Late answers about its former copy cannot reach that offset.
+    private final Map<NodeId, Long> returnOffsets = new TreeMap<>();
 
     /// Offset of this epoch's first entry.
     private long openingOffset;
@@ -53,6 +56,19 @@ public final class Reign {
             if (!node.equals(self))
                 followers.putIfAbsent(node, new Follower(node, log.end().offset() + 1));
         }
+    }
+
+    /// Changes the learners, by a decision of the control plane. A learner that is given up may drop its copy.
+    void reassign(Assignment changed) {
+        if (rules.hold(Rule.RETURNED_LEARNER_ANSWERS_ANEW)) {
+            for (NodeId node : assignment.learners()) {
+                if (!changed.learners().contains(node)) returnOffsets.put(node, Long.MAX_VALUE);
+            }
+            for (NodeId node : changed.learners()) {
+                returnOffsets.replace(node, Long.MAX_VALUE, log.end().offset() + 1);
+            }
+        }
+        over(changed);
     }
 
     /// Changes the replica set or the learners.
@@ -88,10 +104,20 @@ public final class Reign {
 
     /// Appends the entry that opens the epoch.
     Entry open() {
-        var opening = Entry.opening(new Position(epoch(), log.end().offset() + 1));
-        openingOffset = opening.offset();
-        log.append(opening, true);
-        return opening;
+        openingOffset = log.end().offset() + 1;
+        return appendEmpty();
+    }
+
+    /// True if a learner has come back, and can show that it has caught up only once another entry is appended.
+    public boolean awaitsEntry() {
+        return returnOffsets.containsValue(log.end().offset() + 1);
+    }
+
+    /// Appends an entry without effects, of the kind that opens an epoch.
+    Entry appendEmpty() {
+        var empty = Entry.opening(new Position(epoch(), log.end().offset() + 1));
+        log.append(empty, true);
+        return empty;
     }
 
     /// Appends the entry that puts another replica set in force.
@@ -172,12 +198,12 @@ public final class Reign {
     }
 
     /// True if a learner durably holds everything that is committed. Entries that were only sent do not count, nor
-    /// does a snapshot that is not installed yet.
+    /// does a snapshot that is not installed yet, nor an answer from before the learner was given up.
     public boolean isCaughtUp(NodeId node) {
         Follower follower = followers.get(node);
         if (follower == null) return false;
         long last = rules.hold(Rule.CAUGHT_UP_IS_DURABLE) ? follower.synced() : follower.sent();
-        return isServing && last >= log.committed();
+        return isServing && last >= Math.max(log.committed(), returnOffsets.getOrDefault(node, 0L));
     }
 
     /// Number of entries that a node is not known to have synced, including those on their way.

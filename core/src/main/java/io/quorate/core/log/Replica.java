@@ -260,6 +260,18 @@ public final class Replica {
         if (promise.epoch() == epoch && leadership.isFollowing()) following.beginAnew();
     }
 
+    /// Appends an entry without effects if a learner needs one: see [Reign#awaitsEntry()]. The layer above calls this
+    /// from time to time, at a moment when it could append a write.
+    ///
+    /// @return the entry's offset; 0 if none was needed
+    public long appendIfAwaited() {
+        Reign reign = leadership.reign();
+        if (reign == null || !reign.awaitsEntry()) return 0;
+        Entry empty = reign.appendEmpty();
+        listener.appended(empty);
+        return empty.offset();
+    }
+
     /// True if this replica has no entry, and no part of a snapshot.
     public boolean isEmpty() {
         return log.end().equals(Position.START) && receipt.isAtRest();
@@ -280,7 +292,7 @@ public final class Replica {
         long epoch = assignment.epoch();
         Reign reign = leadership.reign();
         if (reign != null && reign.epoch() == epoch) {
-            reign.over(assignment); // the learners may change within an epoch
+            reign.reassign(assignment); // the learners may change within an epoch
             return;
         }
         boolean isNews = orders.take(assignment);

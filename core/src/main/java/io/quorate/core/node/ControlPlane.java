@@ -408,11 +408,27 @@ final class ControlPlane {
             meet(members);
         }
         seat(before, after);
+        if (before.index() > 0 && after.index() != before.index() + 1) doubtLearners(before, after);
         if (before.placements().equals(after.placements())) return;
         retirees.dropEnded(after.placements());
         after.placements().forEach((id, state) -> {
             boolean isNews = before.placements().find(id).filter(state::equals).isEmpty();
             if (isNews) assign(id, state);
+        });
+    }
+
+    /// Tells the leaders here to treat their learners as having come back. Changes are unknown between the two versions
+    /// of the metadata, and may have given a learner up and added it again.
+    private void doubtLearners(Metadata before, Metadata after) {
+        after.placements().forEach((id, state) -> {
+            boolean isLedHere = state.leader().filter(self::equals).isPresent();
+            boolean isSameEpoch = before.placements()
+                    .find(id)
+                    .filter(former -> former.epoch() == state.epoch())
+                    .isPresent();
+            if (!isLedHere || !isSameEpoch || state.learner().isEmpty()) return;
+            replicas.assign(id.code(), new Assignment(state.epoch(), self, state.current().nodes(), List.of()));
+            assign(id, state);
         });
     }
 

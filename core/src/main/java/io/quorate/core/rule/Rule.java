@@ -202,6 +202,8 @@ public enum Rule {
     LOST_FOLDER_IS_NEW_NODE(Part.LOG, "a node that lost its folder votes"),
     /// A learner has caught up only once it has synced everything committed; entries on their way do not count.
     CAUGHT_UP_IS_DURABLE(Part.LOG, "promote a learner whose snapshot is on its way"),
+    /// A learner that was given up and added again within an epoch has caught up only with an entry appended since.
+    RETURNED_LEARNER_ANSWERS_ANEW(Part.LOG, "take a late answer about a dropped copy for one about the new copy"),
 
     /// A forwarded request is carried out once, however often its frame arrives.
     FORWARDED_ONCE(Part.ROUTE, "a forwarded request is carried out twice"),

@@ -161,10 +161,15 @@ public final class ReplicatedPartition implements HostedReplica {
         return isCommitted && log.isAtRest() && replica.isAtRest() && interim.isAtRest() && !replies.isAnyHeld();
     }
 
-    /// Does the pending work for tables, if this replica serves requests.
+    /// Does the pending work for tables and learners, if this replica serves requests.
     void tick(Backpressure backpressure) {
         boolean mayWrite = isServing() && !interim.isOpen() && !partition.isKept();
-        if (mayWrite) duties.tick(replica.log().committed(), backpressure);
+        if (!mayWrite) return;
+        duties.tick(replica.log().committed(), backpressure);
+        long offset = replica.appendIfAwaited();
+        if (offset == 0) return;
+        partition.becomeNewest(offset, NO_EFFECTS);
+        surroundings.touch(partition.number());
     }
 
     @Override

@@ -3,19 +3,61 @@ package io.quorate.core.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// A follower's log ends within an epoch: what its leader may still assume about its entries.
-class LogLifeStoryTest {
+class LogLifeStoryTest implements RuleStories {
     private static final NodeId THREE = new NodeId(3);
 
-    private final StoryCluster cluster = new StoryCluster(3, Rules.ALL);
-    private final StoryNode one = cluster.node(1);
-    private final StoryNode three = cluster.node(3);
+    private StoryCluster cluster = new StoryCluster(3, Rules.ALL);
+    private StoryNode one = cluster.node(1);
+    private StoryNode three = cluster.node(3);
     private final Assignment assignment =
             new Assignment(1, one.self(), List.of(new NodeId(1), new NodeId(2)), List.of(THREE));
+
+    @Override
+    public void keep(Rules rules) {
+        cluster = new StoryCluster(3, rules);
+        one = cluster.node(1);
+        three = cluster.node(3);
+    }
+
+    @Test
+    @Needs(Rule.RETURNED_LEARNER_ANSWERS_ANEW)
+    void aLateAnswerOfADroppedLearnerIsNoneOfItsNextCopy() {
+        fillThree();
+        giveUpThree();
+        dropThree();
+        cluster.assign(1, assignment);
+        cluster.deliver(3, 1, new Message.Accepted(1, 2, 2, 2, new LogLife(1, 0)));
+        assertThat(one.reign().isCaughtUp(THREE)).isFalse();
+
+        assertThat(one.replica().appendIfAwaited()).isEqualTo(3);
+        assertThat(one.reign().isCaughtUp(THREE)).isFalse();
+        one.endTurn();
+        cluster.tickAndSettle();
+        cluster.tickAndSettle();
+        assertThat(three.log()).hasSize(3).isEqualTo(one.log());
+        assertThat(one.reign().isCaughtUp(THREE)).isTrue();
+        assertThat(one.replica().appendIfAwaited()).isZero();
+    }
+
+    @Test
+    void aLearnerThatComesBackWithItsCopyCatchesUpWithTheNextWrite() {
+        fillThree();
+        assertThat(one.reign().awaitsEntry()).isFalse();
+        giveUpThree();
+        assertThat(one.reign().awaitsEntry()).isFalse();
+        cluster.assign(1, assignment);
+        one.write("b");
+        cluster.assign(1, assignment); // a decision may arrive twice
+        cluster.settle();
+        assertThat(one.reign().awaitsEntry()).isFalse();
+        assertThat(one.reign().isCaughtUp(THREE)).isTrue();
+    }
 
     @Test
     void aLearnerThatHasDroppedItsLogIsFilledAgainWithoutAWrite() {
@@ -74,6 +116,10 @@ class LogLifeStoryTest {
         cluster.settle();
         cluster.tickAndSettle();
         assertThat(one.reign().isCaughtUp(THREE)).isTrue();
+    }
+
+    private void giveUpThree() {
+        cluster.assign(1, new Assignment(1, one.self(), assignment.replicas(), List.of()));
     }
 
     private void dropThree() {

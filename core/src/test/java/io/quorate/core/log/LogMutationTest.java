@@ -20,6 +20,7 @@ class LogMutationTest {
                         AppendStoryTest.class,
                         ConfirmationStoryTest.class,
                         LeaseStoryTest.class,
+                        LogLifeStoryTest.class,
                         SnapshotStoryTest.class,
                         VoteStoryTest.class)
                 .flatMap(stories -> Arrays.stream(stories.getDeclaredMethods()))

@@ -2,12 +2,17 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Assignment;
+import io.quorate.core.log.Reign;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// Commands that run through a replicated log.
@@ -16,6 +21,27 @@ class ReplicatedShardTest {
 
     private ClusterNode.Session at(long node) {
         return cluster.node(node).connect();
+    }
+
+    @Test
+    void aLearnerThatComesBackCatchesUpWithoutAWrite() {
+        ClusterNode leader = cluster.node(1);
+        var learner = new NodeId(3);
+        List<NodeId> replicas = List.of(new NodeId(1), new NodeId(2));
+        var filling = new Assignment(2, leader.self, replicas, List.of(learner));
+        leader.assign(1, filling);
+        cluster.rest();
+        leader.assign(1, new Assignment(2, leader.self, replicas, List.of()));
+        leader.assign(1, filling);
+        Reign reign = Objects.requireNonNull(leader.partition(1).replica().reign());
+        assertThat(reign.awaitsEntry()).isTrue();
+        cluster.rest();
+        assertThat(reign.isCaughtUp(learner)).isTrue();
+        assertThat(cluster.node(3).partition(1).appliedOffset())
+                .isEqualTo(leader.partition(1).appliedOffset());
+        var client = at(1).say("SET k v", "SET j w", "GET k");
+        cluster.rest();
+        assertThat(client.heard()).containsExactly("OK", "OK", "v");
     }
 
     @Test

@@ -172,6 +172,8 @@ public final class ClusterSimulation {
         tests.put(
                 Rule.LOST_FOLDER_IS_NEW_NODE,
                 "TakeoverStoryTest.aNodeThatForgotItsLogHelpsToElectALeaderWithoutCommittedEntries");
+        tests.put(
+                Rule.RETURNED_LEARNER_ANSWERS_ANEW, "LogLifeStoryTest.aLateAnswerOfADroppedLearnerIsNoneOfItsNextCopy");
         tests.put(Rule.EPOCH_IS_TAKEN_ONCE, "ReplicaTest.anEpochIsTakenOnce");
         tests.put(Rule.REMOVED_KEEPS_PROMISE, "SnapshotStoryTest.removedReplicasDoNotHelpADeposedLeaderToCommit");
         tests.put(Rule.COUNT_BELONGS_TO_PROCESS, "ConfirmationStoryTest.theCountOfAFormerProcessConfirmsNothing");

@@ -212,6 +212,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     @Override
     public void tick() {
+        if (isServing() && !interim.isOpen() && replica.appendIfAwaited() > 0) progressed.run();
         look();
         if (election == null) {
             replica.tick();
