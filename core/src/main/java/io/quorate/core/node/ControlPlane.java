@@ -427,7 +427,9 @@ final class ControlPlane {
                     .filter(former -> former.epoch() == state.epoch())
                     .isPresent();
             if (!isLedHere || !isSameEpoch || state.learner().isEmpty()) return;
-            replicas.assign(id.code(), new Assignment(state.epoch(), self, state.current().nodes(), List.of()));
+            replicas.assign(
+                    id.code(),
+                    new Assignment(state.epoch(), self, state.current().nodes(), List.of()));
             assign(id, state);
         });
     }
