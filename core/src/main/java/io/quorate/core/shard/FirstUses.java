@@ -3,6 +3,8 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.RowForm;
 import io.quorate.core.store.Transaction;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Prepares cluster and data folder for the first use of a feature. Neither can go back to an older release afterwards.
@@ -15,7 +17,8 @@ final class FirstUses {
 
     /// Longest wait for the level. The change takes one round of consensus, but needs all nodes connected.
     private static final long PATIENCE_NANOS = 1_000_000_000;
-    /// Least time between the beginnings of two waits, so that a missing node does not slow every request down.
+    /// Least time between the beginnings of two waits for a feature, so that a missing node does not slow every request
+    /// down.
     private static final long PERIOD_NANOS = 10_000_000_000L;
 
     private static final Reply UNMARKED =
@@ -24,14 +27,13 @@ final class FirstUses {
     private final ShardEnv env;
     private final Partitions partitions;
     private final Shard.Observer observer;
-    /// When the last wait began.
-    private long beganNanos;
+    /// When the last wait for each feature began.
+    private final Map<Feature, Long> beganNanos = new EnumMap<>(Feature.class);
 
     FirstUses(ShardEnv env, Partitions partitions, Shard.Observer observer) {
         this.env = env;
         this.partitions = partitions;
         this.observer = observer;
-        beganNanos = env.monotonicNanos() - PERIOD_NANOS;
     }
 
     /// Prepares for the writes of a transaction: first the cluster, then the folder.
@@ -60,8 +62,8 @@ final class FirstUses {
         for (Feature feature : Feature.values()) {
             if (!feature.refusal().equals(text) || !partitions.isKnownToAll(feature)) continue;
             long now = env.monotonicNanos();
-            if (now - beganNanos >= PERIOD_NANOS) beganNanos = now;
-            return now - beganNanos < PATIENCE_NANOS;
+            long began = beganNanos.merge(feature, now, (last, _) -> now - last < PERIOD_NANOS ? last : now);
+            return now - began < PATIENCE_NANOS;
         }
         return false;
     }

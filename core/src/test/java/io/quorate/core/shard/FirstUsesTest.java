@@ -6,6 +6,7 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rules;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,5 +71,14 @@ class FirstUsesTest {
         tables.knownLevel = knownLevel;
         assertThat(answer(line)).startsWith("TRYAGAIN the cluster has no");
         assertThat(answer("EXISTS n")).isEqualTo("0");
+    }
+
+    @Test
+    void aRequestWaitsAlthoughAnotherFeatureWasWaitedForJustNow() {
+        assertThat(answer("XADD s * a b")).startsWith("TRYAGAIN");
+        ClusterNode.Session session = cluster.node(1).connectPlain().say("ONCE token INCR n");
+        tables.level = FeatureLevel.KEPT_ROWS;
+        cluster.rest();
+        assertThat(session.heard()).containsExactly("1");
     }
 }
