@@ -57,11 +57,6 @@ find_memory() {
 }
 
 node_options() {
-    # Files of a node are its user's alone, unless the operator's umask already shuts others out.
-    case $(umask) in
-    *7) ;;
-    *) umask 077 ;;
-    esac
     if [ -n "${QUORATE_MEMORY:-}" ]; then
         read_size QUORATE_MEMORY "$QUORATE_MEMORY"
         memory=$megabytes

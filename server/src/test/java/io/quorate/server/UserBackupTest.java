@@ -130,7 +130,15 @@ class UserBackupTest {
             for (int node = 0; node < 3; node++) {
                 assertThat(ask(cluster.port(node), "bob", "ONCE b INCR n")).contains(FORMER_USER);
             }
-            assertThat(ask(cluster.port(0), "bob", "GET n")).isEqualTo("1");
+            assertThat(ask(cluster.port(0), "bob", "ONCE c INCR n")).isEqualTo("2");
+            admin(cluster.port(1), "ACL DELUSER bob");
+            restored(cluster.port(1), "second/n1");
+        }
+        // The same steps lead to the same versions of the users as in the first cluster.
+        try (var cluster = QuorateCluster.start(3, folder.resolve("second"))) {
+            for (int step = 0; step < 2; step++) admin(cluster.port(1), "ACL SETUSER anna on");
+            admin(cluster.port(1), "ACL SETUSER bob" + RULES);
+            assertThat(ask(cluster.port(0), "bob", "ONCE c INCR n")).contains(FORMER_USER);
         }
     }
 

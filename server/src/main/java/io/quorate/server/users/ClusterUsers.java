@@ -12,10 +12,12 @@ import io.quorate.server.log.NodeLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +82,11 @@ final class ClusterUsers {
     }
 
     private StoredUsers read(UserList users) {
-        return ListedUsers.read(present.get(), users, node.metadata().clusterId());
+        return ListedUsers.read(present.get(), users);
+    }
+
+    private SortedMap<String, String> textOf(UserList before, StoredUsers next, ToLongFunction<Account> newId) {
+        return ListedUsers.changed(before, next, newId, node.metadata().level());
     }
 
     // ---- The start ----
@@ -106,8 +112,7 @@ final class ClusterUsers {
     /// Gives a new cluster its first users, unless another founder is faster.
     private void found(Accounts declared, Runnable then) {
         UserRequests.Edit first = users -> users.version() == 0
-                ? new UserRequests.Plan.Make(
-                        ListedUsers.first(declared, node.metadata().level()), true)
+                ? new UserRequests.Plan.Make(textOf(users, StoredUsers.of(declared), Account::id), true)
                 : new UserRequests.Plan.Refuse("the cluster has users");
         node.users().ask(first, outcome -> {
             if (outcome instanceof UserRequests.Outcome.Made) {
@@ -156,7 +161,7 @@ final class ClusterUsers {
             try {
                 StoredUsers next = base.changedTo(edit.apply(before));
                 boolean changesDefault = !next.accounts().defaultAccount().equals(before.defaultAccount());
-                return new UserRequests.Plan.Make(ListedUsers.changed(users, next), changesDefault);
+                return new UserRequests.Plan.Make(textOf(users, next, _ -> env.random() >>> 1), changesDefault);
             } catch (Refusal refused) {
                 refusal = refused.reply();
                 return new UserRequests.Plan.Refuse("the edit is refused");
