@@ -6,6 +6,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Flag;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.CutShort;
+import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -23,7 +24,7 @@ final class ScriptCalls implements Calls {
     private static final Reply WRONG_ARITY = Reply.error("ERR Wrong number of args calling Redis command from script");
     private static final Reply NOT_ALLOWED = Reply.error("ERR This Redis command is not allowed from script");
     private static final Reply NOT_LOCAL =
-            Reply.error("ERR Script attempted to access a non local key in a cluster node");
+            Reply.error("ERR Script attempted to access a non local key in a cluster node" + Errors.KEYS_TOGETHER);
     private static final Reply READ_ONLY = Reply.error("ERR Write commands are not allowed from read-only scripts.");
 
     /// Commands of one run that `MONITOR` shows: they are kept until the run has succeeded.

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
+import io.quorate.core.command.Errors;
 import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Levels;
@@ -154,7 +155,7 @@ final class SlotPartitions implements Partitions {
             boolean mayDiffer = connection.kind() == Connection.Kind.REMOTE
                     || first.placement().isWhole()
                     || table.placement().isWhole();
-            if (own != slot && !mayDiffer) throw crossSlot();
+            if (own != slot && !mayDiffer) throw crossSlot(connection);
             if (map.partitionOf(table, own) != number) throw acrossClasses(first, table);
             refuseWhatItCannotGive(table, level);
             boolean isOfSession = level.isEmpty() && table.read() == ReadLevel.CAUSAL;
@@ -202,7 +203,7 @@ final class SlotPartitions implements Partitions {
         for (byte[] key : keys) {
             Table its = map.tableOf(key);
             int own = HashSlot.of(key);
-            if (own != slot && connection.kind() != Connection.Kind.REMOTE) throw crossSlot();
+            if (own != slot && connection.kind() != Connection.Kind.REMOTE) throw crossSlot(connection);
             if (map.partitionOf(its, own) != number) throw acrossClasses(table, its);
             tables = Target.withTable(tables, its.name());
         }
@@ -210,8 +211,10 @@ final class SlotPartitions implements Partitions {
         return new Target(copy, number, demandOf(table), mayWrite, false, map.version(), tables);
     }
 
-    private static Refusal crossSlot() {
-        return new Refusal("CROSSSLOT Keys in request don't hash to the same slot");
+    /// Clients of the direct port know hash slots, and get the words of Redis Cluster.
+    private static Refusal crossSlot(Connection connection) {
+        String error = "CROSSSLOT Keys in request don't hash to the same slot";
+        return new Refusal(connection.kind() == Connection.Kind.DIRECT ? error : error + Errors.KEYS_TOGETHER);
     }
 
     /// Adds the patterns of a request to its keys. The part before the `*` decides on table and slot, so a

@@ -72,13 +72,14 @@ class ManyPartitionsTest {
     @Test
     void whatPromisesOneMomentNeedsOneSlot() {
         String crossSlot = "CROSSSLOT Keys in request don't hash to the same slot";
-        assertThat(answer(plainAt(1), "MSET a 1 b 2")).isEqualTo(crossSlot);
-        assertThat(answer(plainAt(1), "MSETNX b 1 c 2")).isEqualTo(crossSlot);
+        String withWayOut = crossSlot + " (give the keys one {hash tag}, or form the cluster with --partition one)";
+        assertThat(answer(plainAt(1), "MSET a 1 b 2")).isEqualTo(withWayOut);
+        assertThat(answer(plainAt(1), "MSETNX b 1 c 2")).isEqualTo(withWayOut);
         assertThat(answer(cluster.node(1).connect(), "MGET b c")).isEqualTo(crossSlot);
         assertThat(answer(cluster.node(1).connect(), "DEL b c")).isEqualTo(crossSlot);
         var client = plainAt(1).say("MULTI", "DEL b c", "EXEC");
         cluster.settle();
-        assertThat(client.heard().get(1)).isEqualTo(crossSlot);
+        assertThat(client.heard().get(1)).isEqualTo(withWayOut);
     }
 
     @Test
@@ -124,7 +125,7 @@ class ManyPartitionsTest {
         assertThat(answer(plainAt(2), "SORT {u}l BY w*")).isEqualTo("ERR BY" + denied);
         assertThat(answer(plainAt(2), "SORT {u}l BY nosort GET *{u}")).isEqualTo("ERR GET" + denied);
         assertThat(answer(plainAt(2), "SORT {u}l ALPHA STORE a"))
-                .isEqualTo("CROSSSLOT Keys in request don't hash to the same slot");
+                .startsWith("CROSSSLOT Keys in request don't hash to the same slot");
     }
 
     @Test
