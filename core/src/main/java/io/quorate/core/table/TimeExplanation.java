@@ -22,8 +22,11 @@ final class TimeExplanation {
         String head = "A clock is wrong";
         String reads = head + ": " + reads();
         String deadlines = head + ", deadlines: keys" + (table.once().isOff() ? "" : " and tokens of ONCE")
-                + " expire by the hybrid clock, so early if " + (isCluster ? "a leader's" : "the")
-                + " wall clock jumps ahead, and late if it falls back. An expired key does not come back.";
+                + " expire by the hybrid clock, so early if "
+                + (isCluster
+                        ? "most wall clocks jump ahead, and late if they fall"
+                        : "the wall clock jumps ahead, and late if it falls")
+                + " back. An expired key does not come back.";
         if (!hasLocks()) return List.of(reads, deadlines);
         String tokens = head + ", fences: fencing tokens and fences rest on no clock. Only after a restore, or when the"
                 + " table is created, dropped or moved, does the next token come from the wall clock alone.";

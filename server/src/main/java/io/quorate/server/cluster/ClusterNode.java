@@ -248,7 +248,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private void beat() {
         parts.network().beat(node.pulse());
         clockWatch.look();
-        if (whenServing == null) readiness.look(node, links());
+        if (whenServing == null) readiness.look(node, links(), env.isClockChecked());
         env.scheduleTick(BEAT_NANOS, this::beat);
     }
 

@@ -12,6 +12,8 @@ import java.util.Optional;
 /// The wait ends for good. Otherwise probes would take all nodes out of service together when the cluster is in
 /// trouble.
 final class Readiness {
+    private static final Optional<String> UNCHECKED = Optional.of("the clock is not compared with another node's yet");
+
     private volatile Optional<String> whyNotReady = Optional.of("the cluster's metadata is behind");
 
     /// Empty once the wait has ended. Any thread may call.
@@ -20,9 +22,13 @@ final class Readiness {
     }
 
     /// Checks whether the wait is over. For the shard's thread, a few times a second.
-    void look(Node node, List<PeerLink> links) {
+    ///
+    /// @param isClockChecked false while the node would refuse requests as a leader
+    void look(Node node, List<PeerLink> links, boolean isClockChecked) {
         if (whyNotReady.isEmpty()) return;
-        whyNotReady = isClusterStopped(node.voters(), links) ? Optional.empty() : node.whyNotCaughtUp();
+        whyNotReady = isClusterStopped(node.voters(), links)
+                ? Optional.empty()
+                : node.whyNotCaughtUp().or(() -> isClockChecked ? Optional.empty() : UNCHECKED);
         if (whyNotReady.isEmpty()) NodeLog.info("node.caught-up");
     }
 
