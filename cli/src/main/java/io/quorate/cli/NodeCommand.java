@@ -10,6 +10,7 @@ import java.net.ConnectException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -79,17 +80,51 @@ final class NodeCommand implements Runnable {
                 }
                 long left = report.outOfPlace();
                 boolean isThere = leaving.filter(report::isMember).isPresent();
-                if (left == 0 && !isThere) {
+                boolean isMoving = left > 0 || report.leaderlessOutOfPlace() > 0;
+                if (isMoving
+                        && !isThere
+                        && leaving.isPresent()
+                        && !report.silentMembers().isEmpty()) {
+                    String silent = String.join(", ", report.silentMembers());
+                    out.println(leaving.get() + " is removed; some partitions wait for " + silent + ": start " + silent
+                            + ", or repeat this command with --force for each node that is lost");
+                    return 0;
+                }
+                if (!isMoving && !isThere) {
                     out.println("done"
                             + leaving.map(name -> "; " + name + " is removed, and its folder is of no more use")
                                     .orElse(""));
                     return 0;
                 }
-                if (left != told)
+                if (left != told && left > 0)
                     out.println(left + " of " + report.partitions().size() + " partitions are yet to move");
                 out.flush();
                 told = left;
             }
+        }
+    }
+
+    /// The options of the commands after which a node is gone.
+    static final class Removal {
+        @Option(
+                names = "--force",
+                description = "The node is lost for good: remove it at once, and rebuild partitions that have no"
+                        + " majority without it from their best surviving copy. Prints what may be lost.")
+        private boolean isForced;
+
+        @Option(names = "--yes", description = "Do not ask, even if data or copies are lost.")
+        private boolean isSure;
+
+        /// True if the user at the terminal does not want to give a node up.
+        boolean isDeclined(String name) {
+            return isForced
+                    && !isSure
+                    && !Consent.isGiven(name + " can never return, and writes that only it has are lost. Give it up");
+        }
+
+        String[] request(String... words) {
+            return Stream.concat(Stream.of(words), isForced ? Stream.of("FORCE") : Stream.empty())
+                    .toArray(String[]::new);
         }
     }
 
@@ -129,6 +164,9 @@ final class NodeCommand implements Runnable {
         @CommandLine.Mixin
         private Cluster cluster;
 
+        @CommandLine.Mixin
+        private Removal removal;
+
         @Parameters(index = "0", paramLabel = "OLD", description = "The node to remove.")
         private String old;
 
@@ -137,7 +175,12 @@ final class NodeCommand implements Runnable {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            return cluster.carryOut(spec.commandLine().getOut(), Optional.of(old), "NODE", "REPLACE", old, by);
+            if (removal.isDeclined(old)) {
+                spec.commandLine().getErr().println("nothing was replaced");
+                return 1;
+            }
+            return cluster.carryOut(
+                    spec.commandLine().getOut(), Optional.of(old), removal.request("NODE", "REPLACE", old, by));
         }
     }
 
@@ -154,22 +197,23 @@ final class NodeCommand implements Runnable {
         @CommandLine.Mixin
         private Cluster cluster;
 
-        @Option(names = "--yes", description = "Do not ask, even if the cluster then survives fewer failures.")
-        private boolean isSure;
+        @CommandLine.Mixin
+        private Removal removal;
 
         @Parameters(paramLabel = "NAME", description = "The node to remove.")
         private String name;
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            if (!isSure) {
-                Optional<String> loss = cluster.report().flatMap(report -> report.lossWithout(name));
-                if (loss.isPresent() && !Consent.isGiven("Without " + name + " " + loss.get() + ". Remove it")) {
-                    spec.commandLine().getErr().println("nothing was removed");
-                    return 1;
-                }
+            Optional<String> loss =
+                    removal.isSure ? Optional.empty() : cluster.report().flatMap(report -> report.lossWithout(name));
+            if (removal.isDeclined(name)
+                    || loss.isPresent() && !Consent.isGiven("Without " + name + " " + loss.get() + ". Remove it")) {
+                spec.commandLine().getErr().println("nothing was removed");
+                return 1;
             }
-            return cluster.carryOut(spec.commandLine().getOut(), Optional.of(name), "NODE", "REMOVE", name);
+            return cluster.carryOut(
+                    spec.commandLine().getOut(), Optional.of(name), removal.request("NODE", "REMOVE", name));
         }
     }
 }

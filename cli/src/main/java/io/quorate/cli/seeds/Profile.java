@@ -7,6 +7,7 @@ import io.quorate.sim.cluster.ClusterSimulation;
 import io.quorate.sim.cluster.CommandSimulation;
 import io.quorate.sim.cluster.LockSimulation;
 import io.quorate.sim.cluster.OnceSimulation;
+import io.quorate.sim.cluster.OutageSimulation;
 import io.quorate.sim.cluster.QuorumSimulation;
 import io.quorate.sim.cluster.SessionSimulation;
 import io.quorate.sim.cluster.TableSimulation;
@@ -73,6 +74,13 @@ public enum Profile {
             SessionSimulation::runWithout),
     /// A cluster whose clients repeat their writes under `ONCE`.
     ONCE(OnceSimulation.RULES, OnceSimulation.RARE_EVENTS, Map.of(), OnceSimulation::run, OnceSimulation::runWithout),
+    /// A cluster that loses nodes for good, so that tables lose their majority.
+    OUTAGE(
+            OutageSimulation.RULES,
+            OutageSimulation.RARE_EVENTS,
+            OutageSimulation.UNIT_TESTED,
+            OutageSimulation::run,
+            OutageSimulation::runWithout),
     /// Clusters of each kind whose clocks go wrong.
     CLOCKS(
             ClockSimulation.RULES,

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 /// @param controller name of the controller, if known
 /// @param hearsMajority whether the node and the members that it hears are a majority
 /// @param clockAlarms the node's alarms about clocks
+/// @param leaderlessOutOfPlace number of partitions without a leader whose replicas move, or have yet to move
 public record ClusterReport(
         String cluster,
         String asked,
@@ -28,7 +29,8 @@ public record ClusterReport(
         boolean hearsMajority,
         List<String> clockAlarms,
         List<Member> members,
-        List<Partition> partitions) {
+        List<Partition> partitions,
+        int leaderlessOutOfPlace) {
 
     /// A member of the cluster.
     ///
@@ -106,7 +108,8 @@ public record ClusterReport(
                         .toList(),
                 said.getConfigList("partitions").stream()
                         .map(ClusterReport::partition)
-                        .toList());
+                        .toList(),
+                said.hasPath("leaderless-out-of-place") ? said.getInt("leaderless-out-of-place") : 0);
     }
 
     private static Member member(Config said) {
@@ -166,6 +169,16 @@ public record ClusterReport(
     /// Number of partitions that move, or have yet to move.
     public long outOfPlace() {
         return partitions.stream().filter(partition -> !partition.isInPlace()).count();
+    }
+
+    /// The nodes with a share of the data that no node hears.
+    public List<String> silentMembers() {
+        return members.stream()
+                .filter(member ->
+                        member.state().equals("member") || member.state().equals("leaving"))
+                .filter(member -> member.sight().equals("suspect"))
+                .map(Member::name)
+                .toList();
     }
 
     /// True if a node belongs to the cluster, including one that is leaving.

@@ -36,7 +36,8 @@ class LossWithoutTest {
                 true,
                 List.of(),
                 members,
-                List.of(partition));
+                List.of(partition),
+                0);
     }
 
     @Test

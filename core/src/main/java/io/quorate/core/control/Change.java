@@ -16,6 +16,12 @@ import java.util.SortedMap;
 /// versions apply the same change even if they would choose differently. A change that needs a higher
 /// [io.quorate.core.identity.FeatureLevel] than the first is decided only after the cluster was [Raised] to that level.
 public sealed interface Change extends Versioned {
+    /// True for a change that raises the cluster to its level by itself, because [Raised] would wait for the very nodes
+    /// that are lost.
+    default boolean endsOutage() {
+        return this instanceof Rebuilt || this instanceof TableAbandoned;
+    }
+
     /// Forms the cluster. Always the first change, and only that.
     ///
     /// @param clusterId random number, drawn by the node that forms the cluster; nodes with another number are
@@ -150,6 +156,30 @@ public sealed interface Change extends Versioned {
 
     /// The epoch's opening entry is committed, and with it the replica set that the epoch carries.
     record Established(PartitionId partition, long epoch) implements Change {}
+
+    /// Gives a partition whose majority was removed the first epoch of its next lineage. Its surviving copies become
+    /// its
+    /// replica set.
+    ///
+    /// @param epoch the partition's newest epoch so far
+    /// @param leader runs on a survivor; on any member if there is none
+    record Rebuilt(PartitionId partition, long epoch, ProcessId leader) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.OUTAGES;
+        }
+    }
+
+    /// Drops a table at once, whose pending definition waits for partitions without a majority. Partitions that other
+    /// tables use delete its keys when they serve again, and report that by [TableClosed].
+    ///
+    /// @param version version of the pending definition
+    record TableAbandoned(String name, long version) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.OUTAGES;
+        }
+    }
 
     /// Places the partitions of a table without leaders.
     ///

@@ -38,6 +38,8 @@ public final class ChangeCodec {
     private static final int USERS_CHANGED = 25;
     private static final int LIBRARIES_CHANGED = 26;
     private static final int TIME_REWOUND = 32;
+    private static final int REBUILT = 30;
+    private static final int TABLE_ABANDONED = 31;
 
     private ChangeCodec() {}
 
@@ -127,6 +129,17 @@ public final class ChangeCodec {
                 sink.putByte(ESTABLISHED);
                 established.partition().encode(sink);
                 sink.putVarint(established.epoch());
+            }
+            case Change.Rebuilt rebuilt -> {
+                sink.putByte(REBUILT);
+                rebuilt.partition().encode(sink);
+                sink.putVarint(rebuilt.epoch());
+                rebuilt.leader().encode(sink);
+            }
+            case Change.TableAbandoned abandoned -> {
+                sink.putByte(TABLE_ABANDONED);
+                sink.putText(abandoned.name());
+                sink.putVarint(abandoned.version());
             }
             case Change.LeaderlessPlaced placed -> {
                 sink.putByte(LEADERLESS_PLACED);
@@ -227,6 +240,9 @@ public final class ChangeCodec {
                         ProcessId.decode(source),
                         ReplicaSet.decode(source));
             case ESTABLISHED -> new Change.Established(PartitionId.decode(source), source.getVarint());
+            case REBUILT ->
+                new Change.Rebuilt(PartitionId.decode(source), source.getVarint(), ProcessId.decode(source));
+            case TABLE_ABANDONED -> new Change.TableAbandoned(source.getText(), source.getVarint());
             case LEADERLESS_PLACED ->
                 new Change.LeaderlessPlaced(source.getText(), Fields.list(source, NodeId.BYTES, ReplicaSet::decode));
             case SEATS_CHANGED ->

@@ -114,6 +114,11 @@ public final class Controller {
 
         /// Finds a leader if there is none, and completes earlier steps.
         private void keepServing(PartitionId partition, PartitionState state) {
+            if (state.hasLostMajority(metadata.members())) {
+                failover.rebuild(partition, placement(partition), state, preference(partition))
+                        .ifPresent(changes::add);
+                return;
+            }
             if (state.isChanging()) changingCount++;
             if (failover.isNeeded(partition, state)) {
                 failover.next(partition, placement(partition), state, preference(partition))
@@ -210,14 +215,17 @@ public final class Controller {
         }
 
         /// Adds partitions for each class that a table needs, and drops those of classes that no table has
-        /// needed for long.
+        /// needed for long. Needless partitions without a majority go at once: `DBSIZE` would wait for them.
         private void placements() {
             for (PlacementClass needed : metadata.tables().placementsDue()) {
                 if (metadata.placements().of(needed).isEmpty()) add(needed);
             }
-            for (int id : metadata.placements().byId().keySet()) {
-                if (disuse.nanos(id, nowNanos) >= config.steadyAfterNanos())
-                    changes.add(new Change.PlacementDropped(id));
+            for (Placement placement : metadata.placements().byId().values()) {
+                long unusedNanos = disuse.nanos(placement.id(), nowNanos);
+                boolean isStuck = unusedNanos > 0
+                        && !placement.partitions().stream().allMatch(its -> choice.hasLivingMajority(its.current()));
+                if (isStuck || unusedNanos >= config.steadyAfterNanos())
+                    changes.add(new Change.PlacementDropped(placement.id()));
             }
         }
 

@@ -47,6 +47,17 @@ final class Failover {
         return Optional.empty();
     }
 
+    /// The rebuild of a partition that has lost its majority for good; empty while a survivor does not answer, since
+    /// that one may have the best copy.
+    Optional<Change.Rebuilt> rebuild(
+            PartitionId partition, Placement placement, PartitionState state, List<NodeId> preference) {
+        List<NodeId> survivors = state.survivors(metadata.members());
+        if (!survivors.stream().allMatch(choice::isLiving)) return Optional.empty();
+        Optional<ProcessId> chosen = choice.choose(placement, survivors.isEmpty() ? preference : survivors, preference);
+        chosen.ifPresent(leader -> choice.moved(placement, state.leader(), leader));
+        return chosen.map(leader -> new Change.Rebuilt(partition, state.epoch(), leader));
+    }
+
     private boolean isWithoutLeader(PartitionState state) {
         return state.leader()
                 .filter(leader -> metadata.members().isRunning(leader) && !trust.isUnfitToLead(leader.node()))

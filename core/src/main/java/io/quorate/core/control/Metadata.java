@@ -79,6 +79,9 @@ public record Metadata(
 
     private Metadata changed(Change change, Rules rules) {
         unless(index > 0 || change instanceof Change.Formed, "the cluster is not formed yet");
+        if (change.endsOutage() && change.levelNeeded() > level) {
+            return atLevel(index, change.levelNeeded()).changed(change, rules);
+        }
         unless(
                 change.levelNeeded() <= level || change instanceof Change.Raised,
                 "this change needs level " + change.levelNeeded() + ", but the cluster is at level " + level
@@ -112,6 +115,8 @@ public record Metadata(
             case Change.Established established ->
                 with(placements.changed(
                         established.partition(), state -> state.established(established.epoch(), rules)));
+            case Change.Rebuilt rebuilt -> rebuilt(rebuilt, rules);
+            case Change.TableAbandoned abandoned -> tableAbandoned(abandoned, rules);
             case Change.LeaderlessPlaced placed -> leaderlessPlaced(placed);
             case Change.SeatsChanged seats -> seatsChanged(seats);
             case Change.SeatFilled filled ->
@@ -136,8 +141,11 @@ public record Metadata(
     private Metadata raised(int to) {
         unless(to > level, "the cluster is at level " + level + " already");
         unless(to <= members.level(), "a node knows only level " + members.level() + ": upgrade it first");
-        return new Metadata(
-                index + 1, clusterId, partitioning, members, tables, placements, leaderless, to, users, libraries);
+        return atLevel(index + 1, to);
+    }
+
+    private Metadata atLevel(long at, int to) {
+        return new Metadata(at, clusterId, partitioning, members, tables, placements, leaderless, to, users, libraries);
     }
 
     /// True if a process may lead a partition in an epoch: the epoch must be the newest, and have been given to
@@ -157,6 +165,13 @@ public record Metadata(
                 || placements.byId().values().stream()
                         .flatMap(placement -> placement.partitions().stream())
                         .anyMatch(state -> state.involves(node));
+    }
+
+    /// The number of the placement that holds a table's keys; empty if there is none yet.
+    public Optional<Integer> placementOf(Table table) {
+        return table.quorum().isPresent()
+                ? leaderless.of(table.name()).map(LeaderlessPlacement::id)
+                : placements.of(table.placement()).map(Placement::id);
     }
 
     private Metadata formed(Change.Formed formed, Rules rules) {
@@ -264,6 +279,8 @@ public record Metadata(
 
     /// Refuses to open a table before its partitions have leaders.
     private Metadata tableClosed(Change.TableClosed closed, Rules rules) {
+        Optional<Placements> erased = placements.erased(closed);
+        if (erased.isPresent()) return with(erased.get());
         Tables changed = tables.closed(closed, index + 1, rules);
         changed.find(closed.name())
                 .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
@@ -278,6 +295,22 @@ public record Metadata(
         return table.quorum().isPresent()
                 ? leaderless.of(table.name()).isPresent()
                 : placements.areLed(table.placement());
+    }
+
+    /// Partitions that no other table uses go with the table. Those without leaders are never shared.
+    private Metadata tableAbandoned(Change.TableAbandoned abandoned, Rules rules) {
+        TableEntry entry = tables.abandoned(abandoned);
+        Table table = tables.closing(entry);
+        Metadata without = with(tables.without(abandoned.name(), index + 1));
+        if (table.quorum().isPresent() || !rules.hold(Rule.DROPPED_KEYS_ARE_ERASED)) return without;
+        int id = placementOf(table).orElseThrow(() -> new RefusedException("the table has no partitions"));
+        boolean isShared = without.tables.use(table.placement());
+        return without.atLevel(index, level).with(isShared ? placements.abandoned(id, entry) : placements.dropped(id));
+    }
+
+    private Metadata rebuilt(Change.Rebuilt rebuilt, Rules rules) {
+        unless(members.isRunning(rebuilt.leader()), "process " + rebuilt.leader() + " does not run on its node");
+        return with(placements.changed(rebuilt.partition(), state -> state.rebuilt(rebuilt, members, rules)));
     }
 
     private Metadata learnerAdded(Change.LearnerAdded added) {

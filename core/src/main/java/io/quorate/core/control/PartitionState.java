@@ -2,12 +2,16 @@ package io.quorate.core.control;
 
 import static io.quorate.core.control.RefusedException.unless;
 
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.MalformedException;
+import java.util.List;
 import java.util.Optional;
 
 /// The replicas and the leader of a partition.
@@ -23,6 +27,7 @@ import java.util.Optional;
 /// @param learner the node that receives the log without counting as a replica yet
 /// @param epoch the newest epoch that was given to a leader; 0 if there was none
 /// @param leader the process that it was given to; empty if there was none
+/// @param remains tables that were dropped while the partition had no majority: it has yet to delete their keys
 public record PartitionState(
         long generation,
         ReplicaSet established,
@@ -30,18 +35,81 @@ public record PartitionState(
         ReplicaSet current,
         Optional<NodeId> learner,
         long epoch,
-        Optional<ProcessId> leader) {
+        Optional<ProcessId> leader,
+        List<TableEntry> remains) {
+
+    /// Flags in the encoding. Only a cluster at [FeatureLevel#OUTAGES] has the second one.
+    private static final int IS_CONTENDING = 1;
+
+    private static final int HAS_REMAINS = 2;
 
     public PartitionState {
+        remains = List.copyOf(remains);
         boolean isEitherOfBoth =
                 current.equals(established) || contender.filter(current::equals).isPresent();
         if (!isEitherOfBoth) throw new IllegalArgumentException("a third replica set is in force: " + current);
         if (epoch < 0 || (epoch > 0) != leader.isPresent()) throw new IllegalArgumentException("epoch " + epoch);
     }
 
+    /// A partition without remains.
+    public PartitionState(
+            long generation,
+            ReplicaSet established,
+            Optional<ReplicaSet> contender,
+            ReplicaSet current,
+            Optional<NodeId> learner,
+            long epoch,
+            Optional<ProcessId> leader) {
+        this(generation, established, contender, current, learner, epoch, leader, List.of());
+    }
+
     static PartitionState born(long generation, ReplicaSet replicas) {
         return new PartitionState(
                 generation, replicas, Optional.empty(), replicas, Optional.empty(), 0, Optional.empty());
+    }
+
+    /// True if no set in force can ever have a majority again, because too many of its nodes were removed.
+    boolean hasLostMajority(Members members) {
+        return hasLostMajority(established, members)
+                && contender.map(set -> hasLostMajority(set, members)).orElse(true);
+    }
+
+    private static boolean hasLostMajority(ReplicaSet set, Members members) {
+        int presentCount = 0;
+        for (NodeId node : set.nodes()) if (members.isPresent(node)) presentCount++;
+        return presentCount < set.majority();
+    }
+
+    /// The members that have, or are being given, a copy.
+    List<NodeId> survivors(Members members) {
+        return members.byId().keySet().stream()
+                .filter(node -> involves(node) && members.isPresent(node))
+                .toList();
+    }
+
+    /// Begins the next [Lineage] with the survivors as its replicas; if there are none, with an empty copy of the
+    /// leader.
+    PartitionState rebuilt(Change.Rebuilt rebuilt, Members members, Rules rules) {
+        unless(rebuilt.epoch() == epoch, "epoch " + rebuilt.epoch() + " is not the newest one");
+        unless(hasLostMajority(members), "the partition can still have a majority");
+        NodeId to = rebuilt.leader().node();
+        List<NodeId> survivors = rules.hold(Rule.REBUILD_HEARS_ALL_SURVIVORS) ? survivors(members) : List.of();
+        unless(survivors.isEmpty() || survivors.contains(to), "node " + to + " has no copy, but others have");
+        ReplicaSet set = ReplicaSet.of(survivors.isEmpty() ? List.of(to) : survivors);
+        return new PartitionState(
+                generation,
+                set,
+                Optional.empty(),
+                set,
+                Optional.empty(),
+                Lineage.after(epoch),
+                Optional.of(rebuilt.leader()),
+                remains);
+    }
+
+    /// The state with other remains.
+    PartitionState with(List<TableEntry> left) {
+        return new PartitionState(generation, established, contender, current, learner, epoch, leader, left);
     }
 
     /// True if a node has, or is being given, a copy.
@@ -108,37 +176,41 @@ public record PartitionState(
                 committed == epoch || !rules.hold(Rule.NEWEST_EPOCH_ESTABLISHES),
                 "epoch " + committed + " establishes nothing: epoch " + epoch
                         + " was handed out since, perhaps with another" + " replica set");
-        return new PartitionState(generation, current, Optional.empty(), current, learner, epoch, leader);
+        return new PartitionState(generation, current, Optional.empty(), current, learner, epoch, leader, remains);
     }
 
     private PartitionState reign(long next, ProcessId to, Optional<ReplicaSet> tried, ReplicaSet carried) {
         Optional<NodeId> stillLearning = learner.filter(node -> !carried.contains(node));
-        return new PartitionState(generation, established, tried, carried, stillLearning, next, Optional.of(to));
+        return new PartitionState(
+                generation, established, tried, carried, stillLearning, next, Optional.of(to), remains);
     }
 
     private PartitionState with(Optional<NodeId> learning) {
-        return new PartitionState(generation, established, contender, current, learning, epoch, leader);
+        return new PartitionState(generation, established, contender, current, learning, epoch, leader, remains);
     }
 
     void encode(ByteSink sink) {
         sink.putVarint(generation);
         established.encode(sink);
         Fields.put(sink, contender, ReplicaSet::encode);
-        sink.putByte(current.equals(established) ? 0 : 1);
+        sink.putByte((current.equals(established) ? 0 : IS_CONTENDING) | (remains.isEmpty() ? 0 : HAS_REMAINS));
         Fields.put(sink, learner, NodeId::encode);
         sink.putVarint(epoch);
         Fields.put(sink, leader, ProcessId::encode);
+        if (!remains.isEmpty()) Fields.put(sink, remains, TableEntry::encode);
     }
 
     static PartitionState decode(ByteSource source) {
         long generation = source.getVarint();
         ReplicaSet established = ReplicaSet.decode(source);
         Optional<ReplicaSet> contender = Fields.optional(source, ReplicaSet::decode);
-        boolean isContending = Fields.flag(source);
-        ReplicaSet current = isContending ? contender.orElse(established) : established;
+        int flags = source.getByte();
+        if (flags > (IS_CONTENDING | HAS_REMAINS)) throw new MalformedException("unknown flags " + flags);
+        ReplicaSet current = (flags & IS_CONTENDING) != 0 ? contender.orElse(established) : established;
         Optional<NodeId> learner = Fields.optional(source, NodeId::decode);
         long epoch = source.getVarint();
         Optional<ProcessId> leader = Fields.optional(source, ProcessId::decode);
-        return new PartitionState(generation, established, contender, current, learner, epoch, leader);
+        List<TableEntry> remains = (flags & HAS_REMAINS) == 0 ? List.of() : Fields.list(source, 1, TableEntry::decode);
+        return new PartitionState(generation, established, contender, current, learner, epoch, leader, remains);
     }
 }

@@ -4,6 +4,7 @@ import static io.quorate.core.control.RefusedException.unless;
 
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collections;
@@ -11,8 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The placements in use, with the states of all their partitions.
 ///
@@ -105,6 +109,40 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
     Placements dropped(int id) {
         unless(byId.containsKey(id), "there is no placement " + id);
         return new Placements(lastId, Sorted.without(byId, id));
+    }
+
+    /// Leaves it to the partitions of a dropped table to delete its keys.
+    Placements abandoned(int id, TableEntry entry) {
+        Table table = entry.former().orElse(entry.table());
+        Placements changed = this;
+        for (int number = 0; changed.find(new PartitionId(id, number)).isPresent(); number++) {
+            boolean isErased =
+                    entry.phase() == TableEntry.Phase.ERASING && !entry.open().contains(number);
+            if (isErased) continue;
+            var duty = new TableEntry(
+                    table, entry.version(), entry.wish(), TableEntry.Phase.ERASING, new TreeSet<>(List.of(number)));
+            changed = changed.changed(
+                    new PartitionId(id, number),
+                    state -> state.with(Stream.concat(state.remains().stream(), Stream.of(duty))
+                            .toList()));
+        }
+        return changed;
+    }
+
+    /// Records that a partition has deleted the keys of a dropped table; empty if it had no such task.
+    Optional<Placements> erased(Change.TableClosed closed) {
+        Predicate<TableEntry> isMeant = entry ->
+                entry.version() == closed.version() && entry.table().name().equals(closed.name());
+        return byId.values().stream()
+                .filter(placement -> closed.partition() < placement.partitions().size())
+                .map(placement -> new PartitionId(placement.id(), closed.partition()))
+                .filter(id -> find(id).orElseThrow().remains().stream().anyMatch(isMeant))
+                .findFirst()
+                .map(id -> changed(
+                        id,
+                        state -> state.with(state.remains().stream()
+                                .filter(isMeant.negate())
+                                .toList())));
     }
 
     Placements changed(PartitionId id, UnaryOperator<PartitionState> change) {

@@ -1,24 +1,23 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PlacementClass;
-import io.quorate.core.table.Table;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
-import java.util.stream.Collectors;
 
 /// An operator's request to change the members: a node gets a share of the data, replaces another node, or leaves.
 ///
 /// Each request may be repeated, even while it is carried out. A request that would leave a partition without a
-/// majority is refused before anything is moved; the metadata alone would allow it, and then wait for ever.
+/// majority is refused before anything is moved; the metadata alone would allow it, and then wait for ever. Only
+/// [GiveUp] accepts the loss.
 public sealed interface Rearrangement {
     /// A spare node gets a share of the data from all others; a leaving node stays.
     record Add(String node) implements Rearrangement {}
@@ -34,6 +33,11 @@ public sealed interface Rearrangement {
         /// The answer once the time is rewound.
         public static final String DONE = "the time of all partitions follows the clock again";
     }
+
+    /// A node is lost for good, and is removed at once. Partitions that it leaves without a majority are rebuilt.
+    ///
+    /// @param by the spare node that takes its place; empty if its replicas go to the other members
+    record GiveUp(String node, Optional<String> by) implements Rearrangement {}
 
     /// The judgement on a request.
     sealed interface Answer {
@@ -60,6 +64,8 @@ public sealed interface Rearrangement {
                     replace(metadata, named(metadata, node), named(metadata, by), isAlive);
                 case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis));
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
+                case GiveUp(String node, Optional<String> by) ->
+                    giveUp(metadata, named(metadata, node), by.map(name -> named(metadata, name)), isAlive);
             };
         } catch (RefusedException refused) {
             return new Answer.Refused(refused.reason());
@@ -81,12 +87,13 @@ public sealed interface Rearrangement {
                 .filter(member -> member.description().name().equals(name))
                 .min(Comparator.comparing(member -> member.is(Member.State.REMOVED)))
                 .orElseThrow(() -> new RefusedException("no node of this cluster is named " + name + ": there are "
-                        + names(
-                                metadata.members().byId().values().stream()
-                                        .filter(member -> !member.is(Member.State.REMOVED))
-                                        .map(Member::id)
-                                        .toList(),
-                                metadata)));
+                        + new Outage(metadata, _ -> true).names(present(metadata))));
+    }
+
+    private static List<NodeId> present(Metadata metadata) {
+        return metadata.members().byId().keySet().stream()
+                .filter(metadata.members()::isPresent)
+                .toList();
     }
 
     private static Answer add(Metadata metadata, Member member) {
@@ -104,10 +111,26 @@ public sealed interface Rearrangement {
     private static Answer replace(Metadata metadata, Member old, Member by, Predicate<NodeId> isAlive) {
         String words = by.description().name() + " takes the place of "
                 + old.description().name();
+        if (isReplaced(old, by)) return begun(metadata, old, words, isAlive);
+        Change change = replacement(old, by, isAlive);
+        unlessMajoritiesLive(metadata, after(metadata, change), isAlive);
+        return new Answer.Make(change, words);
+    }
+
+    private static boolean isReplaced(Member old, Member by) {
         boolean isGoing = old.is(Member.State.REMOVED)
                 || old.is(Member.State.LEAVING) && old.seats().isEmpty();
-        if (isGoing && by.is(Member.State.MEMBER)) return new Answer.Begun(words);
-        var change = new Change.Replaced(old.id(), by.id());
+        return isGoing && by.is(Member.State.MEMBER);
+    }
+
+    /// A node may die while it leaves. The repeated request then says why it does not end.
+    private static Answer begun(Metadata metadata, Member going, String words, Predicate<NodeId> isAlive) {
+        if (going.is(Member.State.LEAVING) && !isAlive.test(going.id()))
+            unlessCopied(new Outage(metadata, isAlive), metadata.members());
+        return new Answer.Begun(words);
+    }
+
+    private static Change replacement(Member old, Member by, Predicate<NodeId> isAlive) {
         if (by.is(Member.State.MEMBER)) {
             throw new RefusedException(
                     by.description().name() + " has data of its own: it takes the place of a node only if"
@@ -116,14 +139,44 @@ public sealed interface Rearrangement {
         if (!isAlive.test(by.id())) {
             throw new RefusedException(by.description().name() + " does not answer: start it first");
         }
-        unlessMajoritiesLive(metadata, after(metadata, change), isAlive);
-        return new Answer.Make(change, words);
+        // A removed node has freed its seats, and the next member takes them.
+        return old.is(Member.State.REMOVED) ? new Change.Admitted(by.id()) : new Change.Replaced(old.id(), by.id());
+    }
+
+    /// Takes two changes if the node has a successor: the successor gets its seats, then the node is removed.
+    private static Answer giveUp(Metadata metadata, Member lost, Optional<Member> by, Predicate<NodeId> isAlive) {
+        String name = lost.description().name();
+        Optional<Member> successor = by.filter(its -> !isReplaced(lost, its));
+        if (lost.is(Member.State.REMOVED) && successor.isEmpty()) return new Answer.Begun(name + " is removed");
+        if (!lost.is(Member.State.REMOVED) && isAlive.test(lost.id())) {
+            throw new RefusedException(name + " answers, and --force is for a node that is lost: leave it out");
+        }
+        List<NodeId> others = present(metadata).stream()
+                .filter(node -> !node.equals(lost.id()))
+                .toList();
+        for (NodeId node : others) {
+            Description its = metadata.members().find(node).orElseThrow().description();
+            RefusedException.unless(
+                    its.level() >= FeatureLevel.OUTAGES || !isAlive.test(node),
+                    its.name() + " runs a version that cannot rebuild partitions: upgrade it first");
+        }
+        Change change =
+                successor.map(its -> replacement(lost, its, isAlive)).orElseGet(() -> new Change.Removed(lost.id()));
+        Metadata after = after(metadata, change);
+        List<String> lines = new ArrayList<>();
+        lines.add(name + " is given up"
+                + by.map(its -> ", and " + its.description().name() + " takes its place")
+                        .orElse("")
+                + copies(after).orElse(""));
+        List<String> losses = LossForecast.of(metadata, others::contains);
+        lines.addAll(losses.isEmpty() ? List.of("no table loses its majority or its only copy") : losses);
+        return new Answer.Make(change, String.join("\n", lines));
     }
 
     private static Answer remove(Metadata metadata, Member member, Predicate<NodeId> isAlive) {
         String name = member.description().name();
         if (member.is(Member.State.REMOVED)) return new Answer.Begun(name + " is removed");
-        if (member.is(Member.State.LEAVING)) return new Answer.Begun(name + " leaves");
+        if (member.is(Member.State.LEAVING)) return begun(metadata, member, name + " leaves", isAlive);
         if (member.is(Member.State.SPARE)) {
             // Not removed at once: it may have been given data that this node does not know of yet.
             return new Answer.Make(new Change.Leaving(member.id()), name + " has no data and is removed");
@@ -162,7 +215,7 @@ public sealed interface Rearrangement {
         for (Placement placement : after.placements().byId().values()) {
             PlacementClass wanted = placement.of();
             int copies = ring.replicaCount(wanted);
-            if (copies >= wanted.n()) continue;
+            if (copies >= wanted.n() || !after.tables().use(wanted)) continue;
             int mayFail = copies - (copies / 2 + 1);
             fewer.add("tables with n=" + wanted.n() + " then have " + copies + (copies == 1 ? " copy" : " copies")
                     + ", of which " + (mayFail == 0 ? "none" : mayFail) + " may fail");
@@ -172,50 +225,53 @@ public sealed interface Rearrangement {
 
     /// Replicas move one at a time. Each step needs a majority of the old set, and one of the new set.
     private static void unlessMajoritiesLive(Metadata before, Metadata after, Predicate<NodeId> isAlive) {
+        var outage = new Outage(before, isAlive);
+        unlessCopied(outage, after.members());
         var ring = new Ring(after.members().takingPart(), after.partitioning());
-        after.placements().forEach((partition, state) -> {
-            unlessMajorityLives(state.current().nodes(), "now", before, isAlive);
-            Placement placement =
-                    Objects.requireNonNull(after.placements().byId().get(partition.placement()));
-            unlessMajorityLives(ring.replicas(partition.number(), placement.of()), "then", before, isAlive);
-        });
-        for (LeaderlessPlacement placement : after.leaderless().byId().values()) {
-            Table table = after.tables().find(placement.table()).orElseThrow().table();
-            int w = table.quorum().map(options -> table.replicas(options.w())).orElse(1);
-            for (Seating seating : placement.partitions()) unlessCopied(seating, w, after, isAlive);
+        for (PartitionId partition : outage.partitions()) {
+            Placement placement = after.placements().byId().get(partition.placement());
+            if (placement == null) continue;
+            List<NodeId> replicas = ring.replicas(partition.number(), placement.of());
+            List<NodeId> silent = replicas.stream().filter(isAlive.negate()).toList();
+            if (replicas.size() - silent.size() >= replicas.size() / 2 + 1) continue;
+            throw new RefusedException("some keys then lie on " + outage.names(replicas) + ", and of these "
+                    + areSilent(outage, silent) + ": that leaves no majority for " + outage.tables(List.of(partition))
+                    + ". " + outage.waysOut(silent));
         }
     }
 
+    /// Refuses a change while some partitions have too few living replicas to be copied.
+    ///
+    /// @param after the members after the change
+    private static void unlessCopied(Outage outage, Members after) {
+        List<PartitionId> stuck = outage.partitions().stream()
+                .filter(partition ->
+                        partition.isLeaderless() ? !isCopied(partition, outage, after) : outage.has(partition))
+                .toList();
+        SortedSet<NodeId> silent = outage.silent(stuck);
+        if (silent.isEmpty()) return; // none, or they are being rebuilt
+        Metadata metadata = outage.metadata();
+        List<String> losses =
+                LossForecast.of(metadata, node -> metadata.members().isPresent(node) && !silent.contains(node));
+        throw new RefusedException("too few copies of " + outage.tables(stuck) + " are left, because "
+                + areSilent(outage, silent) + ". " + outage.waysOut(silent)
+                + (losses.isEmpty() ? "" : ". Without " + outage.names(silent) + ", " + String.join("; ", losses)));
+    }
+
     /// A replica without a leader is filled from so many others that every acknowledged write is on one of them. A
-    /// silent node that leaves is not waited for.
-    private static void unlessCopied(Seating seating, int w, Metadata metadata, Predicate<NodeId> isAlive) {
-        List<NodeId> replicas = Seating.nodes(seating.current());
-        List<NodeId> staying =
-                replicas.stream().filter(metadata.members()::takesPart).toList();
-        List<NodeId> silent = staying.stream().filter(isAlive.negate()).toList();
-        int needed = Math.min(replicas.size() - w + 1, staying.size());
-        if (replicas.stream().filter(isAlive).count() >= needed) return;
-        throw new RefusedException("some keys lie on " + names(replicas, metadata) + ", and of these "
-                + names(silent, metadata) + (silent.size() == 1 ? " does" : " do")
-                + " not answer: some writes may be there alone. Start the silent nodes first");
+    /// silent node that leaves is not waited for, unless it has the only copy.
+    private static boolean isCopied(PartitionId partition, Outage outage, Members after) {
+        List<NodeId> replicas = outage.replicasOf(partition);
+        int w = outage.tablesOf(partition).stream()
+                .mapToInt(Outage::writers)
+                .min()
+                .orElse(1);
+        long staying = replicas.stream().filter(after::takesPart).count();
+        long needed = Math.max(1, Math.min(replicas.size() - w + 1, staying));
+        return replicas.stream().filter(outage.isAlive()).count() >= needed;
     }
 
-    private static void unlessMajorityLives(
-            List<NodeId> replicas, String when, Metadata metadata, Predicate<NodeId> isAlive) {
-        List<NodeId> silent = replicas.stream().filter(isAlive.negate()).toList();
-        if (replicas.size() - silent.size() >= replicas.size() / 2 + 1) return;
-        throw new RefusedException("some keys " + when + " lie on " + names(replicas, metadata) + ", and of these "
-                + names(silent, metadata) + (silent.size() == 1 ? " does" : " do")
-                + " not answer: that leaves no majority. Start or replace the silent nodes first");
-    }
-
-    private static String names(List<NodeId> nodes, Metadata metadata) {
-        SortedSet<String> names = nodes.stream()
-                .map(node -> metadata.members()
-                        .find(node)
-                        .map(member -> member.description().name())
-                        .orElseGet(node::toString))
-                .collect(Collectors.toCollection(TreeSet::new));
-        return String.join(", ", names);
+    private static String areSilent(Outage outage, Collection<NodeId> silent) {
+        return outage.names(silent) + (silent.size() == 1 ? " does" : " do") + " not answer";
     }
 }

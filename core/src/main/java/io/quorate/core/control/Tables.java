@@ -172,6 +172,17 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         return with(new TableEntry(entry.table(), now, dropped.wish(), phase, numbers(entry.table(), partitioning)));
     }
 
+    /// The entry of a table that is dropped without waiting for its partitions.
+    TableEntry abandoned(Change.TableAbandoned abandoned) {
+        unless(!abandoned.name().equals(TableName.DEFAULT), "table default cannot be dropped");
+        TableEntry entry = known(abandoned.name());
+        unlessMeant(entry, abandoned.version());
+        unless(
+                entry.phase() != Phase.OPEN && entry.phase() != Phase.OPENING,
+                "table " + abandoned.name() + " is " + entry.phase() + " and waits for none of its partitions");
+        return entry;
+    }
+
     private static void unlessOpen(TableEntry entry) {
         unless(
                 entry.phase() == Phase.OPEN,
@@ -243,7 +254,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         return new Tables(lastGone, byName, changed);
     }
 
-    private Tables without(String name, long now) {
+    Tables without(String name, long now) {
         return new Tables(now, Sorted.without(byName, name), times.without(name));
     }
 

@@ -74,6 +74,10 @@ public final class FeatureLevel {
     /// ahead. The first rewind raises a cluster.
     public static final int ERAS = 4;
 
+    /// The level that a cluster needs to rebuild a partition, or to drop a table whose partitions have no majority. The
+    /// first such change raises the cluster, without waiting for silent nodes.
+    public static final int OUTAGES = 4;
+
     /// The level of nodes that take part in what makes a cluster look like one server, such as the counts of keys. It
     /// adds only messages, so no cluster is raised for it.
     public static final int ONE_SERVER = 1;

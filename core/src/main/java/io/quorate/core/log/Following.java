@@ -105,13 +105,24 @@ final class Following {
         return true;
     }
 
+    /// True if one of some entries has the offset of another entry that is committed here.
+    boolean contradictsCommitted(List<Entry> entries) {
+        for (Entry entry : entries) {
+            if (entry.offset() <= log.committed() && !log.has(entry.position())) return true;
+        }
+        return false;
+    }
+
+    /// As above, for the entries that a snapshot covers.
+    boolean contradictsCommitted(Coverage coverage) {
+        Position common = log.history().commonWith(log.end(), coverage.history(), coverage.last());
+        return common.offset() < Math.min(log.committed(), coverage.last().offset());
+    }
+
     /// Appends entries that this replica has pulled for its takeover. If a snapshot was installed after the pull,
     /// they may contradict committed entries; such an answer is ignored.
     void fetched(Message.Tail tail) {
-        for (Entry entry : tail.entries()) {
-            if (entry.offset() <= log.committed() && !log.has(entry.position())) return;
-        }
-        adopt(tail.previous(), tail.entries());
+        if (!contradictsCommitted(tail.entries())) adopt(tail.previous(), tail.entries());
     }
 
     private void cutAfter(long offset) {

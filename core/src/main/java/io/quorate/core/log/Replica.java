@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rule;
@@ -245,6 +246,26 @@ public final class Replica {
         orders.leave();
         if (log.end().equals(Position.START)) return;
         if (promise.epoch() < epoch) promise(epoch, Optional.empty());
+        drop();
+    }
+
+    /// True if the partition was rebuilt after the last entry of this log, perhaps from a copy with fewer entries.
+    private boolean precedesRebuild(long epoch) {
+        return Lineage.endsBetween(log.end().epoch(), epoch)
+                && leadership.isFollowing()
+                && rules.hold(Rule.REBUILD_DROPS_OLD_COPY);
+    }
+
+    /// Drops a copy with committed entries that the rebuilt partition lacks. The leader then fills it anew.
+    private Reception dropOldCopy() {
+        if (isStateChanging()) return Reception.RETIRING;
+        source.close();
+        receipt.giveUp();
+        drop();
+        return Reception.RETIRING;
+    }
+
+    private void drop() {
         log.drop();
         following.end();
         if (!rules.hold(Rule.REMOVED_KEEPS_PROMISE)) promise.forget();
@@ -455,6 +476,7 @@ public final class Replica {
         leadership.ledBy(from);
         following.heard();
         if (retirement.isUnderWay()) return Reception.RETIRING;
+        if (precedesRebuild(append.epoch()) && following.contradictsCommitted(append.entries())) return dropOldCopy();
         if (following.append(append)) following.commit(append.committed());
         else peers.send(from, following.mismatch(append.epoch()));
         return Reception.TAKEN;
@@ -495,6 +517,8 @@ public final class Replica {
         // The sender has promised the epoch in which it offers the snapshot, so every other replica may do so too.
         if (offer.epoch() > promise.epoch()) promise(offer.epoch(), Optional.empty());
         following.heard();
+        Coverage offered = offer.snapshot().coverage();
+        if (precedesRebuild(offer.epoch()) && following.contradictsCommitted(offered)) return dropOldCopy();
         Reception reception = snapshotReception(offer.epoch());
         if (reception == Reception.TAKEN) receipt.offered(from, offer);
         return reception;

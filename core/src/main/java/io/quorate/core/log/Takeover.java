@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -77,9 +78,17 @@ final class Takeover {
     boolean isWon(boolean isOwnPromiseSynced) {
         if (!rules.hold(Rule.TAKEOVER_FENCES)) return true;
         int own = isOwnPromiseSynced && assignment.replicas().contains(self) ? 1 : 0;
-        if (own + count(end -> byLength.compare(end, log.end()) <= 0) >= assignment.majority()) return true;
-        if (own + count(_ -> true) >= assignment.majority() && !log.end().equals(pulledFor)) pull();
+        int needed = isRebuild() ? assignment.replicas().size() : assignment.majority();
+        if (own + count(end -> byLength.compare(end, log.end()) <= 0) >= needed) return true;
+        if (own + count(_ -> true) >= needed && !log.end().equals(pulledFor)) pull();
         return false;
+    }
+
+    /// True if no known log has an entry of this [Lineage]. Then any single survivor may have the best copy.
+    private boolean isRebuild() {
+        return Lineage.endsBetween(log.end().epoch(), epoch())
+                && count(end -> !Lineage.endsBetween(end.epoch(), epoch())) == 0
+                && rules.hold(Rule.REBUILD_HEARS_ALL_SURVIVORS);
     }
 
     /// Number of replicas in the set that have promised, and whose log ends match.

@@ -10,6 +10,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +92,7 @@ final class ControlLoop {
                 suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
         Decisions decisions = controller.decide(nowNanos, metadata, seen);
         for (Change change : decisions.changes()) {
-            if (!isVoter(change) && isRead(change, metadata)) system.append(change);
+            if (!isVoter(change) && isRead(change, metadata, suspected::contains)) system.append(change);
         }
         for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);
         Optional<ReplicaSet> voters = controller.nextVoters(ReplicaSet.of(system.voters()), metadata);
@@ -110,11 +111,14 @@ final class ControlLoop {
 
     /// True if all nodes can read a change. Before the cluster's level is raised, each node must be connected and
     /// know the new level: an older program may have started a moment ago, and not be named in the metadata yet.
-    boolean isRead(Change change, Metadata metadata) {
-        if (!(change instanceof Change.Raised(int level))) return change.levelNeeded() <= metadata.level();
+    /// A change that ends an outage does not wait for silent nodes: an older program is refused when it returns.
+    boolean isRead(Change change, Metadata metadata, Predicate<NodeId> isSilent) {
+        int level = change.levelNeeded();
+        boolean isForced = change.endsOutage() && level > metadata.level();
+        if (!isForced && !(change instanceof Change.Raised)) return level <= metadata.level();
         return metadata.members().byId().keySet().stream()
                 .filter(metadata.members()::isPresent)
-                .allMatch(node -> level <= levels.applyAsInt(node));
+                .allMatch(node -> level <= levels.applyAsInt(node) || isForced && isSilent.test(node));
     }
 
     /// Reports are addressed to one reign over `system`: the next begins without any.

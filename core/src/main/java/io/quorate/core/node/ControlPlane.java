@@ -5,6 +5,7 @@ import io.quorate.core.control.LeaderlessPlacements;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.UserList;
@@ -97,15 +98,15 @@ final class ControlPlane {
         lossInquiry = new LossInquiry(env, replicas, system::metadata, messenger::send);
         figures = new FigureSurvey(self, env, replicas, system::metadata, this::isAlive, messenger::send);
         reach = new MetadataReach(system::metadata, this::isHeard, messenger::send);
-        tables = new TableRequests(system::metadata, reach, this::propose, losses, discards, figures, random, env);
+        tables = new TableRequests(
+                system::metadata, this::isAlive, reach, this::propose, losses, discards, figures, random, env);
         members = new MemberRequests(system::metadata, this::isAlive, this::propose, env);
         users = new UserRequests(self.node(), system::metadata, reach, this::isHeard, this::propose, random, env);
         libraries = new LibraryRequests(new LibrarySide(), reach, random, env);
         marks = new Marks(self, env, replicas, messenger::send);
         retirees = new Retirees(env, replicas, system::hasAllUntil);
         replicas.reachedIf(this::isAlive);
-        replicas.goneIf(
-                node -> env.monotonicNanos() - silentSince.getOrDefault(node, env.monotonicNanos()) > GONE_NANOS);
+        replicas.goneIf(this::isGone);
         replicas.timed(setup.config().quorum(), this::skewMillis);
         beganNanos = env.monotonicNanos();
     }
@@ -380,7 +381,8 @@ final class ControlPlane {
         if (system.isServing()) {
             // A change is proposed again until it is seen to be made, so one that the metadata refuses need not be
             // logged.
-            boolean isAllowed = loop.isRead(proposed.change(), system.metadata())
+            boolean isAllowed = loop.isRead(proposed.change(), system.metadata(), node -> !isAlive(node))
+                    && isDue(proposed.change())
                     && system.metadata().apply(proposed.change(), Rules.ALL) instanceof Metadata.Outcome.Changed;
             // All partitions close at the same time, and these changes do not conflict.
             boolean isInLine = system.isSettled() || proposed.change() instanceof Change.TableClosed;
@@ -390,6 +392,17 @@ final class ControlPlane {
                     .filter(leader -> !leader.equals(self.node()))
                     .ifPresent(leader -> messenger.send(leader, new ControlMessage.Proposed(proposed.change(), true)));
         }
+    }
+
+    /// False for a table that only its proposer finds blocked: that node may have been cut off itself.
+    private boolean isDue(Change change) {
+        if (!(change instanceof Change.TableAbandoned abandoned)) return true;
+        var outage = new Outage(system.metadata(), this::isAlive);
+        return system.metadata()
+                .tables()
+                .find(abandoned.name())
+                .filter(outage::blocks)
+                .isPresent();
     }
 
     // ---- Decisions ----
@@ -442,6 +455,17 @@ final class ControlPlane {
             if (member.is(Member.State.MEMBER) || isAlive(member.id())) silentSince.remove(member.id());
             else silentSince.putIfAbsent(member.id(), env.monotonicNanos());
         }
+    }
+
+    /// True if a node is not waited for: it was removed, or is to leave and has been silent for long.
+    private boolean isGone(NodeId node) {
+        long now = env.monotonicNanos();
+        return now - silentSince.getOrDefault(node, now) > GONE_NANOS
+                || system.metadata()
+                        .members()
+                        .find(node)
+                        .filter(member -> member.is(Member.State.REMOVED))
+                        .isPresent();
     }
 
     /// How far this node's clock is off, milliseconds, positive if it is ahead; empty if it is right.

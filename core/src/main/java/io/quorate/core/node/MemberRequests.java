@@ -87,7 +87,7 @@ public final class MemberRequests {
                         each,
                         new Outcome.Uncertain(
                                 "the cluster has not begun this change within " + PATIENCE_NANOS / 1_000_000_000
-                                        + " s, and may still do so (check that a majority of its nodes is up)"));
+                                        + " s, and may still do so (check that a majority of its nodes is up; if that is lost for good, see `quorate recover`)"));
             } else if (each.wish().judge(metadata.get(), isAlive) instanceof Answer.Make make) {
                 proposer.accept(make.change());
             }

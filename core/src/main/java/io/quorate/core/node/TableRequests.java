@@ -3,6 +3,7 @@ package io.quorate.core.node;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Outage;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.identity.NodeId;
@@ -11,6 +12,7 @@ import io.quorate.core.table.Definition;
 import io.quorate.core.table.Measured;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
+import io.quorate.core.table.TableName;
 import io.quorate.core.table.TableSetting;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,11 @@ final class TableRequests implements TableCatalog {
     /// Time limit for a client: enough for several failovers, and for a scan of many keys.
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
+    /// Time after which a forced drop no longer waits for partitions without a majority: longer than a restart.
+    private static final long FORCE_NANOS = 5_000_000_000L;
+
     private final Supplier<Metadata> metadata;
+    private final Predicate<NodeId> isAlive;
     private final MetadataReach reach;
     private final Consumer<Change> proposer;
     private final LossSurvey losses;
@@ -61,6 +68,8 @@ final class TableRequests implements TableCatalog {
         boolean hasMissed;
         /// Version under which the definition is carried out; 0 before it has begun.
         long version;
+        /// True if this node has asked to drop the table without its silent partitions.
+        boolean isAbandoning;
         /// The outcome; null until it is decided.
         @Nullable
         Outcome outcome;
@@ -104,6 +113,7 @@ final class TableRequests implements TableCatalog {
     }
 
     /// @param metadata the newest metadata that this node knows
+    /// @param isAlive whether this node considers a node, which may be itself, alive
     /// @param reach tracks how far the metadata has reached the other nodes
     /// @param proposer proposes a change to the leader of `system`
     /// @param losses collects the lost writes of a table
@@ -111,6 +121,7 @@ final class TableRequests implements TableCatalog {
     /// @param figures collects the measured figures of a table
     TableRequests(
             Supplier<Metadata> metadata,
+            Predicate<NodeId> isAlive,
             MetadataReach reach,
             Consumer<Change> proposer,
             LossSurvey losses,
@@ -119,6 +130,7 @@ final class TableRequests implements TableCatalog {
             RandomGenerator random,
             NodeEnv env) {
         this.metadata = metadata;
+        this.isAlive = isAlive;
         this.reach = reach;
         this.proposer = proposer;
         this.losses = losses;
@@ -210,13 +222,28 @@ final class TableRequests implements TableCatalog {
     }
 
     /// The reason why a definition cannot begin. The cluster is not raised for one that is refused afterwards.
-    private static Optional<String> refusalOf(Waiting asked, Metadata now) {
+    private Optional<String> refusalOf(Waiting asked, Metadata now) {
+        if (abandonment(asked, now).isPresent()) return Optional.empty();
         Change next = asked.next(now);
         Metadata.Outcome outcome = now.apply(next, Rules.ALL);
         if (next instanceof Change.Raised && outcome instanceof Metadata.Outcome.Changed(Metadata raised)) {
             outcome = raised.apply(asked.change(now), Rules.ALL);
         }
         return outcome instanceof Metadata.Outcome.Refused(String reason) ? Optional.of(reason) : Optional.empty();
+    }
+
+    /// The change that ends a forced drop whose table waits for partitions without a majority, be it for this
+    /// definition or for an earlier one.
+    private Optional<Change> abandonment(Waiting asked, Metadata now) {
+        if (!(asked.definition instanceof Definition.Dropped(String name, boolean isForced)) || !isForced) {
+            return Optional.empty();
+        }
+        return now.tables()
+                .find(name)
+                .filter(entry -> entry.version() == asked.known || entry.version() == asked.version)
+                .filter(entry -> entry.phase() != Phase.OPENING && !name.equals(TableName.DEFAULT))
+                .filter(new Outage(now, isAlive)::blocks)
+                .map(entry -> new Change.TableAbandoned(name, entry.version()));
     }
 
     /// Examines the new metadata, or what another node has learned of it.
@@ -249,9 +276,19 @@ final class TableRequests implements TableCatalog {
             } else if (each.outcome != null) {
                 reach.ask(each.decidedIndex);
                 endIfKnown(each, each.outcome);
-            } else if (each.version == 0) {
-                proposer.accept(each.next(metadata.get()));
+            } else {
+                propose(each);
             }
+        }
+    }
+
+    private void propose(Waiting it) {
+        Optional<Change> abandonment = abandonment(it, metadata.get());
+        if (abandonment.isEmpty()) {
+            if (it.version == 0) proposer.accept(it.next(metadata.get()));
+        } else if (env.monotonicNanos() > it.untilNanos - PATIENCE_NANOS + FORCE_NANOS) {
+            it.isAbandoning = true;
+            proposer.accept(abandonment.get());
         }
     }
 
@@ -259,6 +296,10 @@ final class TableRequests implements TableCatalog {
         String late = "table " + it.definition.name() + ": after " + PATIENCE_NANOS / 1_000_000_000 + " s";
         return it.outcome == null
                 ? late + " the change is not complete; it may still take effect (see TABLE LIST)"
+                        + new Outage(metadata.get(), isAlive)
+                                .explanation()
+                                .map(why -> "; " + why)
+                                .orElse("")
                 : late + " some nodes do not know the result yet that TABLE LIST shows here";
     }
 
@@ -273,6 +314,7 @@ final class TableRequests implements TableCatalog {
     private Optional<Outcome> outcome(Waiting it) {
         Metadata now = metadata.get();
         Optional<TableEntry> entry = now.tables().find(it.definition.name());
+        if (it.version == 0 && it.isAbandoning && entry.isEmpty()) it.version = it.known;
         if (it.version == 0) {
             Optional<TableEntry> begun = entry.filter(found -> found.wish() == it.wish);
             // A refusal here is final: repeated requests refer to metadata that has changed since.

@@ -51,6 +51,11 @@ public interface Leaders {
         return FeatureLevel.NEWEST;
     }
 
+    /// See [io.quorate.core.shard.Elsewhere#outage()].
+    default Optional<String> outage() {
+        return Optional.empty();
+    }
+
     /// The display name of a node.
     default String name(NodeId node) {
         return "node " + node.value();

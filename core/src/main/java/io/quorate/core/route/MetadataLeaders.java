@@ -2,6 +2,7 @@ package io.quorate.core.route;
 
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Seat;
 import io.quorate.core.identity.NodeId;
@@ -89,6 +90,11 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
                 .flatMap(member -> Addresses.of(member.description()))
                 .flatMap(addresses -> addresses.forClusterClients(isTls))
                 .map(Addresses.Endpoint::toString);
+    }
+
+    @Override
+    public Optional<String> outage() {
+        return new Outage(metadata.get(), node::isAlive).explanation();
     }
 
     @Override

@@ -115,6 +115,11 @@ public final class Router implements Elsewhere, Passenger {
         return leaders.of(partition).map(Leaders.Leadership::epoch).orElse(0L);
     }
 
+    @Override
+    public Optional<String> outage() {
+        return leaders.outage();
+    }
+
     // ---- For routes and links ----
 
     long nowNanos() {

@@ -344,6 +344,15 @@ public enum Rule {
     /// A causal request waits for earlier requests of its connection whose positions it needs.
     SESSION_AWAITS_EARLIER(Part.SESSION, "let a causal read overtake a forwarded write"),
 
+    /// A partition that has lost its majority is rebuilt from the longest log of all its surviving copies.
+    REBUILD_HEARS_ALL_SURVIVORS(Part.OUTAGE, "rebuild a partition from any surviving copy"),
+
+    /// A copy with committed entries that its rebuilt partition lacks is dropped, and filled anew.
+    REBUILD_DROPS_OLD_COPY(Part.OUTAGE, "keep a copy from before a rebuild"),
+
+    /// A partition that had no majority when a table was dropped deletes the table's keys before it serves them again.
+    DROPPED_KEYS_ARE_ERASED(Part.OUTAGE, "forget the keys of a table that was dropped during an outage"),
+
     /// A follower answers a causal read only when it has applied the session's positions.
     COPY_HAS_SESSION(Part.SESSION, "answer a causal read from any copy"),
 
@@ -402,6 +411,9 @@ public enum Rule {
 
         /// The time that a node keeps when clocks go wrong.
         CLOCK,
+
+        /// The ways out when partitions have lost their majority.
+        OUTAGE,
 
         /// Sessions and causal reads.
         SESSION

@@ -25,6 +25,11 @@ public interface Elsewhere {
         return 0;
     }
 
+    /// The tables that have too few living replicas, and the ways out; empty if there are none.
+    default Optional<String> outage() {
+        return Optional.empty();
+    }
+
     /// The leader of a partition as `host:port`, for clients that keep a map of the cluster; empty if unknown,
     /// or if the leader has no port for them.
     ///

@@ -318,7 +318,14 @@ final class ScatterGather {
     private void answerIfKnown(Run run, @Nullable Reply reply) {
         if (reply == null) return;
         if (line.remove(run)) startNextAfter(run);
-        run.then().accept(reply);
+        run.then().accept(run.manner().command().keys().isEmpty() ? explained(reply) : reply);
+    }
+
+    /// Adds the cause to the error of a command over all keys, which names no table by itself.
+    private Reply explained(Reply reply) {
+        boolean isUnserved = Errors.isNothingDone(reply) || Errors.isUncertain(reply);
+        if (!isUnserved || !(reply instanceof Reply.Error(String text))) return reply;
+        return elsewhere.outage().map(why -> Reply.error(text + "; " + why)).orElse(reply);
     }
 
     private static long bytesOf(Reply reply) {

@@ -16,6 +16,7 @@ import io.quorate.core.control.Tables;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
@@ -49,6 +50,9 @@ public final class TableMap implements SlotMap {
     private ByPrefix<TableEntry> byPrefix = new ByPrefix<>();
     /// The tables that are being created, dropped or altered.
     private List<TableEntry> underWay = List.of();
+
+    /// The dropped tables whose keys partitions have yet to delete, by partition.
+    private SortedMap<Integer, List<TableEntry>> remains = new TreeMap<>();
 
     private SortedMap<PlacementClass, Integer> placements = new TreeMap<>();
     /// Placements of the tables without leaders, by table.
@@ -91,9 +95,17 @@ public final class TableMap implements SlotMap {
             throw new Refusal("CLUSTERDOWN this node does not know the cluster's tables yet: nothing was done");
         }
         TableEntry entry = byPrefix.find(key);
-        if (entry == null) return defaultTable;
-        if (!entry.phase().isClosing()) return entry.table();
-        throw new Refusal("TRYAGAIN table " + entry.table().name() + " is being " + doing(entry.phase())
+        if (entry != null && entry.phase().isClosing()) throw closed(entry);
+        Table table = entry == null ? defaultTable : entry.table();
+        if (remains.isEmpty()) return table;
+        for (TableEntry dropped : remains.getOrDefault(partitionOf(table, HashSlot.of(key)), List.of())) {
+            if (KeySearch.isOf(key, dropped.table().name())) throw closed(dropped);
+        }
+        return table;
+    }
+
+    private static Refusal closed(TableEntry entry) {
+        return new Refusal("TRYAGAIN table " + entry.table().name() + " is being " + doing(entry.phase())
                 + ": nothing was done, try again");
     }
 
@@ -280,6 +292,7 @@ public final class TableMap implements SlotMap {
     @Override
     public List<TableEntry> underWay(int partition) {
         refresh();
+        if (remains.containsKey(partition)) return remains.get(partition); // a later task must not find these keys
         if (underWay.isEmpty()) return underWay;
         PartitionId id = PartitionId.of(partition);
         List<TableEntry> its = new ArrayList<>();
@@ -295,6 +308,14 @@ public final class TableMap implements SlotMap {
         Metadata now = newest.get();
         if (now == known) return;
         boolean isNews = now.tables() != known.tables() || !placementsOf(now).equals(placementsOf(known));
+        if (now.placements() != known.placements()) {
+            SortedMap<Integer, List<TableEntry>> left = new TreeMap<>();
+            now.placements().forEach((id, state) -> {
+                if (!state.remains().isEmpty()) left.put(id.code(), state.remains());
+            });
+            isNews |= !left.equals(remains);
+            remains = left;
+        }
         known = now;
         if (!isNews) return;
         version++;

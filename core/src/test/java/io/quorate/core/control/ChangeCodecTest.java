@@ -66,6 +66,8 @@ class ChangeCodecTest {
                 new Change.LibrariesChanged(
                         0, 7, new TreeMap<>(Map.of("l", new LibraryList.Code(new byte[] {-1, 0}))), List.of("old"), -9),
                 new Change.TimeRewound((1L << 43) + 1_800_000_000_000L),
+                new Change.Rebuilt(new PartitionId(2, 7), 12, process(3)),
+                new Change.TableAbandoned("carts", 99),
                 new Change.Raised(3));
     }
 

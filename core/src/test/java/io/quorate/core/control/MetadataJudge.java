@@ -85,6 +85,11 @@ final class MetadataJudge {
                 if (changed.version() != librariesVersion) broken("libraries were changed unseen");
                 librariesVersion = changed.next();
             }
+            case Change.Rebuilt rebuilt -> rebuilt(rebuilt, after);
+            case Change.TableAbandoned abandoned -> {
+                if (after.tables().find(abandoned.name()).isPresent()) broken("an abandoned table stays");
+                epochs.keySet().removeIf(after.placements()::hasEnded);
+            }
             case Change.SeatFilled fill -> filled(fill, before, after);
             case Change.LeaderlessPlaced _,
                     Change.TableOccupied _,
@@ -119,6 +124,14 @@ final class MetadataJudge {
                 .toList();
         if (!its.containsAll(fresh.isEmpty() ? Seating.nodes(now) : fresh)) broken("an empty replica counts");
         filled.remove(fill.partition());
+    }
+
+    /// The sets of earlier epochs are no longer in force.
+    private void rebuilt(Change.Rebuilt rebuilt, Metadata after) {
+        PartitionState state = after.placements().find(rebuilt.partition()).orElseThrow();
+        if (state.current().nodes().stream().anyMatch(removed::contains)) broken("a removed node counts again");
+        epochGiven(new Change.EpochGiven(rebuilt.partition(), state.epoch(), rebuilt.leader(), state.current()));
+        established.put(rebuilt.partition(), state.epoch());
     }
 
     private void ended(int placement) {

@@ -60,6 +60,7 @@ final class MetadataStorm {
         changeUsers();
         changeLibraries();
         rewindTime();
+        endOutages();
         return judge.verdict();
     }
 
@@ -91,6 +92,15 @@ final class MetadataStorm {
             long version = random.nextInt(3);
             apply(new Change.LibrariesChanged(version, version + 1, written, List.of("l" + random.nextInt(3)), step));
         }
+    }
+
+    /// Removes nodes, then tries to rebuild each partition and to abandon each table.
+    private void endOutages() {
+        for (int step = 0; step < 4; step++) apply(new Change.Removed(node()));
+        metadata.placements()
+                .forEach((partition, state) ->
+                        apply(new Change.Rebuilt(partition, state.epoch(), new ProcessId(node(), 9))));
+        metadata.tables().byName().forEach((name, entry) -> apply(new Change.TableAbandoned(name, entry.version())));
     }
 
     private void apply(Change change) {

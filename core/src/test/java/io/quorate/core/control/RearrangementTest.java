@@ -44,10 +44,12 @@ class RearrangementTest {
     @Test
     void whatWouldLeaveNoMajorityIsRefused() {
         assertThat(refusal(judge(three, new Rearrangement.Remove("n2"), 3)))
-                .isEqualTo("some keys then lie on n1, n3, and of these n3 does not answer: that leaves no majority."
-                        + " Start or replace the silent nodes first");
+                .startsWith("some keys then lie on n1, n3, and of these n3 does not answer: that leaves no majority for"
+                        + " table default. Start n3.")
+                .contains("`quorate node remove n3 --force`");
         assertThat(refusal(judge(withSpare, new Rearrangement.Replace("n3", "n4"), 2, 3)))
-                .contains("some keys now lie on n1, n2, n3, and of these n2, n3 do not answer");
+                .startsWith("too few copies of table default are left, because n2, n3 do not answer")
+                .contains("`quorate recover FOLDER`");
         assertThat(refusal(judge(withSpare, new Rearrangement.Replace("n3", "n4"), 4)))
                 .isEqualTo("n4 does not answer: start it first");
         assertThat(refusal(judge(Samples.cluster(1, 1), new Rearrangement.Remove("n1"))))

@@ -21,6 +21,7 @@ class LogMutationTest {
                         ConfirmationStoryTest.class,
                         LeaseStoryTest.class,
                         LogLifeStoryTest.class,
+                        RebuildStoryTest.class,
                         SnapshotStoryTest.class,
                         VoteStoryTest.class)
                 .flatMap(stories -> Arrays.stream(stories.getDeclaredMethods()))

@@ -164,6 +164,7 @@ class ClusterRequestsTest {
 
     private final TableRequests tables = new TableRequests(
             this::metadata,
+            _ -> true,
             reach,
             proposed::add,
             new LossSurvey(SELF, hand, hand.replicas, this::metadata, hand::say),

@@ -68,7 +68,17 @@ public final class ClusterView {
         List<Map<String, Object>> partitions = new ArrayList<>();
         metadata.placements().forEach((id, state) -> partitions.add(partition(id, state)));
         all.put("partitions", partitions);
+        all.put("leaderless-out-of-place", leaderlessOutOfPlace());
         return all;
+    }
+
+    /// Number of partitions without a leader whose replicas move, or still include a removed node.
+    private int leaderlessOutOfPlace() {
+        return (int) metadata.leaderless().byId().values().stream()
+                .flatMap(placement -> placement.partitions().stream())
+                .filter(seating -> seating.isChanging()
+                        || !seating.last().nodes().stream().allMatch(metadata.members()::isPresent))
+                .count();
     }
 
     private Map<String, Object> member(Member member) {

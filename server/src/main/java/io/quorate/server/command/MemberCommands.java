@@ -11,6 +11,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.MemberRequests.Outcome;
+import java.util.Optional;
 
 /// `NODE`: lists, adds, replaces and removes the nodes of the cluster, and rewinds their time.
 final class MemberCommands {
@@ -37,16 +38,15 @@ final class MemberCommands {
                         .does(execution -> rearrange(execution, new Rearrangement.Add(word(execution, 2)))))
                 .subcommand(named(
                                 "replace",
-                                4,
+                                -4,
                                 "Puts a node that has joined in the place of another one, which is removed.")
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
-                        .syntax("old new")
-                        .does(execution -> rearrange(
-                                execution, new Rearrangement.Replace(word(execution, 2), word(execution, 3)))))
-                .subcommand(named("remove", 3, "Moves a node's replicas to the others, then removes it.")
+                        .syntax("old new [FORCE]")
+                        .does(this::replace))
+                .subcommand(named("remove", -3, "Moves a node's replicas to the others, then removes it.")
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
-                        .syntax("name")
-                        .does(execution -> rearrange(execution, new Rearrangement.Remove(word(execution, 2)))))
+                        .syntax("name [FORCE]")
+                        .does(this::remove))
                 .subcommand(named("rewind", 2, "Sets the time of data that are ahead of the clocks back to the clocks.")
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
                         .does(this::rewind))
@@ -70,6 +70,31 @@ final class MemberCommands {
 
     private static String word(Execution execution, int place) {
         return Errors.quoted(execution.argument(place));
+    }
+
+    private Reply replace(Execution execution) {
+        String old = word(execution, 2);
+        String by = word(execution, 3);
+        return rearrange(
+                execution,
+                isForced(execution, 4)
+                        ? new Rearrangement.GiveUp(old, Optional.of(by))
+                        : new Rearrangement.Replace(old, by));
+    }
+
+    private Reply remove(Execution execution) {
+        String node = word(execution, 2);
+        return rearrange(
+                execution,
+                isForced(execution, 3)
+                        ? new Rearrangement.GiveUp(node, Optional.empty())
+                        : new Rearrangement.Remove(node));
+    }
+
+    private static boolean isForced(Execution execution, int place) {
+        if (execution.count() == place) return false;
+        if (execution.count() == place + 1 && execution.says(place, "FORCE")) return true;
+        throw new Refusal(Errors.SYNTAX);
     }
 
     private Reply rearrange(Execution execution, Rearrangement wish) {

@@ -118,6 +118,7 @@ final class TableProcess implements GovernedProcess, ReplicatedPartition.Surroun
                 router == null ? Elsewhere.NONE : router);
         if (settings.isSteady()) node.onLeaderless(ports -> shard.host(slotsOf(ports.partition()), ports));
         if (router != null) router.serve(shard.shard());
+        node.onLeaderless(ports -> shard.host(slotsOf(ports.partition()), ports));
         node.recover(recovered.records());
         shard.start();
     }

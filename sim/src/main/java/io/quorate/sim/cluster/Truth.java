@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -81,7 +82,13 @@ final class Truth {
     ///
     /// @param from last offset that was reported before
     void committed(NodeId node, ReplicaLog log, long from) {
-        for (long offset = Math.max(from, log.base().offset()) + 1; offset <= log.committed(); offset++) {
+        long first = Math.max(from, log.base().offset()) + 1;
+        if (Lineage.endsBetween(log.end().epoch(), committedEpoch())) return;
+        // A rebuilt partition goes on from the log of its first leader.
+        if (Lineage.endsBetween(committedEpoch(), log.end().epoch()) && first <= committed.size()) {
+            committed.subList((int) first - 1, committed.size()).clear();
+        }
+        for (long offset = first; offset <= log.committed(); offset++) {
             Entry entry = log.entry(offset);
             while (committed.size() < offset - 1) committed.add(UNSEEN);
             if (offset > committed.size()) {

@@ -1,0 +1,144 @@
+package io.quorate.core.control;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.table.Table;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// The partitions that have too few living replicas, as one node sees it, and the operator's ways out.
+///
+/// @param isAlive whether a node is currently heard
+public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
+    /// Most tables that one message names.
+    private static final int NAMES_MAX = 20;
+
+    /// True if a partition has no living majority or, without leaders, too few replicas for a read, a write or a
+    /// backup.
+    public boolean has(PartitionId partition) {
+        List<NodeId> replicas = replicasOf(partition);
+        int size = replicas.size();
+        int needed = size / 2 + 1;
+        if (partition.isLeaderless()) {
+            needed = tablesOf(partition).stream()
+                    .mapToInt(table -> Math.max(readers(table), Math.max(writers(table), size - writers(table) + 1)))
+                    .max()
+                    .orElse(0);
+        }
+        return replicas.stream().filter(isAlive).count() < Math.min(needed, size);
+    }
+
+    private static int readers(Table table) {
+        return table.quorum().map(options -> table.replicas(options.r())).orElse(1);
+    }
+
+    static int writers(Table table) {
+        return table.quorum().map(options -> table.replicas(options.w())).orElse(1);
+    }
+
+    /// True if a table's pending definition waits only for partitions in this outage.
+    public boolean blocks(TableEntry entry) {
+        Optional<Integer> placement = metadata.placementOf(metadata.tables().closing(entry));
+        return !entry.open().isEmpty()
+                && placement.isPresent()
+                && entry.open().stream().allMatch(number -> has(new PartitionId(placement.get(), number)));
+    }
+
+    /// The tables in this outage, the nodes that they wait for, and the ways out; empty if there is no outage.
+    public Optional<String> explanation() {
+        List<PartitionId> out = partitions().stream().filter(this::has).toList();
+        if (out.isEmpty()) return Optional.empty();
+        SortedSet<NodeId> silent = silent(out);
+        if (silent.isEmpty()) return Optional.of("partitions of " + tables(out) + " are being rebuilt");
+        return Optional.of(
+                "too few copies of " + tables(out) + " are left without " + names(silent) + ". " + waysOut(silent));
+    }
+
+    /// The steps that end an outage.
+    String waysOut(Collection<NodeId> silent) {
+        String start = "Start " + names(silent) + ". If that is impossible, ";
+        List<Member> members = metadata.members().byId().values().stream()
+                .filter(member -> member.is(Member.State.MEMBER) || member.is(Member.State.LEAVING))
+                .toList();
+        if (2 * members.stream().map(Member::id).filter(isAlive).count() <= members.size()) {
+            return start + "and most nodes are lost, stop a survivor and run `quorate recover FOLDER` on it";
+        }
+        String commands = sortedNames(silent).stream()
+                .map(name -> "`quorate node remove " + name + " --force`")
+                .collect(Collectors.joining(" and "));
+        return start + "rebuild from the surviving copies with " + commands + " (`node replace` takes --force, too),"
+                + " or drop a table with TABLE DROP name FORCE";
+    }
+
+    /// The partitions that tables use.
+    List<PartitionId> partitions() {
+        List<PartitionId> all = new ArrayList<>();
+        for (Placement placement : metadata.placements().byId().values()) {
+            if (!metadata.tables().use(placement.of())) continue;
+            for (int number = 0; number < placement.partitions().size(); number++) {
+                all.add(new PartitionId(placement.id(), number));
+            }
+        }
+        metadata.leaderless().forEach((partition, _) -> all.add(partition));
+        return all;
+    }
+
+    /// The replicas that count now; empty for an unknown partition.
+    List<NodeId> replicasOf(PartitionId partition) {
+        Optional<List<NodeId>> replicas = partition.isLeaderless()
+                ? metadata.leaderless().find(partition).map(seating -> Seating.nodes(seating.current()))
+                : metadata.placements()
+                        .find(partition)
+                        .map(state -> state.current().nodes());
+        return replicas.orElse(List.of());
+    }
+
+    /// The members with replicas of some partitions that do not answer.
+    SortedSet<NodeId> silent(Collection<PartitionId> partitions) {
+        return partitions.stream()
+                .flatMap(partition -> replicasOf(partition).stream())
+                .filter(node -> metadata.members().isPresent(node) && !isAlive.test(node))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// The tables whose keys a partition holds.
+    public List<Table> tablesOf(PartitionId partition) {
+        return metadata.tables().byName().values().stream()
+                .map(entry -> entry.former().orElse(entry.table()))
+                .filter(table -> metadata.placementOf(table).equals(Optional.of(partition.placement())))
+                .toList();
+    }
+
+    /// The tables of some partitions, such as `table t` or `tables a, b`.
+    String tables(Collection<PartitionId> partitions) {
+        SortedSet<Integer> placements = new TreeSet<>();
+        SortedSet<String> names = new TreeSet<>();
+        for (PartitionId partition : partitions) {
+            if (placements.add(partition.placement())) tablesOf(partition).forEach(table -> names.add(table.name()));
+        }
+        if (names.isEmpty()) return "a table that moves";
+        String more = names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "";
+        return (names.size() == 1 ? "table " : "tables ")
+                + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + more;
+    }
+
+    /// The names of nodes, in order.
+    String names(Collection<NodeId> nodes) {
+        return String.join(", ", sortedNames(nodes));
+    }
+
+    private SortedSet<String> sortedNames(Collection<NodeId> nodes) {
+        return nodes.stream()
+                .map(node -> metadata.members()
+                        .find(node)
+                        .map(member -> member.description().name())
+                        .orElseGet(node::toString))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.run.SeedResult;
+import java.util.List;
+import java.util.Map;
+
+/// Runs seeds of a cluster that loses nodes for good, so that tables lose their majority: see [OutageCluster].
+public final class OutageSimulation {
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = List.of(
+            "a lost node is given up",
+            "a node returns after a table was dropped without it",
+            "a node that was given up returns",
+            "an acknowledged write is lost as announced");
+
+    /// The rules that this simulation tests.
+    public static final List<Rule> RULES = Rule.of(Rule.Part.OUTAGE);
+
+    /// The stories for rules that no seed reaches. A node drops a copy that it has left long before it gets another.
+    public static final Map<Rule, String> UNIT_TESTED =
+            Map.of(Rule.REBUILD_DROPS_OLD_COPY, "RebuildStoryTest.aCopyThatIsAheadOfTheRebuiltLogIsFilledAnew");
+
+    private OutageSimulation() {}
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return new ClusterRun<TableProcess>(seed, run -> new OutageCluster(run, rules)).run();
+    }
+}
