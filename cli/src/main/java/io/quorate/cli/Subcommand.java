@@ -18,6 +18,7 @@ enum Subcommand {
     NODE,
     CONFIG,
     RESTORE,
+    RECOVER,
     IMPORT,
     BATCH,
     SIM,
@@ -49,6 +50,7 @@ enum Subcommand {
             case NODE -> new NodeCommand();
             case CONFIG -> new ConfigCommand();
             case RESTORE -> new RestoreCommand();
+            case RECOVER -> new RecoverCommand();
             case IMPORT -> new ImportCommand();
             case BATCH -> BatchCommand.withJobs();
             case SIM -> new SimCommand();

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import java.util.OptionalLong;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -53,6 +54,9 @@ public final class DataFolder implements AutoCloseable {
     private static final String FORMAT = "FORMAT";
     private static final String NEW_FORMAT = "FORMAT.new";
     private static final String FORMAT_WORDS = "quorate data ";
+    /// The content of FORMAT during a recovery, before the number of the new cluster. No program starts a node on it.
+    private static final String RECOVERING_WORDS = "quorate recover was interrupted, cluster ";
+
     private static final int FORMAT_BYTES_MAX = 1024;
 
     private final Path folder;
@@ -83,6 +87,37 @@ public final class DataFolder implements AutoCloseable {
                             + "; make it writable for this user, or give another with --data",
                     e);
         }
+    }
+
+    /// Locks the existing folder of a node, for [Survivor].
+    static DataFolder openToRecover(Path folder) throws IOException, UnusableStoreException {
+        if (!Files.isRegularFile(folder.resolve(FORMAT))) {
+            throw new UnusableStoreException("it has no file FORMAT: give the folder that the node had as --data");
+        }
+        var taken = new DataFolder(folder, FolderLock.take(folder, holder -> "it is in use by " + holder + ": stop the node first"));
+        try {
+            if (taken.recovering().isEmpty()) taken.prepare();
+        } catch (IOException | UnusableStoreException e) {
+            taken.close();
+            throw e;
+        }
+        return taken;
+    }
+
+    /// The number of the cluster that an unfinished recovery is to form; empty if there is no such recovery.
+    OptionalLong recovering() throws IOException {
+        String format = format();
+        if (format == null || !format.matches(RECOVERING_WORDS + "[0-9a-f]{1,16}")) return OptionalLong.empty();
+        return OptionalLong.of(Long.parseUnsignedLong(format.substring(RECOVERING_WORDS.length()), 16));
+    }
+
+    /// Keeps all nodes from starting on the folder until [#endRecovery()].
+    void beginRecovery(long clusterId) throws IOException {
+        writeFormat(RECOVERING_WORDS + Long.toHexString(clusterId));
+    }
+
+    void endRecovery() throws IOException {
+        writeFormat(NEWEST_VERSION);
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
@@ -143,6 +178,10 @@ public final class DataFolder implements AutoCloseable {
     }
 
     private void prepare() throws IOException, UnusableStoreException {
+        if (recovering().isPresent()) {
+            throw new UnusableStoreException("the recovery of data folder " + folder
+                    + " was interrupted: run `quorate recover " + folder + "` again");
+        }
         @Nullable String format = format();
         if (format == null) writeFormat(FORMAT_VERSION);
         else refuseUnknown(format);
@@ -208,12 +247,16 @@ public final class DataFolder implements AutoCloseable {
         writeFormat(version);
     }
 
-    /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.
     private void writeFormat(int version) throws IOException {
+        writeFormat(FORMAT_WORDS + version);
+    }
+
+    /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.
+    private void writeFormat(String text) throws IOException {
         Path file = folder.resolve(NEW_FORMAT);
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(ascii(FORMAT_WORDS + version + "\n"));
+            channel.write(ascii(text + "\n"));
             channel.force(true);
         }
         Files.move(file, folder.resolve(FORMAT), StandardCopyOption.ATOMIC_MOVE);

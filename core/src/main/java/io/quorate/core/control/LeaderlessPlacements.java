@@ -82,6 +82,14 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
         return new LeaderlessPlacements(id, Sorted.with(byId, id, new LeaderlessPlacement(id, table, partitions)));
     }
 
+    /// The same partitions, with these as their first replicas.
+    LeaderlessPlacements on(ReplicaSet replicas) {
+        SortedMap<Integer, LeaderlessPlacement> moved = new TreeMap<>(byId);
+        moved.replaceAll((id, placement) -> new LeaderlessPlacement(
+                id, placement.table(), Collections.nCopies(placement.partitions().size(), Seating.born(replicas))));
+        return new LeaderlessPlacements(lastId, moved);
+    }
+
     /// Drops the partitions of tables that are gone, or that have leaders now.
     LeaderlessPlacements retained(Tables tables) {
         SortedMap<Integer, LeaderlessPlacement> left = new TreeMap<>(byId);

@@ -174,6 +174,23 @@ public record Metadata(
                 : placements.of(table.placement()).map(Placement::id);
     }
 
+    /// The first metadata of a new cluster, whose only member has the only copy of every partition. Tables, users and
+    /// libraries stay.
+    public Metadata refounded(long newId, Newcomer founder) {
+        var alone = ReplicaSet.of(List.of(founder.process().node()));
+        return new Metadata(
+                index + 1,
+                newId,
+                partitioning,
+                Members.NONE.joined(founder, Member.State.MEMBER, Rules.ALL),
+                tables,
+                placements.on(alone),
+                leaderless.on(alone),
+                Math.max(level, FeatureLevel.ERAS),
+                users,
+                libraries);
+    }
+
     private Metadata formed(Change.Formed formed, Rules rules) {
         unless(index == 0, "the cluster was formed before");
         unless(Partitioning.isCount(formed.partitionCount()), formed.partitionCount() + " partitions");

@@ -111,6 +111,18 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
         return new Placements(lastId, Sorted.without(byId, id));
     }
 
+    /// The same partitions, on other replicas and before their first epoch.
+    Placements on(ReplicaSet replicas) {
+        SortedMap<Integer, Placement> moved = new TreeMap<>(byId);
+        moved.replaceAll((id, placement) -> new Placement(
+                id,
+                placement.of(),
+                placement.partitions().stream()
+                        .map(state -> PartitionState.born(state.generation(), replicas).with(state.remains()))
+                        .toList()));
+        return new Placements(lastId, moved);
+    }
+
     /// Leaves it to the partitions of a dropped table to delete its keys.
     Placements abandoned(int id, TableEntry entry) {
         Table table = entry.former().orElse(entry.table());

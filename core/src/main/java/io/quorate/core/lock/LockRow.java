@@ -54,10 +54,22 @@ public record LockRow(long token, @Nullable Lease lease) {
         return new LockRow(token, new Lease(source.getVarint(), source.getLong(), source.getLong(), source.getLong()));
     }
 
+    /// The value of this lock's row after a recovery: the lock is free, and no token so far passes its fence.
+    ///
+    /// @param time a hybrid time above that of every token so far
+    public byte[] voided(long time) {
+        long above = Math.max(token + 1, HybridTime.eraMillis(time));
+        return new LockRow(above, null).encode(HybridTime.millis(time));
+    }
+
     void write(Transaction transaction, RowKey row) {
+        transaction.putRow(row, encode(transaction.nowMillis()));
+    }
+
+    private byte[] encode(long nowMillis) {
         var sink = new ByteSink(BYTES);
         long tokenMillis = HybridTime.millis(HybridTime.of(token, 0));
-        sink.putLong(Math.max(tokenMillis, lease == null ? transaction.nowMillis() : lease.endMillis()));
+        sink.putLong(Math.max(tokenMillis, lease == null ? nowMillis : lease.endMillis()));
         sink.putByte(lease == null ? 0 : 1);
         sink.putLong(token);
         if (lease != null) {
@@ -66,6 +78,6 @@ public record LockRow(long token, @Nullable Lease lease) {
             sink.putLong(lease.clock());
             sink.putLong(lease.endNanos());
         }
-        transaction.putRow(row, sink.toByteArray());
+        return sink.toByteArray();
     }
 }

@@ -26,13 +26,13 @@ final class SystemState implements Snapshots {
     record Kept(Coverage coverage, Metadata metadata) {
         static final Kept NOTHING = new Kept(Coverage.NOTHING, Metadata.EMPTY);
 
-        private static Kept decode(byte[] bytes) {
+        static Kept decode(byte[] bytes) {
             if (bytes.length == 0) return NOTHING;
             var source = new ByteSource(bytes);
             return new Kept(Coverage.decode(source), Metadata.decode(source));
         }
 
-        private byte[] encode() {
+        byte[] encode() {
             var sink = new ByteSink(BYTES);
             coverage.encode(sink);
             metadata.encode(sink);

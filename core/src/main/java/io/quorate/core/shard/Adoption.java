@@ -246,13 +246,32 @@ public final class Adoption {
         });
     }
 
+    /// Makes the rows that a partition has in the store its only copy, in a cluster that begins with them.
+    ///
+    /// @param mark the partition's mark so far
+    public static OrderedStore.Batch asFirstCopy(PartitionId partition, OrderedStore.Applied mark) {
+        boolean isLeaderless = partition.isLeaderless();
+        var first = new OrderedStore.Applied(
+                FIRST.offset(),
+                mark.keyCount(),
+                mark.expiringCount(),
+                mark.time(),
+                isLeaderless ? NO_OUTLINE : firstOutline(mark.time()));
+        List<WriteSet.Change> rows =
+                isLeaderless ? List.of(StoredCells.ofFormerSeats(), StoredCells.ofFirstSeat()) : List.of();
+        return new OrderedStore.Batch(List.of(new WriteSet(0, 0, 0, rows)), first);
+    }
+
+    private static byte[] firstOutline(long time) {
+        return RowSnapshots.outline(new Coverage(FIRST, EpochHistory.EMPTY.with(FIRST), time));
+    }
+
     /// Completes all partitions first, and then deletes the rows that they were copied from.
     ///
     /// @param former the mark of those rows: the commit log is not needed up to there
     private void finish(Dealing dealing, OrderedStore.Applied former) {
         long time = former.time();
-        var coverage = new Coverage(FIRST, EpochHistory.EMPTY.with(FIRST), time);
-        byte[] outline = RowSnapshots.outline(coverage);
+        byte[] outline = firstOutline(time);
         SortedMap<Integer, OrderedStore.Batch> batches = new TreeMap<>();
         dealing.parts.forEach((partition, part) -> {
             boolean isLeaderless = PartitionId.of(partition).isLeaderless();

@@ -258,6 +258,11 @@ final class StoredCells implements Copy.Cells {
         return new WriteSet.Change.Put(SINCE, bytes(1));
     }
 
+    /// Deletes the marks and the hints, which name the replicas of a former cluster.
+    static WriteSet.Change ofFormerSeats() {
+        return new WriteSet.Change.DeleteRange(RowKey.startOf(MARKS_SPACE), RowKey.startOf(HINT_SPACE + 1));
+    }
+
     /// Drops everything, and begins an empty copy.
     void beginAnew(long since) {
         transaction.clear();
