@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.storage.Backup;
 import io.quorate.storage.Restore;
 import io.quorate.storage.UnusableStoreException;
 import java.nio.file.Path;
@@ -39,10 +40,13 @@ final class RestoreCommand implements Callable<Integer> {
                 .printf(
                         Locale.ROOT,
                         "restored %,d keys, %,d bytes, of %s into %s%n",
-                        manifest.applied().keyCount(),
+                        Backup.keyCount(backup, manifest),
                         manifest.bytes(),
                         manifest.made(),
                         data);
+        for (String gap : manifest.leftOut()) {
+            spec.commandLine().getOut().println("the backup is partial, it has left out " + gap);
+        }
         return 0;
     }
 }

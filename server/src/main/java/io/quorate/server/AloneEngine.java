@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.script.ScriptSpread;
@@ -75,7 +76,7 @@ final class AloneEngine implements Engine {
     }
 
     @Override
-    public void backUp(Backups backups, Path folder, Consumer<OrderedStore.Outcome> then) {
+    public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         backups.ofNode(shard, storage.store(), folder, then);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.cluster.ClusterNode;
@@ -13,6 +14,7 @@ import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -84,7 +86,7 @@ final class Backups implements AutoCloseable {
     /// Backs up the whole cluster, with everything acknowledged so far.
     ///
     /// @param then receives the outcome, on the shard's thread
-    void ofCluster(ClusterNode node, Path folder, Consumer<OrderedStore.Outcome> then) {
+    void ofCluster(ClusterNode node, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         begin(then, end -> {
             long began = System.nanoTime();
             long alarm = alarmFreeBytes.getAsLong();
@@ -93,10 +95,10 @@ final class Backups implements AutoCloseable {
                     end.accept(opened);
                     return;
                 }
-                node.backUp((rows, told) -> write(() -> writer().write(rows), told), gathered -> {
+                node.backUp((rows, told) -> write(() -> writer().write(rows), told), gaps, gathered -> {
                     // Not before: only now is the metadata known to have every acknowledged change.
                     byte[] present = users.get();
-                    write(() -> finish(folder, gathered, present, began), end);
+                    write(() -> finish(folder, gathered, present, gaps.lines(), began), end);
                 });
             });
         });
@@ -140,11 +142,12 @@ final class Backups implements AutoCloseable {
         return unfinished;
     }
 
-    private OrderedStore.Outcome finish(Path folder, OrderedStore.Outcome gathered, byte[] present, long began)
+    private OrderedStore.Outcome finish(
+            Path folder, OrderedStore.Outcome gathered, byte[] present, List<String> leftOut, long began)
             throws IOException, UnusableStoreException {
         try (BackupWriter whole = writer()) {
             return switch (gathered) {
-                case OrderedStore.Outcome.Done _ -> made(folder, whole.finish(extras(present)), began);
+                case OrderedStore.Outcome.Done _ -> made(folder, whole.finish(extras(present), leftOut), began);
                 case OrderedStore.Outcome.NoSpace full -> full;
                 case OrderedStore.Outcome.Failed(String why) ->
                     new OrderedStore.Outcome.Failed("no backup was made in " + folder + ": " + why);
@@ -154,7 +157,9 @@ final class Backups implements AutoCloseable {
         }
     }
 
-    private static OrderedStore.Outcome made(Path folder, BackupManifest made, long began) {
+    private static OrderedStore.Outcome made(Path folder, BackupManifest made, long began)
+            throws UnusableStoreException {
+        for (String gap : made.leftOut()) NodeLog.warn("backup.left-out", "folder", folder, "what", gap);
         NodeLog.info(
                 "backup.made",
                 "folder",
@@ -162,7 +167,7 @@ final class Backups implements AutoCloseable {
                 "lsn",
                 made.applied().lsn(),
                 "keys",
-                made.applied().keyCount(),
+                Backup.keyCount(folder, made),
                 "bytes",
                 made.bytes(),
                 "millis",

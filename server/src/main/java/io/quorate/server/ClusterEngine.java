@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.script.ScriptSpread;
@@ -65,7 +66,7 @@ record ClusterEngine(ClusterNode node) implements Engine {
     }
 
     @Override
-    public void backUp(Backups backups, Path folder, Consumer<OrderedStore.Outcome> then) {
-        backups.ofCluster(node, folder, then);
+    public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
+        backups.ofCluster(node, folder, gaps, then);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.script.ScriptSpread;
 import io.quorate.core.shard.Shard;
@@ -48,5 +49,5 @@ interface Engine {
     /// Backs up everything acknowledged so far: of this node, or of the whole cluster.
     ///
     /// @param then receives the outcome, on the shard's thread
-    void backUp(Backups backups, Path folder, Consumer<OrderedStore.Outcome> then);
+    void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then);
 }

@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -513,9 +514,9 @@ final class ShardHost implements Figures {
     }
 
     @Override
-    public void backUp(Path folder, Consumer<OrderedStore.Outcome> then) {
+    public void backUp(Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         scriptSpread.catchUp(() -> {
-            if (libraries.save()) engine.backUp(backups, folder, then);
+            if (libraries.save()) engine.backUp(backups, folder, gaps, then);
             else then.accept(new OrderedStore.Outcome.Failed("the newest functions cannot be written to the disk"));
         });
     }

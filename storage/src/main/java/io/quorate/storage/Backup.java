@@ -1,7 +1,9 @@
 package io.quorate.storage;
 
+import io.quorate.core.time.HybridTime;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /// A consistent copy of the rows, made while the node serves requests.
 ///
@@ -36,10 +38,19 @@ public final class Backup {
     public static BackupManifest write(RocksStore store, Path target, Extras extras) throws UnusableStoreException {
         try (var unfinished = UnfinishedBackup.begin(target)) {
             store.checkpoint(unfinished.rows());
-            return unfinished.complete(extras);
+            return unfinished.complete(extras, List.of());
         } catch (IOException | UnusableStoreException failure) {
             throw notMade(target, failure);
         }
+    }
+
+    /// The number of keys in a backup, with those of tables without leaders, which only its rows can tell. Blocks.
+    ///
+    /// @throws UnusableStoreException if the rows cannot be read
+    public static long keyCount(Path backup, BackupManifest manifest) throws UnusableStoreException {
+        long time = HybridTime.inEra(
+                HybridTime.era(manifest.applied().time()), manifest.made().toEpochMilli());
+        return manifest.applied().keyCount() + RocksDatabase.countLeaderlessKeys(backup.resolve(ROWS), time);
     }
 
     static UnusableStoreException notMade(Path target, Exception failure) {

@@ -42,8 +42,15 @@ import java.util.zip.CRC32C;
 /// @param files all files in the folder of rows, sorted by name
 /// @param functions the file with the libraries of functions; empty if there are none
 /// @param users the file with the users; empty if there are none
+/// @param leftOut the keys that a partial backup lacks, in words. Each has a line `left-out ...` behind the files, so a
+///     program that would not mention them refuses the backup
 public record BackupManifest(
-        OrderedStore.Applied applied, Instant made, List<File> files, Optional<File> functions, Optional<File> users) {
+        OrderedStore.Applied applied,
+        Instant made,
+        List<File> files,
+        Optional<File> functions,
+        Optional<File> users,
+        List<String> leftOut) {
     /// Name of the file in the backup's folder. A folder without it is not a backup.
     static final String NAME = "BACKUP";
     /// Room for a hundred thousand files, which hold a few terabytes of rows.
@@ -53,6 +60,7 @@ public record BackupManifest(
     /// Follows a time that was rewound. Programs that know no eras refuse the line; they would expire every deadline.
     private static final String REWOUND = " (rewound: needs a newer release)";
 
+    private static final String LEFT_OUT = "left-out ";
     private static final int VERSION = 2;
     private static final int FUNCTIONS_VERSION = 3;
     private static final int USERS_VERSION = 4;
@@ -68,6 +76,7 @@ public record BackupManifest(
 
     public BackupManifest {
         files = List.copyOf(files);
+        leftOut = List.copyOf(leftOut);
     }
 
     /// The files beside the folder of rows.
@@ -105,6 +114,7 @@ public record BackupManifest(
             text.append("file ").append(file.name()).append(' ').append(file.bytes());
             text.append(' ').append(hex(file.crc())).append('\n');
         }
+        for (String gap : leftOut) text.append(LEFT_OUT).append(gap).append('\n');
         String crc = hex(crcOf(text.toString()));
         text.append("crc32c ").append(crc).append('\n');
         return text.toString().getBytes(StandardCharsets.US_ASCII);
@@ -141,13 +151,18 @@ public record BackupManifest(
             Optional<File> functions = extra(rest, "functions ", DataFolder.FUNCTIONS);
             Optional<File> users = extra(rest, "users ", DataFolder.ACCOUNTS);
             List<File> files = new ArrayList<>();
+            List<String> leftOut = new ArrayList<>();
             for (String line : rest) {
+                if (line.startsWith(LEFT_OUT)) {
+                    leftOut.add(after(LEFT_OUT, line));
+                    continue;
+                }
                 Matcher file = FILE.matcher(line);
                 if (!file.matches()) throw new IllegalArgumentException(line);
                 files.add(
                         new File(file.group(1), Long.parseLong(file.group(2)), HexFormat.fromHexDigits(file.group(3))));
             }
-            return new BackupManifest(applied, made, files, functions, users);
+            return new BackupManifest(applied, made, files, functions, users, leftOut);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException malformed) {
             throw new UnusableStoreException("it is malformed: " + malformed.getMessage(), malformed);
         }

@@ -64,8 +64,9 @@ public final class BackupWriter implements AutoCloseable {
 
     /// Completes the backup after the last row.
     ///
+    /// @param leftOut see [BackupManifest#leftOut()]
     /// @throws UnusableStoreException if that fails; the target then does not exist
-    public BackupManifest finish(Backup.Extras extras) throws UnusableStoreException {
+    public BackupManifest finish(Backup.Extras extras, List<String> leftOut) throws UnusableStoreException {
         try {
             OrderedStore.Outcome flushed = writes.flush();
             if (!(flushed instanceof OrderedStore.Outcome.Done))
@@ -73,7 +74,7 @@ public final class BackupWriter implements AutoCloseable {
             database.checkpoint(unfinished.rows());
             closeDatabase();
             BackupFiles.delete(unfinished.scratch());
-            return unfinished.complete(extras);
+            return unfinished.complete(extras, leftOut);
         } catch (IOException | RocksDBException | UnusableStoreException failure) {
             throw Backup.notMade(target, failure);
         }

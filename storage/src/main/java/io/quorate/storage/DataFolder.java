@@ -1,6 +1,5 @@
 package io.quorate.storage;
 
-import java.util.OptionalLong;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +94,8 @@ public final class DataFolder implements AutoCloseable {
         if (!Files.isRegularFile(folder.resolve(FORMAT))) {
             throw new UnusableStoreException("it has no file FORMAT: give the folder that the node had as --data");
         }
-        var taken = new DataFolder(folder, FolderLock.take(folder, holder -> "it is in use by " + holder + ": stop the node first"));
+        var taken = new DataFolder(
+                folder, FolderLock.take(folder, holder -> "it is in use by " + holder + ": stop the node first"));
         try {
             if (taken.recovering().isEmpty()) taken.prepare();
         } catch (IOException | UnusableStoreException e) {

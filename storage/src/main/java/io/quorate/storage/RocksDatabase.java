@@ -1,6 +1,9 @@
 package io.quorate.storage;
 
+import io.quorate.core.quorum.CellRow;
+import io.quorate.core.shard.KeptCells;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,18 +129,47 @@ final class RocksDatabase implements AutoCloseable {
         return only == null ? OrderedStore.Applied.NOTHING : only.mark();
     }
 
+    /// Counts the keys of tables without leaders in a single node's folder that is not in use.
+    ///
+    /// @param time the hybrid time at which keys must not have expired
+    static long countLeaderlessKeys(Path folder, long time) throws UnusableStoreException {
+        return read(folder, db -> {
+            byte[] tables = db.get(KeptCells.TABLES.bytes());
+            if (tables == null) return 0L;
+            var cells = new KeptCells(tables, time);
+            try (RocksIterator rows = db.newIterator()) {
+                rows.seek(RowKey.startOf(CellRow.SPACE).bytes());
+                for (; rows.isValid() && rows.key()[0] == CellRow.SPACE; rows.next()) {
+                    cells.take(new RowKey(rows.key()), rows.value());
+                }
+                rows.status();
+            }
+            return cells.keyCount();
+        });
+    }
+
+    private interface Reader<T> {
+        T read(RocksDB db) throws RocksDBException, UnusableStoreException;
+    }
+
     /// Reads every block of a folder that is not in use, and changes nothing in it.
     ///
     /// @return by partition, the mark of its last applied record and its run
     /// @throws UnusableStoreException if the folder's content is damaged or foreign
     private static SortedMap<Integer, AppliedRow> verify(Path folder) throws UnusableStoreException {
+        return read(folder, db -> {
+            db.verifyChecksum();
+            return readApplied(db);
+        });
+    }
+
+    private static <T> T read(Path folder, Reader<T> reader) throws UnusableStoreException {
         RocksLibrary.load(folder);
         // Without a logger of its own, RocksDB would write its info log into the folder.
         try (var silence = new SilentLogger();
                 var options = new Options().setLogger(silence).setMaxOpenFiles(VERIFY_OPEN_FILES_MAX);
                 RocksDB db = RocksDB.openReadOnly(options, folder.toString())) {
-            db.verifyChecksum();
-            return readApplied(db);
+            return reader.read(db);
         } catch (RocksDBException failure) {
             throw unusable(folder, message(failure), whatToDo(failure), failure);
         } catch (MalformedException failure) {

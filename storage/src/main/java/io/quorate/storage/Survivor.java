@@ -109,14 +109,16 @@ public final class Survivor {
         rows.flush();
         afterStep.run();
         var founder = new ProcessId(new NodeId(random.nextLong(1, Long.MAX_VALUE)), 1);
-        Metadata first = old.refounded(clusterId, new Newcomer(founder, member.description().at(FeatureLevel.NEWEST)));
+        Metadata first = old.refounded(
+                clusterId, new Newcomer(founder, member.description().at(FeatureLevel.NEWEST)));
         copies.refound(inEra(first, time), founder.node());
         afterStep.run();
         return finish(first);
     }
 
     private NodeId oldIdentity() throws UnusableStoreException {
-        Optional<Standing> standing = folder.standing().read().filter(its -> its.cluster().isPresent());
+        Optional<Standing> standing =
+                folder.standing().read().filter(its -> its.cluster().isPresent());
         if (standing.isEmpty()) {
             throw new UnusableStoreException("it belongs to no cluster, and needs no recovery: start a node on it");
         }
@@ -131,7 +133,8 @@ public final class Survivor {
     /// The present time in an era that the old cluster had not reached. Fencing tokens follow the time, so those of
     /// locks that this node has never seen are passed, too.
     private static long nextEra(Metadata old, long newestTime) throws UnusableStoreException {
-        int era = HybridTime.era(Math.max(newestTime, HybridTime.of(old.tables().times().rewoundMillis(), 0)));
+        int era = HybridTime.era(
+                Math.max(newestTime, HybridTime.of(old.tables().times().rewoundMillis(), 0)));
         if (era < HybridTime.ERA_MAX) return HybridTime.inEra(era + 1, System.currentTimeMillis());
         throw new UnusableStoreException("the data have had " + HybridTime.ERA_MAX
                 + " recoveries and rewinds of their time, so fencing tokens cannot be raised again");

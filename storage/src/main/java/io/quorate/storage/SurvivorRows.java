@@ -112,7 +112,9 @@ final class SurvivorRows {
 
     private void settleLog(int code) throws IOException {
         StoppedLog log = log(code);
-        for (List<Entry> entries; !(entries = log.behind(RowSnapshots.coverage(mark(code)), BATCH_BYTES)).isEmpty(); ) {
+        while (true) {
+            List<Entry> entries = log.behind(RowSnapshots.coverage(mark(code)), BATCH_BYTES);
+            if (entries.isEmpty()) return;
             long offset = entries.getLast().offset();
             List<WriteSet> writeSets = entries.stream()
                     .filter(entry -> entry.kind() == Entry.Kind.EFFECTS)
@@ -135,8 +137,12 @@ final class SurvivorRows {
         long time = writeSets.stream().mapToLong(WriteSet::time).reduce(before.time(), Math::max);
         var after = new Applied(
                 offset,
-                before.keyCount() + writeSets.stream().mapToLong(WriteSet::keyCountChange).sum(),
-                before.expiringCount() + writeSets.stream().mapToLong(WriteSet::expiringCountChange).sum(),
+                before.keyCount()
+                        + writeSets.stream().mapToLong(WriteSet::keyCountChange).sum(),
+                before.expiringCount()
+                        + writeSets.stream()
+                                .mapToLong(WriteSet::expiringCountChange)
+                                .sum(),
                 time,
                 outline.apply(time));
         rows.apply(new TreeMap<>(Map.of(code, new Batch(writeSets, after))));
@@ -156,7 +162,11 @@ final class SurvivorRows {
                         .<WriteSet.Change>map(lock -> new WriteSet.Change.Put(
                                 lock.key(), LockRow.decode(lock.value()).voided(time)))
                         .toList();
-                apply(code, List.of(new WriteSet(0, 0, 0, voided)), mark(code).lsn(), _ -> mark(code).outline());
+                apply(
+                        code,
+                        List.of(new WriteSet(0, 0, 0, voided)),
+                        mark(code).lsn(),
+                        _ -> mark(code).outline());
             });
         }
     }

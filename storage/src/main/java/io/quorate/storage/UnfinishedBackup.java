@@ -70,7 +70,7 @@ final class UnfinishedBackup implements AutoCloseable {
     }
 
     /// Verifies the rows, writes the manifest, and renames the folder to the target once everything is durable.
-    BackupManifest complete(Backup.Extras extras) throws IOException, UnusableStoreException {
+    BackupManifest complete(Backup.Extras extras, List<String> leftOut) throws IOException, UnusableStoreException {
         // Better to find a damaged backup now than when it is needed.
         var applied = RocksDatabase.verifyAlone(rows());
         List<BackupManifest.File> files = new ArrayList<>();
@@ -81,7 +81,8 @@ final class UnfinishedBackup implements AutoCloseable {
                 Instant.now(),
                 files,
                 write(DataFolder.FUNCTIONS, extras.functions()),
-                write(DataFolder.ACCOUNTS, extras.users()));
+                write(DataFolder.ACCOUNTS, extras.users()),
+                leftOut);
         BackupFiles.write(folder.resolve(BackupManifest.NAME), manifest.encode());
         PrivateFolder.closeAll(folder);
         BackupFiles.syncFolder(folder);

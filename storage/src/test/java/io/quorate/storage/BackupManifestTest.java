@@ -21,7 +21,22 @@ class BackupManifestTest {
                     new BackupManifest.File("000011.sst", 1_837_405, 0x1a2b3c4d),
                     new BackupManifest.File("CURRENT", 16, -1)),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            List.of());
+
+    @Test
+    void aPartialBackupListsWhatItHasLeftOut() throws UnusableStoreException {
+        var partial = new BackupManifest(
+                MANIFEST.applied(),
+                MANIFEST.made(),
+                MANIFEST.files(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("table t, slots 0-255"));
+        assertThat(new String(partial.encode(), StandardCharsets.US_ASCII))
+                .contains("\nleft-out table t, slots 0-255\n");
+        assertThat(BackupManifest.decode(partial.encode())).isEqualTo(partial);
+    }
 
     @Test
     void whatIsWrittenIsRead() throws UnusableStoreException {
@@ -46,7 +61,12 @@ class BackupManifestTest {
     void functionsNeedTheNextVersion() throws UnusableStoreException {
         var functions = new BackupManifest.File("FUNCTIONS", 93, 0x5e6f7a8b);
         var manifest = new BackupManifest(
-                MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), Optional.of(functions), Optional.empty());
+                MANIFEST.applied(),
+                MANIFEST.made(),
+                MANIFEST.files(),
+                Optional.of(functions),
+                Optional.empty(),
+                List.of());
         assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
                 .startsWith("quorate backup 3\n")
                 .contains("\nfunctions 93 5e6f7a8b\nfile ");
@@ -57,7 +77,8 @@ class BackupManifestTest {
     void usersNeedVersionFourWithFunctionsAndWithout() throws UnusableStoreException {
         var users = Optional.of(new BackupManifest.File("ACCOUNTS", 211, 1));
         for (var functions : List.of(MANIFEST.functions(), Optional.of(new BackupManifest.File("FUNCTIONS", 93, 2)))) {
-            var manifest = new BackupManifest(MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), functions, users);
+            var manifest = new BackupManifest(
+                    MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), functions, users, List.of());
             assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
                     .startsWith("quorate backup 4\n")
                     .contains("\nusers 211 00000001\nfile ");

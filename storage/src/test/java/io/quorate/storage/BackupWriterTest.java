@@ -30,7 +30,7 @@ class BackupWriterTest {
             assertThat(writer.write(rows(1, put("a", new byte[1000])))).isEqualTo(DONE);
             assertThat(writer.write(rows(2, put("b", new byte[1000])))).isEqualTo(DONE);
             assertThat(backup).doesNotExist();
-            writer.finish(Backup.Extras.NONE);
+            writer.finish(Backup.Extras.NONE, List.of());
         }
         assertThat(temporary).isDirectoryNotContaining("glob:**.incomplete");
         assertThat(backup.toFile().list()).containsExactlyInAnyOrder("BACKUP", "rows");
@@ -58,7 +58,7 @@ class BackupWriterTest {
                     .withMessage("no backup was made in " + backup + ": process "
                             + ProcessHandle.current().pid() + " is making one there now; wait, or give a new folder");
             assertThat(writer.write(rows(1, put("a", new byte[1])))).isEqualTo(DONE);
-            writer.finish(Backup.Extras.NONE);
+            writer.finish(Backup.Extras.NONE, List.of());
         }
         assertThat(Restore.run(backup, temporary.resolve("restored")).applied().keyCount())
                 .isEqualTo(1);

@@ -62,7 +62,8 @@ class SurvivorTest {
         List<String> content = new ArrayList<>();
         try (var rows = new WaitingStore(folder.resolve("rows"))) {
             Metadata metadata = StoredMetadata.read(rows.store().applied(PartitionId.SYSTEM.code()), new StoppedLog());
-            assertThat(metadata.clusterId()).isEqualTo(standing.cluster().orElseThrow().clusterId());
+            assertThat(metadata.clusterId())
+                    .isEqualTo(standing.cluster().orElseThrow().clusterId());
             assertThat(metadata.members().byId()).containsOnlyKeys(standing.node());
             for (int code : rows.store().applied().keySet()) {
                 content.add(code + " has " + rows.store().applied(code).keyCount());
@@ -89,7 +90,8 @@ class SurvivorTest {
         int[] steps = {0};
         OptionalLong cluster = Survivor.recover(whole, _ -> true, () -> steps[0]++);
         assertThat(steps[0]).isEqualTo(STEPS);
-        assertThat(cluster.orElseThrow()).isNotEqualTo(old.cluster().orElseThrow().clusterId());
+        assertThat(cluster.orElseThrow())
+                .isNotEqualTo(old.cluster().orElseThrow().clusterId());
         assertThat(standing(whole).node()).isNotEqualTo(old.node());
         List<String> expected = content(whole);
         assertThat(expected).contains("lock");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ class RecoveryRunbookTest {
         while (true) {
             try (var client = new RespClient(port, REPLY_MILLIS)) {
                 client.send(List.<String[]>of(request));
-                Object reply = client.receive();
+                Object reply = Objects.requireNonNullElse(client.receive(), "nil");
                 if (!(reply instanceof RespClient.Refused(String why) && why.startsWith("TRYAGAIN"))) return reply;
             }
             LockSupport.parkNanos(LOOK_NANOS);
@@ -67,7 +68,8 @@ class RecoveryRunbookTest {
             ask(port, "FUNCTION", "LOAD", LIBRARY);
             held = (Long) ask(port, "LOCK", "{j}held", "100000000");
             session = sessionOfWrites(port);
-            try (var refused = NodeProcess.run(List.of(), "recover", folder.resolve("n1").toString())) {
+            try (var refused =
+                    NodeProcess.run(List.of(), "recover", folder.resolve("n1").toString())) {
                 assertThat(refused.awaitEnd()).isEqualTo(1);
                 assertThat(refused.output()).contains("stop the node first");
             }
@@ -84,14 +86,23 @@ class RecoveryRunbookTest {
         assertThat(ask(port, "SCARD", "q:set")).isEqualTo(2L);
         assertThat(ask(port, "AUTH", "anna", "secret")).isEqualTo("OK");
         assertThat(ask(port, "FCALL", "seven", "0")).isEqualTo(7L);
-        assertThat(ask(port, "FENCED", "{j}held", "" + held, "SET", "{j}k", "v").toString()).contains("FENCED nothing");
+        assertThat(ask(port, "FENCED", "{j}held", "" + held, "SET", "{j}k", "v").toString())
+                .contains("FENCED nothing");
         assertThat((Long) ask(port, "LOCK", "{j}held", "1000")).isGreaterThan(held + 8_000_000_000_000L);
         assertThat((Long) ask(port, "LOCK", "{j}unseen", "1000")).isGreaterThan(unseen + 8_000_000_000_000L);
         assertThat(ask(port, "AFTER", session, "GET", "k0").toString()).contains("SESSIONLOST");
 
         // An old node at the address of the new cluster's first node.
         Ports first = portsOf("10.0.0.1");
-        var stranger = NodeProcess.launch(folder.resolve("n2"), List.of(), "--name", "n2", "--peer-port", "" + first.peer(), "--direct-port", "" + first.direct());
+        var stranger = NodeProcess.launch(
+                folder.resolve("n2"),
+                List.of(),
+                "--name",
+                "n2",
+                "--peer-port",
+                "" + first.peer(),
+                "--direct-port",
+                "" + first.direct());
         nodes.add(stranger);
         stranger.awaitLine(line -> line.contains("other-cluster"));
     }
@@ -99,7 +110,8 @@ class RecoveryRunbookTest {
     /// Writes keys that all replicas have, and returns the token of that session.
     private static String sessionOfWrites(int port) throws IOException {
         ask(port, "TABLE", "ALTER", "default", "ack=all");
-        for (int i = 0; i < KEYS; i++) assertThat(ask(port, "SET", "k" + i, "v")).isEqualTo("OK");
+        for (int i = 0; i < KEYS; i++)
+            assertThat(ask(port, "SET", "k" + i, "v")).isEqualTo("OK");
         ask(port, "TABLE", "ALTER", "default", "ack=majority");
         try (var client = new RespClient(port, REPLY_MILLIS)) {
             client.ask("SET", "k0", "v");
@@ -129,7 +141,8 @@ class RecoveryRunbookTest {
     }
 
     private String[] onLoopback(String command) throws IOException {
-        List<String> given = List.of(command.replace("/var/lib/quorate", folder.toString()).split(" "));
+        List<String> given =
+                List.of(command.replace("/var/lib/quorate", folder.toString()).split(" "));
         boolean isStart = given.getFirst().equals("start");
         List<String> words = new ArrayList<>();
         for (String word : given) {

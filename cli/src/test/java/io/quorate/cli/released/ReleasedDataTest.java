@@ -94,6 +94,32 @@ class ReleasedDataTest {
         }
     }
 
+    @Test
+    void restoreCountsTheKeysOfTablesWithoutLeaders() throws Exception {
+        Listing written = Released.unpack("format-6/cluster-backup", folder);
+        String backup = folder.resolve("data").toString();
+        try (var restore = NodeProcess.run(
+                ClusterProcesses.BRIEF, "restore", backup, folder.resolve("new").toString())) {
+            assertThat(restore.awaitEnd()).isZero();
+            assertThat(restore.output().replace(",", ""))
+                    .contains("restored " + written.keys().size() + " keys");
+        }
+    }
+
+    @Test
+    void oneNodeOfAClusterIsRecoveredWithEverythingButItsLocks() throws Exception {
+        Listing written = Released.unpack("format-6/cluster", folder);
+        assertThat(written.others().removeIf(line -> line.startsWith("[#lock"))).isTrue();
+        Path data = folder.resolve("data/n1");
+        try (var recover = NodeProcess.run(ClusterProcesses.BRIEF, "recover", data.toString())) {
+            assertThat(recover.awaitEnd()).as(recover::output).isZero();
+        }
+        try (var node =
+                start(data, "--name=n1", "--peer-port=" + FreePorts.next(), "--direct-port=" + FreePorts.next())) {
+            compareAndWrite(node.port(), written);
+        }
+    }
+
     private Path restored() throws IOException {
         Path data = folder.resolve("restored");
         try (var restore = NodeProcess.run(

@@ -40,6 +40,10 @@ final class BackupRun {
     /// Time without any progress after which the backup fails: several failovers take less.
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
+    /// Time without any progress after which partitions with too few living replicas are no longer waited for, if they
+    /// may be left out or had too few from the start.
+    private static final long OUTAGE_NANOS = 10_000_000_000L;
+
     /// The log position of all rows, as if one record had written them, for the node that starts from the backup.
     private static final long LSN = 1;
 
@@ -49,6 +53,7 @@ final class BackupRun {
     private final KnownCluster cluster;
     private final SortedMap<Integer, Part> byPartition = new TreeMap<>();
     private final RowSink sink;
+    private final Gaps gaps;
     private final BiConsumer<NodeId, BackupMessage> messenger;
     private final Consumer<OrderedStore.Outcome> then;
 
@@ -74,6 +79,7 @@ final class BackupRun {
     private long expiringCountBefore;
     private long beganNanos;
     private long progressNanos;
+    private boolean hasBegunInOutage;
     private boolean isWriting;
     private boolean isOver;
 
@@ -84,6 +90,7 @@ final class BackupRun {
             ShardEnv env,
             KnownCluster cluster,
             RowSink sink,
+            Gaps gaps,
             BiConsumer<NodeId, BackupMessage> messenger,
             Consumer<OrderedStore.Outcome> then) {
         this.self = self;
@@ -91,6 +98,7 @@ final class BackupRun {
         this.env = env;
         this.cluster = cluster;
         this.sink = sink;
+        this.gaps = gaps;
         this.messenger = messenger;
         this.then = then;
     }
@@ -108,6 +116,7 @@ final class BackupRun {
             else end(new OrderedStore.Outcome.Failed("this node finds no leader of the cluster's metadata"));
             return;
         }
+        hasBegunInOutage = cluster.outage().isPresent();
         tables.putAll(cluster.tables());
         sections = Section.of(cluster.partitions());
         for (Section section : sections) {
@@ -148,19 +157,58 @@ final class BackupRun {
             if (now - part.heardNanos > SILENCE_NANOS) turnToNextCopy(part);
             if (part.from != null) messenger.accept(part.from, new BackupMessage.Open(subject(part)));
         }
-        if (!isWriting && now - progressNanos > PATIENCE_NANOS) {
-            end(new OrderedStore.Outcome.Failed(whatIsMissing(needed)));
+        long stalledNanos = isWriting ? 0 : now - progressNanos;
+        List<Part> unreadable = stalledNanos > OUTAGE_NANOS ? unreadable(needed) : List.of();
+        if (!unreadable.isEmpty() && gaps.areAllowed()) {
+            leaveOut(unreadable);
+        } else if (!unreadable.isEmpty() && hasBegunInOutage) {
+            end(new OrderedStore.Outcome.Failed(whatIsMissing(unreadable, OUTAGE_NANOS)));
+            return;
+        } else if (stalledNanos > PATIENCE_NANOS) {
+            end(new OrderedStore.Outcome.Failed(whatIsMissing(needed, PATIENCE_NANOS)));
             return;
         }
         goOn();
         env.schedule(ASK_AGAIN_NANOS, this::tick);
     }
 
-    private String whatIsMissing(List<Part> needed) {
+    /// The parts with too few living replicas that hold the backup up.
+    private List<Part> unreadable(List<Part> needed) {
+        if (!needed.stream().allMatch(part -> part.isOpen)) {
+            return needed.stream()
+                    .filter(part -> !part.isOpen && !tablesInOutage(part).isEmpty())
+                    .toList();
+        }
+        // A view without a leader opens on any replica, and then waits for the others.
+        List<String> stuck = needed.isEmpty() ? List.of() : tablesInOutage(needed.getFirst());
+        return needed.stream()
+                .filter(part -> !stuck.isEmpty() && stuck.equals(tablesInOutage(part)))
+                .toList();
+    }
+
+    private List<String> tablesInOutage(Part part) {
+        return cluster.tablesInOutage(part.area.partition());
+    }
+
+    private void leaveOut(List<Part> parts) {
+        if (parts.stream().anyMatch(part -> part.hasBegun)) beginAnew();
+        for (Part part : parts) {
+            part.isDone = true;
+            part.isLeftOut = true;
+            for (String table : tablesInOutage(part)) gaps.add(table, part.area);
+        }
+        progressNanos = env.monotonicNanos();
+        passDoneSections();
+    }
+
+    private String whatIsMissing(List<Part> needed, long waitedNanos) {
         Part first = needed.stream().filter(part -> !part.isOpen).findFirst().orElse(needed.getFirst());
         String asked = Optional.ofNullable(first.from).map(cluster::name).orElse("no node is known to have one");
-        return "no copy of " + first.area.name() + " could be read for " + PATIENCE_NANOS / 1_000_000_000
-                + " s (asked last: " + asked + "); see quorate status, and try again";
+        return "no copy of " + first.area.name() + " could be read for " + waitedNanos / 1_000_000_000
+                + " s (asked last: " + asked + "); "
+                + cluster.outage()
+                        .map(why -> why + ". BACKUP folder PARTIAL leaves out what cannot be read")
+                        .orElse("see quorate status, and try again");
     }
 
     private Subject subject(Part part) {
@@ -199,6 +247,7 @@ final class BackupRun {
     private void beginAnew() {
         Section section = sections.get(current);
         for (Part part : section.parts()) {
+            if (part.isLeftOut) continue;
             // Views that were copied to their end are no longer kept open.
             if (part.isDone) turnToNextCopy(part);
             part.isDone = false;
@@ -265,12 +314,18 @@ final class BackupRun {
     private void end(Part part) {
         part.isDone = true;
         generations.nextPartition();
-        if (!sections.get(current).parts().stream().allMatch(each -> each.isDone)) return;
-        generations.nextSlots();
-        current++;
-        keyCountBefore = keyCount;
-        expiringCountBefore = expiringCount;
-        othersBefore = others;
+        passDoneSections();
+    }
+
+    private void passDoneSections() {
+        while (current < sections.size()
+                && sections.get(current).parts().stream().allMatch(each -> each.isDone)) {
+            generations.nextSlots();
+            current++;
+            keyCountBefore = keyCount;
+            expiringCountBefore = expiringCount;
+            othersBefore = others;
+        }
     }
 
     private void write(List<WriteSet.Change> changes, Runnable next) {
@@ -300,7 +355,8 @@ final class BackupRun {
     /// Includes tables that were created or dropped during the backup: both may have keys in it.
     private void finish() {
         tables.putAll(cluster.tables());
-        List<WriteSet.Change> last = new ArrayList<>(List.of(OwnTables.row(tables)));
+        List<WriteSet.Change> last = new ArrayList<>(erasing);
+        last.add(OwnTables.row(tables));
         if (!others.equals(DatabaseCounts.NONE)) last.add(others.row());
         write(last, () -> end(new OrderedStore.Outcome.Done()));
     }

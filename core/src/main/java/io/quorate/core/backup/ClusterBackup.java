@@ -47,10 +47,11 @@ public final class ClusterBackup implements Passenger {
     /// first two seconds.
     ///
     /// @param sink receives the rows, in the form that a single node has them
+    /// @param gaps receives the partitions that are left out
     /// @param then receives the outcome, once: whether the sink has all rows
-    public void make(RowSink sink, Consumer<OrderedStore.Outcome> then) {
+    public void make(RowSink sink, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         if (copying != null && !copying.isOver()) throw new IllegalStateException("a backup is under way");
-        copying = new BackupRun(self, ++lastNumber, env, cluster, sink, this::say, then);
+        copying = new BackupRun(self, ++lastNumber, env, cluster, sink, gaps, this::say, then);
         copying.begin();
     }
 

@@ -4,6 +4,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.Table;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /// The cluster as this node knows it now.
@@ -23,6 +24,16 @@ public interface KnownCluster {
     ///
     /// @param partition its number in the commit log
     List<NodeId> copies(int partition);
+
+    /// The tables whose keys a partition holds, if it has too few living replicas; else none.
+    default List<String> tablesInOutage(int partition) {
+        return List.of();
+    }
+
+    /// The tables that have too few living replicas, and the ways out; empty if there are none.
+    default Optional<String> outage() {
+        return Optional.empty();
+    }
 
     /// The name of a node, for people.
     String name(NodeId node);

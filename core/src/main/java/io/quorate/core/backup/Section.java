@@ -49,6 +49,8 @@ final class Section {
         long keptTime;
 
         boolean isDone;
+        /// True if the partition is done without its rows.
+        boolean isLeftOut;
 
         Part(Layout.Area area) {
             this.area = area;

@@ -86,7 +86,9 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
     LeaderlessPlacements on(ReplicaSet replicas) {
         SortedMap<Integer, LeaderlessPlacement> moved = new TreeMap<>(byId);
         moved.replaceAll((id, placement) -> new LeaderlessPlacement(
-                id, placement.table(), Collections.nCopies(placement.partitions().size(), Seating.born(replicas))));
+                id,
+                placement.table(),
+                Collections.nCopies(placement.partitions().size(), Seating.born(replicas))));
         return new LeaderlessPlacements(lastId, moved);
     }
 

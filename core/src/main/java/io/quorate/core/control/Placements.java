@@ -118,7 +118,8 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
                 id,
                 placement.of(),
                 placement.partitions().stream()
-                        .map(state -> PartitionState.born(state.generation(), replicas).with(state.remains()))
+                        .map(state -> PartitionState.born(state.generation(), replicas)
+                                .with(state.remains()))
                         .toList()));
         return new Placements(lastId, moved);
     }

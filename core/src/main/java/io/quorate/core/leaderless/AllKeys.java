@@ -62,9 +62,7 @@ final class AllKeys {
         private final Request request;
         private final Each each;
         private final Runnable end;
-        private @Nullable KeyRows key;
-        private Deadline deadline = Deadline.NONE;
-        private boolean isFound;
+        private final KeyFinder finder = new KeyFinder(strings);
 
         Search(Request request, Each each, Runnable end) {
             this.request = request;
@@ -78,39 +76,17 @@ final class AllKeys {
 
         private void take(Found page) {
             for (Map.Entry<RowKey, Cell> row : page.rows().entrySet()) {
-                KeyRows its = keyOf(row.getKey());
-                if (isFound) continue;
-                int type = typeOf(its, row.getKey(), row.getValue());
-                if (type == 0) continue;
-                isFound = true;
-                if (each.key(its.key, type, CellRow.placeOf(row.getKey()))) continue;
+                int type = finder.take(row.getKey(), row.getValue(), request.at.now());
+                if (type == 0 || each.key(CellRow.keyOf(row.getKey()), type, CellRow.placeOf(row.getKey()))) continue;
                 end.run();
                 return;
             }
             if (page.end().isEmpty()) {
                 end.run();
             } else {
-                RowKey next = isFound && key != null ? key.end() : page.end().get();
+                RowKey next = finder.skipFrom(page.end().get());
                 request.at.later(() -> goOn(next));
             }
-        }
-
-        private KeyRows keyOf(RowKey row) {
-            KeyRows its = key;
-            if (its != null && its.has(row)) return its;
-            its = new KeyRows(CellRow.keyOf(row));
-            key = its;
-            isFound = false;
-            deadline = Deadline.NONE;
-            return its;
-        }
-
-        private int typeOf(KeyRows its, RowKey row, Cell cell) {
-            long now = request.at.now();
-            if (strings != null) return strings.values(cell, now).isEmpty() ? 0 : Head.STRING;
-            int type = its.typeOf(row);
-            if (type == 0) deadline = Deadline.of(cell);
-            return type != 0 && KeyState.isThere(its, row, cell, deadline, now) ? type : 0;
         }
     }
 

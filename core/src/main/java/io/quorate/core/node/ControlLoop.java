@@ -92,7 +92,7 @@ final class ControlLoop {
                 suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
         Decisions decisions = controller.decide(nowNanos, metadata, seen);
         for (Change change : decisions.changes()) {
-            if (!isVoter(change) && isRead(change, metadata, suspected::contains)) system.append(change);
+            if (!isVoter(change) && isRead(change, metadata, node -> suspected.contains(node))) system.append(change);
         }
         for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);
         Optional<ReplicaSet> voters = controller.nextVoters(ReplicaSet.of(system.voters()), metadata);

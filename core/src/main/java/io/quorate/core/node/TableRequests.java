@@ -35,8 +35,8 @@ final class TableRequests implements TableCatalog {
     /// Time limit for a client: enough for several failovers, and for a scan of many keys.
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
-    /// Time after which a forced drop no longer waits for partitions without a majority: longer than a restart.
-    private static final long FORCE_NANOS = 5_000_000_000L;
+    /// Time for which a forced drop waits for partitions without a majority: longer than a restart, or a brief cut.
+    private static final long FORCE_NANOS = 15_000_000_000L;
 
     private final Supplier<Metadata> metadata;
     private final Predicate<NodeId> isAlive;
@@ -68,6 +68,8 @@ final class TableRequests implements TableCatalog {
         boolean hasMissed;
         /// Version under which the definition is carried out; 0 before it has begun.
         long version;
+        /// The last time at which a forced drop was not blocked by an outage.
+        long unblockedNanos;
         /// True if this node has asked to drop the table without its silent partitions.
         boolean isAbandoning;
         /// The outcome; null until it is decided.
@@ -81,6 +83,7 @@ final class TableRequests implements TableCatalog {
             this.wish = wish;
             this.then = then;
             this.untilNanos = untilNanos;
+            unblockedNanos = untilNanos - PATIENCE_NANOS;
             Optional<TableEntry> table = now.tables().find(definition.name());
             known = table.map(TableEntry::version).orElse(0L);
             isAboutCreation =
@@ -285,8 +288,9 @@ final class TableRequests implements TableCatalog {
     private void propose(Waiting it) {
         Optional<Change> abandonment = abandonment(it, metadata.get());
         if (abandonment.isEmpty()) {
+            it.unblockedNanos = env.monotonicNanos();
             if (it.version == 0) proposer.accept(it.next(metadata.get()));
-        } else if (env.monotonicNanos() > it.untilNanos - PATIENCE_NANOS + FORCE_NANOS) {
+        } else if (env.monotonicNanos() - it.unblockedNanos > FORCE_NANOS) {
             it.isAbandoning = true;
             proposer.accept(abandonment.get());
         }

@@ -323,8 +323,8 @@ final class ScatterGather {
 
     /// Adds the cause to the error of a command over all keys, which names no table by itself.
     private Reply explained(Reply reply) {
-        boolean isUnserved = Errors.isNothingDone(reply) || Errors.isUncertain(reply);
-        if (!isUnserved || !(reply instanceof Reply.Error(String text))) return reply;
+        if (!(reply instanceof Reply.Error(String text))) return reply;
+        if (!Errors.isNothingDone(reply) && !Errors.isUncertain(reply) && !text.startsWith("NOQUORUM ")) return reply;
         return elsewhere.outage().map(why -> Reply.error(text + "; " + why)).orElse(reply);
     }
 

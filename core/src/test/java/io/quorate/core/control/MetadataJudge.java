@@ -129,7 +129,8 @@ final class MetadataJudge {
     /// The sets of earlier epochs are no longer in force.
     private void rebuilt(Change.Rebuilt rebuilt, Metadata after) {
         PartitionState state = after.placements().find(rebuilt.partition()).orElseThrow();
-        if (state.current().nodes().stream().anyMatch(removed::contains)) broken("a removed node counts again");
+        if (state.current().nodes().stream().anyMatch(node -> removed.contains(node)))
+            broken("a removed node counts again");
         epochGiven(new Change.EpochGiven(rebuilt.partition(), state.epoch(), rebuilt.leader(), state.current()));
         established.put(rebuilt.partition(), state.epoch());
     }

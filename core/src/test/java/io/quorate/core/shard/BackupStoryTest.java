@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.HandStore;
@@ -38,6 +39,7 @@ class BackupStoryTest {
                 .backup
                 .make(
                         (rows, then) -> backup.apply(new TreeMap<>(Collections.singletonMap(0, rows)), then),
+                        new Gaps(false),
                         outcomes::add);
         cluster.settle();
     }

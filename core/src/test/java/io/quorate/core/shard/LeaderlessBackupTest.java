@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Founding;
@@ -40,6 +41,7 @@ class LeaderlessBackupTest {
                 .backup
                 .make(
                         (rows, then) -> backup.apply(new TreeMap<>(Collections.singletonMap(0, rows)), then),
+                        new Gaps(false),
                         outcomes::add);
         for (int i = 0; i < 1_000 && outcomes.isEmpty(); i++) {
             for (long id = 1; id <= 3; id++) cluster.node(id).mark(cluster.node(1));

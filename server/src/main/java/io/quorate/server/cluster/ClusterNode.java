@@ -1,6 +1,7 @@
 package io.quorate.server.cluster;
 
 import io.quorate.core.backup.ClusterBackup;
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.backup.RowSink;
 import io.quorate.core.clocks.ClockSurvey;
 import io.quorate.core.clocks.ClockTable;
@@ -296,8 +297,8 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     /// Backs up the rows of the whole cluster: see [ClusterBackup#make].
-    public void backUp(RowSink sink, Consumer<OrderedStore.Outcome> then) {
-        backup.make(sink, then);
+    public void backUp(RowSink sink, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
+        backup.make(sink, gaps, then);
     }
 
     @Override

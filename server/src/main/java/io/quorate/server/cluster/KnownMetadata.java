@@ -2,6 +2,7 @@ package io.quorate.server.cluster;
 
 import io.quorate.core.backup.KnownCluster;
 import io.quorate.core.command.Layout;
+import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Seat;
@@ -57,6 +58,18 @@ record KnownMetadata(NodeId self, Node node, SlotMap map) implements KnownCluste
         Comparator<NodeId> order = Comparator.comparing((NodeId copy) -> !copy.equals(self))
                 .thenComparing(copy -> leader.filter(copy::equals).isPresent());
         return state.get().current().nodes().stream().sorted(order).toList();
+    }
+
+    @Override
+    public List<String> tablesInOutage(int partition) {
+        var outage = new Outage(node.metadata(), node::isAlive);
+        PartitionId id = PartitionId.of(partition);
+        return outage.has(id) ? outage.tablesOf(id).stream().map(Table::name).toList() : List.of();
+    }
+
+    @Override
+    public Optional<String> outage() {
+        return new Outage(node.metadata(), node::isAlive).explanation();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;
@@ -76,7 +77,7 @@ public interface Host {
     /// Backs up all data of the node, or of its whole cluster, to a folder that does not exist yet.
     ///
     /// @param then receives the outcome, on the shard's thread
-    void backUp(Path folder, Consumer<OrderedStore.Outcome> then);
+    void backUp(Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then);
 
     /// Carries out work that may wait for a disk, while the shard's thread serves clients.
     ///

@@ -10,6 +10,7 @@ import static io.quorate.core.command.Command.Flag.NO_ASYNC_LOADING;
 import static io.quorate.core.command.Command.Flag.NO_MULTI;
 import static io.quorate.core.command.Command.Flag.STALE;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -70,13 +71,13 @@ final class ServerCommands {
                         .syntax("[SCHEDULE]")
                         .does(this::saveInBackground),
                 named("backup")
-                        .arity(2)
+                        .arity(-2)
                         .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
                         .since("0.1.0")
                         .complexity("O(N) where N is the size of the data")
                         .summary("Backs up all data of the node, or of its whole cluster, to a folder on this node,"
                                 + " while clients are served.")
-                        .syntax("folder")
+                        .syntax("folder [PARTIAL]")
                         .does(this::backUp),
                 named("wait")
                         .arity(3)
@@ -131,6 +132,8 @@ final class ServerCommands {
     }
 
     private Reply backUp(Execution execution) {
+        boolean isPartial = execution.count() == 3 && execution.says(2, "PARTIAL");
+        if (execution.count() > 2 && !isPartial) throw new Refusal(Errors.SYNTAX);
         Path folder;
         try {
             folder = Path.of(Arguments.text(execution, 1)).toAbsolutePath();
@@ -138,8 +141,14 @@ final class ServerCommands {
             throw new Refusal("ERR not a folder: " + wrong.getMessage());
         }
         var reply = new Reply.Later();
-        execution.effect(() -> host.backUp(folder, outcome -> reply.complete(() -> answer(outcome))));
+        var gaps = new Gaps(isPartial);
+        execution.effect(() -> host.backUp(folder, gaps, outcome -> reply.complete(() -> answer(outcome, gaps))));
         return reply;
+    }
+
+    private static Reply answer(OrderedStore.Outcome outcome, Gaps gaps) {
+        if (!(outcome instanceof OrderedStore.Outcome.Done) || gaps.tables().isEmpty()) return answer(outcome);
+        return new Reply.Simple("OK but partial: keys are left out of " + String.join(", ", gaps.tables()));
     }
 
     private static Reply answer(OrderedStore.Outcome outcome) {

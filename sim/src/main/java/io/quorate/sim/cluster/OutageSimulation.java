@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -19,8 +20,8 @@ public final class OutageSimulation {
     public static final List<Rule> RULES = Rule.of(Rule.Part.OUTAGE);
 
     /// The stories for rules that no seed reaches. A node drops a copy that it has left long before it gets another.
-    public static final Map<Rule, String> UNIT_TESTED =
-            Map.of(Rule.REBUILD_DROPS_OLD_COPY, "RebuildStoryTest.aCopyThatIsAheadOfTheRebuiltLogIsFilledAnew");
+    public static final Map<Rule, String> UNIT_TESTED = Collections.singletonMap(
+            Rule.REBUILD_DROPS_OLD_COPY, "RebuildStoryTest.aCopyThatIsAheadOfTheRebuiltLogIsFilledAnew");
 
     private OutageSimulation() {}
 
