@@ -70,6 +70,25 @@ class JobsOnTheStoreTest {
     }
 
     @Test
+    void anExportFromAPartialSampleIsRefusedWithTheField(@TempDir Path folder) {
+        client.tables().create("sampled", "partition=one").orThrow();
+        client.write("HSET", "sampled:{b}", "plan", "free").orThrow();
+        client.write("HSET", "sampled:{a}", "plan", "free", "rare", "x").orThrow();
+        Path file = folder.resolve("out.csv");
+
+        assertThat(run(
+                                "sql",
+                                "SELECT * EXCEPT (plan) FROM sampled",
+                                "--option",
+                                "sample-rows=1",
+                                "--output",
+                                file.toString())
+                        .refusal())
+                .contains("key 'sampled:{a}': field 'rare'", "raise sample-rows");
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
     void numbersOfTablesAreExactAndAGuessIsNoted() {
         for (String table : List.of("acct", "coins", "empty"))
             client.tables().create(table).orThrow();

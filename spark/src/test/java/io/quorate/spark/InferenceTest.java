@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.Request;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -14,7 +13,6 @@ import org.apache.spark.sql.Row;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -74,7 +72,7 @@ class InferenceTest {
 
     @Test
     @Tag("essential")
-    void aCopyFromAPartialSampleIsRefusedWithTheField(@TempDir Path folder) {
+    void aCopyFromAPartialSampleIsRefusedWithTheField() {
         rig.create("sampled");
         rig.run("HSET", "sampled:{b}", "plan", "free", "n", "1");
         rig.run("HSET", "sampled:{a}", "plan", "free", "n", "2", "rare", "x");
@@ -84,8 +82,6 @@ class InferenceTest {
         String refusal =
                 "field 'rare': no row of the sample has it (the schema was inferred: give one, or raise sample-rows)";
         assertThatThrownBy(rig.writer(rows).option("table", "sampled-copy").option("key-column", "_key")::save)
-                .hasStackTraceContaining(refusal);
-        assertThatThrownBy(() -> rows.write().json(folder.resolve("out").toString()))
                 .hasStackTraceContaining(refusal);
         assertThat(lines(rows.select("n"))).containsExactly("1", "2");
         rig.writer(rows.selectExpr("sum(n) id")).option("table", "sampled-sum").save();
