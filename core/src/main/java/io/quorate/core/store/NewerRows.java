@@ -33,6 +33,13 @@ record NewerRows(Scan scan, List<Version> versions, boolean isWhole) {
         return new NewerRows(scan, versions, true);
     }
 
+    /// True if the scan wants one row, and its first key has a newer one: the store can add nothing.
+    boolean hidesStore() {
+        if (scan.rowCountMax() > 1 || versions.isEmpty()) return false;
+        Version first = versions.getFirst();
+        return !first.isAbsent() && first.key.equals(scan.from());
+    }
+
     /// Number of listed deletions in front of a row.
     int deletedBefore(RowKey end) {
         int count = 0;

@@ -13,7 +13,14 @@ final class RangeCache {
     /// Rounds for which a range stays without being read, while half of the memory is free.
     static final int UNREAD_ROUNDS_MAX = 16;
 
+    /// Searches that end at one key before its range is cached.
+    static final int SEARCHES_MIN = 32;
+    /// Keys whose searches are counted, a power of two. Each has one place, where another key replaces it.
+    private static final int PLACES = 64;
+
     private final long bytesMax;
+    private final int[] reachedHashes = new int[PLACES];
+    private final int[] reachedCounts = new int[PLACES];
     /// The partitions that have had a range since the last round.
     private final List<CachedRanges> users = new ArrayList<>();
 
@@ -27,6 +34,17 @@ final class RangeCache {
     /// True if a new range fits. A quarter of the memory is left for the rows that are written into cached ranges.
     boolean admits(long moreBytes) {
         return bytes + moreBytes <= bytesMax - bytesMax / 4;
+    }
+
+    /// Counts a search for the next row that has taken a seek in the store.
+    ///
+    /// @param end the key at which the search has ended
+    /// @return true if many searches have ended there lately, so that a range would spare their seeks
+    boolean isOftenReached(RowKey end) {
+        int place = end.hashCode() & PLACES - 1;
+        if (reachedHashes[place] != end.hashCode()) reachedCounts[place] = 0;
+        reachedHashes[place] = end.hashCode();
+        return ++reachedCounts[place] % SEARCHES_MIN == 0;
     }
 
     boolean isOverfull() {

@@ -205,26 +205,29 @@ abstract sealed class RowTransaction permits Transaction {
     /// As [#read], from the overlay and the store. A short scan ends where a cached range begins, whose dead rows it
     /// would have to step over.
     private Page readStored(Scan scan, Scan wider) {
+        CachedRanges ranges = rows.ranges();
         boolean isShort = scan.isShort();
-        boolean isOwn = isOfOwnGeneration(scan.from());
-        boolean isCacheable = seesNewest() && !isOwn;
-        RowKey end = isCacheable && isShort ? rows.ranges().endOfUncached(scan.from(), scan.to()) : scan.to();
+        RowKey end = seesNewest() && isShort ? ranges.endOfUncached(scan.from(), scan.to()) : scan.to();
         NewerRows newer = isShort
                 ? NewerRows.within(scan.between(scan.from(), end), newer(scan.from(), end))
                 : NewerRows.unknown(scan);
         Scan needed = newer.scan();
-        Page base = isOwn ? Page.NOTHING : fetched.within(needed);
+        boolean needsStore = !isOfOwnGeneration(scan.from()) && !newer.hidesStore();
+        Page base = needsStore ? fetched.within(needed) : Page.NOTHING;
         if (base == null && isShort) base = rows.look(needed);
         if (base == null) throw new NotResidentException(List.of(), List.of(wider));
         RowKey reached = base.next().orElse(needed.to());
         Page page = newer.isWhole() ? merged(needed, base, newer.before(reached)) : merged(needed, base);
-        long deadCount = Math.max(page.deadCount(), base.deadCount() + newer.deletedBefore(reached));
-        boolean joinsCached =
-                reached.equals(end) && !end.equals(scan.to()) && rows.ranges().hasRoom();
-        if (isCacheable
-                && (joinsCached
-                        || rows.ranges().isWorthAdding(deadCount, base.rows().size()))) {
-            rows.cacheRange(needed, base);
+        if (needsStore && seesNewest() && ranges.hasRoom()) {
+            long deadCount = Math.max(page.deadCount(), base.deadCount() + newer.deletedBefore(reached));
+            boolean joinsCached = reached.equals(end) && !end.equals(scan.to());
+            boolean isRepeated =
+                    scan.rowCountMax() == 1 && rows.memory().ranges().isOftenReached(reached);
+            if (joinsCached
+                    || isRepeated
+                    || ranges.isWorthAdding(deadCount, base.rows().size())) {
+                rows.cacheRange(needed, base);
+            }
         }
         if (page.next().isPresent() || needed.to().equals(scan.to())) return page;
         return new Page(page.rows(), Optional.of(needed.to()));

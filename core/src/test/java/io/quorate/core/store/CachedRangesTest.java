@@ -145,6 +145,28 @@ class CachedRangesTest {
     }
 
     @Test
+    void searchesThatKeepFindingTheSameRowStopAskingTheStore() {
+        write(put(1_000));
+        apply();
+        store.isWarm = false;
+        for (int i = 0; i < 500; i++) {
+            int from = i;
+            List<Page.Row> found = run(transaction -> first(transaction, from, KEYS, 1, _ -> {}));
+            assertThat(found).extracting(Page.Row::key).containsExactly(key(1_000));
+        }
+        assertThat(fetchCount).isEqualTo(RangeCache.SEARCHES_MIN);
+    }
+
+    @Test
+    void aSearchThatBeginsAtARowOfTheOverlayDoesNotAskTheStore() {
+        write(put(7));
+        store.isWarm = false;
+        List<Page.Row> found = run(transaction -> first(transaction, 7, KEYS, 1, _ -> {}));
+        assertThat(found).extracting(Page.Row::key).containsExactly(key(7));
+        assertThat(fetchCount).isZero();
+    }
+
+    @Test
     void aRangeWithoutTombstonesTakesNoMemory() {
         for (int i = 0; i < 500; i++) write(put(i));
         run(transaction -> first(transaction, 0, KEYS, 500, _ -> {}));
@@ -227,7 +249,7 @@ class CachedRangesTest {
         for (int i = random.nextBoolean() ? 0 : 30; i > 0; i--) own.add(change(random, model));
         int from = random.nextInt(KEYS);
         int to = Math.min(KEYS, from + 1 + random.nextInt(KEYS / 2));
-        int count = random.nextInt(10) == 0 ? 2_000 : 1 + random.nextInt(40);
+        int count = random.nextInt(10) == 0 ? 2_000 : Math.max(1, random.nextInt(-20, 40));
         boolean isFiltered = random.nextInt(3) == 0;
         List<Page.Row> found = run(transaction -> {
             for (WriteSet.Change.OfRow change : own) {
