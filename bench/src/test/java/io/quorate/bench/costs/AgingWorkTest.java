@@ -7,11 +7,13 @@ import io.quorate.core.command.Reply;
 import io.quorate.storage.UnusableStoreException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The workloads of `bench aging` on RocksDB, counted in rows. Nothing is compacted meanwhile, and nothing swept.
+@Tag("slow")
 class AgingWorkTest {
     private static final int WINDOW_ROUNDS = 500;
     private static final int AGING_ROUNDS = 1_500;
