@@ -95,6 +95,14 @@ final class ClientRoute implements Route {
         waiter = its;
     }
 
+    @Override
+    public void beforePresence(Runnable task) {
+        if (isClosed) return;
+        router.beforePresence(this, link -> {
+            if (sessions.stream().anyMatch(session -> session.link().equals(link))) task.run();
+        });
+    }
+
     /// Takes an answer about a request that was told to wait.
     void told(Answer answer) {
         Waiter its = waiter;
@@ -126,7 +134,7 @@ final class ClientRoute implements Route {
         sessions.clear();
         waiting.forEach(this::forget);
         waiting.clear();
-        router.becameIdle(this);
+        router.closed(this);
     }
 
     private void forget(Pending pending) {

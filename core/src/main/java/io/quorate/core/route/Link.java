@@ -98,6 +98,7 @@ final class Link {
     }
 
     private void confirmPresence() {
+        router.dropLeavers(this);
         if (!isClosed) outflow.say(Ask.endOf(PresenceQuestions.SESSION).encoded(), router.nowNanos());
     }
 

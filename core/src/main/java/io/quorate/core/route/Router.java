@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,8 @@ public final class Router implements Elsewhere, Passenger {
     private final Map<NodeId, Inlet> inlets = new TreeMap<>();
     /// Routes with unanswered requests.
     private final Map<Long, ClientRoute> busy = new TreeMap<>();
+    /// Tasks of the routes whose clients are leaving: see [Route#beforePresence].
+    private final Map<Long, Consumer<Link>> leaving = new TreeMap<>();
     /// Replies to be delivered after this turn's messages: a client may send the next request from inside the call.
     private final ArrayDeque<Runnable> told = new ArrayDeque<>();
 
@@ -189,6 +192,20 @@ public final class Router implements Elsewhere, Passenger {
 
     void becameIdle(ClientRoute route) {
         busy.remove(route.id());
+    }
+
+    void closed(ClientRoute route) {
+        becameIdle(route);
+        leaving.remove(route.id());
+    }
+
+    void beforePresence(ClientRoute route, Consumer<Link> task) {
+        leaving.put(route.id(), task);
+    }
+
+    /// Lets the clients that are leaving end their sessions on a link, before it says that the others are there.
+    void dropLeavers(Link link) {
+        for (Consumer<Link> task : List.copyOf(leaving.values())) task.accept(link);
     }
 
     /// The link to a process; null if the process has ended, or if requests to an earlier process of its node are still

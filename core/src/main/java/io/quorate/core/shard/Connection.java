@@ -63,6 +63,8 @@ public final class Connection implements Caller {
     Queue queue;
     /// Keys that `WATCH` named, each with whether it existed then.
     final Map<RowKey, Boolean> watched = new TreeMap<>();
+    /// True if the client has closed its sending side, or is about to be disconnected: see [Shard#leaves].
+    boolean isLeaving;
     /// True if a watched key has changed.
     boolean isWatchBroken;
     /// The connection's route to other nodes; null before its first forwarded request.

@@ -62,6 +62,10 @@ public interface Route {
     /// Sets who learns what becomes of a request that was told to wait.
     void onWait(Waiter waiter);
 
+    /// Runs a task each time before this node tells a leader that the route's client is still there. The task may
+    /// close the route.
+    void beforePresence(Runnable task);
+
     /// A name that no other route of the cluster has, now or later.
     byte[] name();
 

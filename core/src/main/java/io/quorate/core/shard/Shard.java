@@ -343,6 +343,12 @@ public final class Shard {
         gate.forget(connection);
     }
 
+    /// Learns that a client has closed its sending side, or is about to be disconnected. Its requests are still
+    /// answered, but a pop that waits takes nothing.
+    public void leaves(Connection connection) {
+        waiting.leaves(connection);
+    }
+
     /// Forgets a connection's transaction, watched keys and level, as `RESET` asks.
     public void reset(Connection connection) {
         transactionCommands.end(connection);

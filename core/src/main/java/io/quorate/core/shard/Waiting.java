@@ -173,6 +173,7 @@ final class Waiting {
             case ELSEWHERE -> {
                 partition.fetches().release(request);
                 woken.ask(connection, request);
+                if (connection.isLeaving) leaves(connection); // the route may be new
             }
             case LEVEL -> env.schedule(FirstUses.PAUSE_NANOS, () -> wake(connection, request, null));
             case TURN -> env.schedule(0, () -> wake(connection, request, null));
@@ -306,6 +307,10 @@ final class Waiting {
         if (!wait.equals(wait.request().keyWait)) return; // ended by the reply to another one
         wait.runs();
         Connection connection = wait.connection();
+        if (connection.lacksData() && isPopOfLeaver(connection)) {
+            keyWaits.passOver(wait);
+            return;
+        }
         if (wait.equals(connection.promised) && !beginUnasked(connection, wait)) return;
         internalErrors.passOn(() -> {
             Reason reason = woken.run(connection, wait.request(), null);
@@ -433,6 +438,28 @@ final class Waiting {
         endChecks(wait);
         keyWaits.leave(wait.request());
         if (keyWaits.isAnyReady()) env.schedule(0, this::serveKeys);
+    }
+
+    // ---- Clients that leave ----
+
+    /// See [Shard#leaves].
+    void leaves(Connection connection) {
+        if (connection.isClosed()) return;
+        connection.isLeaving = true;
+        if (connection.route != null) connection.route.beforePresence(() -> dropIfPopping(connection));
+    }
+
+    /// A client in the middle of a pipeline stays: it may have closed only its sending side, and expect its replies.
+    private static void dropIfPopping(Connection connection) {
+        boolean isAbandoned =
+                connection.lacksData() || connection.waitsFor == Reason.ELSEWHERE && connection.incoming.isEmpty();
+        if (isAbandoned && connection.held.isEmpty() && isPopOfLeaver(connection)) {
+            connection.client().drop();
+        }
+    }
+
+    private static boolean isPopOfLeaver(Connection connection) {
+        return connection.isLeaving && connection.parked != null && GuardedRuns.isPop(connection.parked.command);
     }
 
     // ---- The end of a wait ----

@@ -96,6 +96,12 @@ final class ClusterNode {
             shard.disconnect(connection);
         }
 
+        /// Closes the sending side.
+        void stopSending() {
+            talker.onDrop = this::leave;
+            shard.leaves(connection);
+        }
+
         /// All replies until now.
         List<String> heard() {
             return talker.heard;

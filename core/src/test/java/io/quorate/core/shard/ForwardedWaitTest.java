@@ -65,6 +65,41 @@ class ForwardedWaitTest {
         assertThat(producer.heard()).containsExactly("1", "1");
     }
 
+    /// The socket's end is read, and the connection is not closed yet.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aClientThatIsLeavingTakesNothing(long node) {
+        var leaving = waitingAt(node, "BRPOP list 0");
+        var next = waitingAt(3, "BRPOP list 0");
+        leaving.stopSending();
+        push("LPUSH list a");
+        assertThat(leaving.heard()).isEmpty();
+        assertThat(next.heard()).containsExactly("[list, a]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientThatStopsSendingBeforeTheLeaderAnswersTakesNothing(boolean isPushFirst) {
+        var leaving = cluster.node(2).connectPlain().say("BRPOP list 0");
+        leaving.stopSending();
+        if (!isPushFirst) cluster.settle();
+        var producer = cluster.node(1).connectPlain().say("LPUSH list a");
+        cluster.settle();
+        producer.say("LLEN list");
+        cluster.settle();
+        assertThat(producer.heard()).containsExactly("1", "1");
+        assertThat(leaving.connection.isClosed()).isTrue();
+    }
+
+    @Test
+    void aClientThatStopsSendingGetsTheRepliesToItsPipeline() {
+        push("RPUSH list a");
+        var client = cluster.node(2).connectPlain().say("BRPOP list 0", "LLEN list");
+        client.stopSending();
+        cluster.settle();
+        assertThat(client.heard()).containsExactly("[list, a]", "0");
+    }
+
     @Test
     void theNextClientGetsTheElementOfOneThatHasLeft() {
         var gone = waitingAt(2, "BLPOP list 0");

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 final class Talker implements Client {
     /// All replies in order, as text.
     final List<String> heard = new ArrayList<>();
+    /// Runs when the shard drops the client.
+    Runnable onDrop = () -> {};
     /// The user of its next requests.
     User user = User.DEFAULT;
 
@@ -23,6 +25,11 @@ final class Talker implements Client {
     /// Sets a reaction to replies. It runs from inside the reply, after the reply was recorded.
     void onReply(Consumer<String> action) {
         onReply = action;
+    }
+
+    @Override
+    public void drop() {
+        onDrop.run();
     }
 
     @Override

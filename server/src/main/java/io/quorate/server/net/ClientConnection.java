@@ -362,7 +362,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         takeInput();
-        if (event instanceof ChannelInputShutdownEvent) inputIsOver();
+        if (!(event instanceof ChannelInputShutdownEvent)) return;
+        shard.leaves(connection);
+        inputIsOver();
+    }
+
+    @Override
+    public void drop() {
+        shard.disconnect(connection);
+        closeWhenTaken();
     }
 
     private void inputIsOver() {
@@ -374,6 +382,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// Closes the connection at once.
     public void close() {
         intake.stop();
+        shard.leaves(connection); // channelInactive comes in a later task
         if (context != null) context.close();
     }
 
@@ -434,6 +443,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         takeInput();
         if (Transport.isLost(cause)) { // the client has disconnected without closing
+            shard.leaves(connection);
             ctx.close();
         } else if (cause instanceof RuntimeException bug) {
             fail(bug);
