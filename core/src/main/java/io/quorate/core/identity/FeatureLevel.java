@@ -67,7 +67,7 @@ public final class FeatureLevel {
     /// libraries that all nodes are there for raises others.
     public static final int LIBRARIES = 4;
 
-    /// The level that a new cluster needs to keep the ids of the users that its founder brings. None is raised for it.
+    /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;
 
     /// The level that a cluster needs to rewind its time: an older node would take the next era for a time centuries
