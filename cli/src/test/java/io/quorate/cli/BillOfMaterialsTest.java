@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The script that writes the bill of materials for the tarball.
+@Tag("slow")
 class BillOfMaterialsTest {
     private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
     private static final List<String> PACKED_MODULES =

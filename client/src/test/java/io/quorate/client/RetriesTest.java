@@ -16,10 +16,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The attempts of single writes, each with a fate that the test chooses.
+@Tag("slow")
 @NullMarked
 @ExtendWith(Nodes.Shared.class)
 class RetriesTest {

@@ -17,11 +17,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The client as a user with few rights, on nodes with TLS ports beside their plain ones.
+@Tag("slow")
 @NullMarked
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SecureClusterTest {

@@ -19,10 +19,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node with a wrong clock, in a cluster of real nodes with real sockets.
+@Tag("slow")
 class ClockGuardTest {
     private static final int NODES = 3;
     private static final String ALARM = "the clock of this node is ";

@@ -12,10 +12,12 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Configurations with which a node of a cluster does not start.
+@Tag("slow")
 class ClusterStartTest {
     @TempDir
     private Path folder;

@@ -7,12 +7,14 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Small hashes and sets list their elements in the order of Redis.
+@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class ElementOrderTest extends BesideRedis {
     private static void assertSameReplies(String... requests) throws IOException {

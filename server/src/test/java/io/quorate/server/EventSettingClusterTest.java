@@ -6,11 +6,13 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `CONFIG SET notify-keyspace-events` through one node holds for the whole cluster.
+@Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EventSettingClusterTest {
     private static final String NAME = "notify-keyspace-events";

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Adds, replaces and removes nodes of a real cluster while it serves.
+@Tag("slow")
 class MembersTest {
     private static final int KEYS = 200;
     private static final long LOOK_NANOS = 50_000_000;

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients that keep values in caches of their own, at the nodes of a cluster.
+@Tag("slow")
 class NearCacheTest {
     private static final int NODES = 3;
     private static final int KEYS = 30;

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// For its subscribers a cluster is one server.
+@Tag("slow")
 class PublishClusterTest {
     private static final int NODES = 3;
     private static final int MESSAGES = 500;

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A running cluster changes from plain text and `requirepass` to TLS and a secret of its own, as the manual says.
+@Tag("slow")
 @Timeout(300)
 class RollingTlsTest {
     private static final int NODES = 3;

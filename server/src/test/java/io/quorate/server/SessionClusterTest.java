@@ -14,10 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sessions under cuts and a failover, in a cluster of real nodes with real sockets.
+@Tag("slow")
 class SessionClusterTest {
     private static final int NODES = 3;
     private static final String QUIT = "+OK\r\n";

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `WATERMARK` on real nodes.
+@Tag("slow")
 class WatermarkTest {
     private static final Pattern REPLY = Pattern.compile(
             "\\*6\r\n\\$9\r\nwatermark\r\n\\$24\r\n(\\S+)\r\n\\$7\r\ntime-ms\r\n:(\\d+)\r\n\\$9\r\nwaits-for\r\n(.*)\\+OK\r\n",

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Switches one rule off at a time: the simulator must then find a violation. A simulator that finds nothing proves
 /// nothing.
+@Tag("slow")
 class MutationTest {
 
     static Stream<Rule> simulated() {

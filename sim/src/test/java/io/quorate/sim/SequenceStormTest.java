@@ -7,10 +7,12 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random sequences, which other tests compare with Redis, on a node that crashes, whose disk fails and whose other
 /// clients are busy.
+@Tag("slow")
 class SequenceStormTest {
     private static final int SEEDS = 100;
 

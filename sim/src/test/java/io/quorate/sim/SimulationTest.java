@@ -2,10 +2,12 @@ package io.quorate.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.FreshSeed;
 import io.quorate.sim.run.SeedResult;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -39,9 +41,10 @@ class SimulationTest {
         assertThat(result.violation()).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void freshSeedsFindNothingAndEveryRareEventHappensInSome() {
-        var seeds = new SplittableRandom(System.nanoTime());
+        var seeds = new SplittableRandom(FreshSeed.draw());
         Map<String, Long> counts = new TreeMap<>();
         for (int i = 0; i < Simulation.SEEDS_FOR_ALL_RARE_EVENTS; i++) {
             SeedResult result = Simulation.run(seeds.nextLong());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class FolderOwnerTest {
     @TempDir
     private Path folder;
 
+    @Tag("slow")
     @Test
     void whatRootMakesBelongsToWhomTheFolderAboveBelongs() throws IOException {
         assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root gives files away");

@@ -14,10 +14,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Rows on a full disk. Needs root to mount a disk that is small enough to fill.
+@Tag("slow")
 class FullDiskTest {
     private static final OrderedStore.Outcome DONE = new OrderedStore.Outcome.Done();
     private static final int VALUE_BYTES = 64 * 1024;

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LoadGeneratorTest {
     private static final KeySpace KEYS = KeySpace.of(1_000);
     private static final Workload GET = Workload.only(Request.get());

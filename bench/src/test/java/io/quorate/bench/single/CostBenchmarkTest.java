@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the rows of costs on a small scale, with Debian's Redis, which has TLS.
+@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isOnPath")
 class CostBenchmarkTest {
     @Test

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the whole benchmark on a small scale, with servers that return constants.
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class SingleNodeBenchmarkTest {
     @TempDir

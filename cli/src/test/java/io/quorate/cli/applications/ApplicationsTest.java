@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Applications do their main job, all at the same time: each job is done once, locks are exclusive, limits are counted
 /// and messages arrive. An application ends with an error if what it sees is wrong.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class ApplicationsTest {
     private static final int NODES = 3;

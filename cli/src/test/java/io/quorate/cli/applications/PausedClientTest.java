@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /// Client A takes a lock and is stopped with SIGSTOP past its lease. B takes the lock and writes. A wakes and writes.
+@Tag("slow")
 class PausedClientTest {
     private static final String FOLDER = "applications";
     private static final int LEASE_MILLIS = 1_000;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.RedisProtocol;
 
 /// Each library gives the same results with collections on a real Redis, on one node, and on both ports of a cluster.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class CollectionsTest {
     @RegisterExtension

@@ -3,17 +3,20 @@ package io.quorate.cli.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.cluster.ClusterProcesses;
+import io.quorate.core.FreshSeed;
 import io.quorate.server.client.RespClient;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Kills nodes under applications that use client libraries with their defaults, and as docs/clients.md advises.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class FailoverTest {
     private static final int NODES = 3;
@@ -24,7 +27,7 @@ class FailoverTest {
     @Test
     void everyLibraryIsServedAgainToldNothingWrongAndFindsTheNewLeader() throws Exception {
         Scripts.install();
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         // A separate cluster, because a node that was in trouble leads nothing for a while.
         try (var nodes = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF);
                 var workload = new LiveWorkload(new SplittableRandom(seed))) {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients that overload a cluster, mostly through a node that has to forward their requests: other clients are still
 /// served, and the memory is freed afterwards. Overload of a single node is tested in `server`.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class HostileClientsTest {
     private static final int NODES = 3;

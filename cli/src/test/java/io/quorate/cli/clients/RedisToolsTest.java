@@ -3,11 +3,13 @@ package io.quorate.cli.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// The tools that are shipped with Redis.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class RedisToolsTest {
     @RegisterExtension

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks whether a library repeats a write that was executed, as docs/clients.md says for each library.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class ResendingTest {
     private static final String FAILED = "failed: ";

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// ioredis, node-redis and redis-py, each with its defaults, except for the protocol version.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class ScriptsTest {
     @RegisterExtension

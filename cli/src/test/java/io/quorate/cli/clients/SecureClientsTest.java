@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.cli.cluster.ClusterProcesses;
+import io.quorate.core.FreshSeed;
 import io.quorate.server.Node;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
@@ -22,11 +23,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// redis-cli, Jedis, Lettuce, ioredis and redis-py over TLS with client certificates, as a user with few rights.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class SecureClientsTest {
     private static final int NODES = 3;
@@ -94,7 +97,7 @@ class SecureClientsTest {
     void aClusterServesAllOfThemAgainAfterALeaderIsKilledAndTellsThemNothingWrong() throws Exception {
         List<String> options = new ArrayList<>(List.of("--set=tls-peers=require"));
         for (String setting : settings) options.add(setting.startsWith("tls-") ? "--" + setting : "--set=" + setting);
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         try (var nodes = ClusterProcesses.startWithTls(NODES, folder, options);
                 var workload = new LiveWorkload(new SplittableRandom(seed));
                 RespClient first = login.connect(nodes.port(0))) {

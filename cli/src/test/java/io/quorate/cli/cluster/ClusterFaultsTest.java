@@ -2,15 +2,18 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.FreshSeed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills and pauses nodes of a real cluster under load: the replies to clients must be linearizable, and clients must
 /// be served once there is a majority.
+@Tag("slow")
 class ClusterFaultsTest {
     private static final int NODES = 3;
     private static final int ROUNDS = 10;
@@ -22,7 +25,7 @@ class ClusterFaultsTest {
 
     @Test
     void acknowledgedWritesSurviveKilledNodes() throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             var workload = ClusterWorkload.start(cluster, random.split());
@@ -53,7 +56,7 @@ class ClusterFaultsTest {
 
     @Test
     void aNodeThatStandsStillIsReplacedAndAnswersNothingStaleWhenItGoesOn() throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             var workload = ClusterWorkload.start(cluster, random.split());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// continues after it, otherwise the command is sent again. Only commands that were refused as not applied
 /// (`-TRYAGAIN`, `-CLUSTERDOWN`) are sent again without a comparison. In the end all keys must have the same values
 /// as in Redis.
+@Tag("slow")
 class ClusterSequencesTest {
     private static final int NODES = 3;
     private static final int LENGTH = 50;

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Cuts the link between two of three nodes, while the third one reaches both. Clients of all three nodes are served
 /// for every key.
+@Tag("slow")
 class CutLinkTest {
     private static final int NODES = 3;
     private static final int KEYS = 40;

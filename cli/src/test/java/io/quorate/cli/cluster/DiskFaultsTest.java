@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
+import io.quorate.core.FreshSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +12,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes with their own disks, which lose power or fill up.
+@Tag("slow")
 class DiskFaultsTest {
     private static final int NODES = 3;
     private static final int CUTS = 4;
@@ -48,7 +51,7 @@ class DiskFaultsTest {
     /// Cuts the power of one node, then of another, and every other time of all nodes.
     @Test
     void nothingThatWasAcknowledgedIsLostWithThePower() throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var cluster = start()) {
             var workload = ClusterWorkload.start(cluster, random.split());

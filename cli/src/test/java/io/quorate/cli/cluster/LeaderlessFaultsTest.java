@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tables without leaders on real nodes: cut networks and killed processes.
+@Tag("slow")
 class LeaderlessFaultsTest {
     private static final int NODES = 3;
     private static final int KEYS = 100;

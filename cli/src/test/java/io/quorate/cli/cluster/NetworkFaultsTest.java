@@ -3,16 +3,19 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
+import io.quorate.core.FreshSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes on their own hosts, between which the network fails: in one direction, in both, or at random. Clients always
 /// reach all nodes, including an isolated one, which must not answer with stale data.
+@Tag("slow")
 class NetworkFaultsTest {
     private static final int NODES = 3;
     private static final int ANSWERS = 300;
@@ -40,7 +43,7 @@ class NetworkFaultsTest {
 
     @Test
     void repliesStayTrueDespiteCutLinksAndPacketLoss() throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var hosts = Privileged.open(() -> Hosts.open(NODES));
                 var cluster = ClusterProcesses.start(sites(hosts), folder, ClusterProcesses.BRIEF)) {

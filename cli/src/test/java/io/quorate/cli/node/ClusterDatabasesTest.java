@@ -7,10 +7,12 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Databases on the plain port of a cluster, past the death of a node, and in a backup that a single node continues.
+@Tag("slow")
 class ClusterDatabasesTest {
     private static final int NODES = 3;
     private static final List<String> DATABASES = List.of("0", "1", "15");

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate dev`: a cluster of child processes, and the commands from a second terminal.
+@Tag("slow")
 class DevTest {
     private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
     private static final int PORT_COLUMN = 1;

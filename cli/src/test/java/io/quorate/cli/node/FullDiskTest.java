@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Fills a disk: first there is an alarm, then writes are refused while reads continue, then there is free space
 /// again.
+@Tag("slow")
 class FullDiskTest {
     private static final int MEGABYTE = 1 << 20;
     private static final String VALUE = "v".repeat(10_000);

@@ -6,9 +6,11 @@ import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Subject;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class HangupTest {
     @Test
     void sighupReadsTheCertificateAgainAndTheNodeRunsOn(@TempDir Path folder) throws Exception {

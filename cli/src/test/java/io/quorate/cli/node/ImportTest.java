@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// `quorate import` from a real Redis.
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class ImportTest {
     private static final long DEADLINE = 4_102_444_800_000L;

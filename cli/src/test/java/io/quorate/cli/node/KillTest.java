@@ -2,9 +2,11 @@ package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.FreshSeed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -12,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `kill -9` under load, repeatedly on the same folder.
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class KillTest {
     private static final int KILLS = 15;
@@ -23,7 +26,7 @@ class KillTest {
     @ParameterizedTest
     @ValueSource(strings = {"fsync", "buffered"})
     void killedNodeHasAllThatItAcknowledgedAndNothingElse(String durability) throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         var ledger = new Ledger();
         for (int kill = 1; kill <= KILLS; kill++) {

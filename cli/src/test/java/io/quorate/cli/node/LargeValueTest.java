@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.server.client.RespClient;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The largest possible value, with the heap that the launcher gives a node.
+@Tag("slow")
 class LargeValueTest {
     private static final List<String> HEAP = List.of("-Xmx768m", "-Xmn80m");
     private static final int LARGEST_BYTES = 64 << 20;

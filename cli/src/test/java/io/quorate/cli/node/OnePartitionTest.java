@@ -16,11 +16,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// A cluster that was formed with `--partition one`: any keys go together, at every node.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class OnePartitionTest {
     private static final int NODES = 3;

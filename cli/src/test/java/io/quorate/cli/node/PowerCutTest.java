@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
 import io.quorate.cli.cluster.MountedDisk;
+import io.quorate.core.FreshSeed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Loss of power under load, with a real file system that is cut off, and with a disk whose cache is lost with the
 /// process.
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class PowerCutTest {
     private static final int CUTS = 10;
@@ -34,7 +37,7 @@ class PowerCutTest {
 
     @Test
     void cutFileSystemHasAllThatWasAcknowledgedAndNothingElse() throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         var ledger = new Ledger();
         try (var disk = Privileged.open(() -> MountedDisk.ext4(DISK_MEGABYTES))) {
@@ -63,7 +66,7 @@ class PowerCutTest {
 
     @Test
     void bufferedWritesOlderThanTheLossWindowSurviveACutAndNothingIsThereWithoutWhatCameBefore() throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var disk = Privileged.open(() -> MountedDisk.ext4(DISK_MEGABYTES))) {
             for (int cut = 1; cut <= CUTS_BUFFERED; cut++) {
@@ -91,7 +94,7 @@ class PowerCutTest {
 
     @Test
     void lostDiskCacheCostsNothingThatWasAcknowledged(@TempDir Path data) throws Exception {
-        long seed = System.nanoTime();
+        long seed = FreshSeed.draw();
         assertThat(cutDiskCache(data, "honest", seed)).as("seed %d", seed).isEmpty();
     }
 

@@ -16,12 +16,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A node that cannot start gives the reason and the way out in one line, and exits with status 1.
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class RefusalTest {
     @TempDir

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.server.client.RespClient;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Makes a backup while clients write, and starts a node with the restored data.
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class RestoreTest {
     private static final int ANSWERS = 2_000;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.server.client.RespClient;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Stops a node with SIGTERM, as `systemctl stop` does.
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class StopTest {
     private static final int ANSWERS = 3_000;

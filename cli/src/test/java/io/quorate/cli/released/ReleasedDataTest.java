@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Data in each released format can be opened completely, and accepts new writes.
+@Tag("slow")
 class ReleasedDataTest {
     private static final int NODES = 3;
     private static final long OPENED_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(3);

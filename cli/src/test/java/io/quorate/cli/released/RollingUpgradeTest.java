@@ -14,11 +14,13 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of an earlier release node by node, with a downgrade in between, while clients work.
+@Tag("slow")
 class RollingUpgradeTest {
     private static final int NODES = 3;
     private static final int ANSWERS = 300;

@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs the commands of docs/tutorial.md that need no Spark, and compares the output.
+@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class TutorialTest {
     private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs", "tutorial.md");

@@ -85,6 +85,10 @@ public final class FeatureLevel {
     /// The level of nodes that answer forwarded requests of bulk reads. No cluster is raised for it.
     public static final int BULK_READS = 2;
 
+    /// The level of nodes that tell a leader whether their waiting clients are still there. No cluster is raised for
+    /// it.
+    public static final int PRESENCE = 4;
+
     /// The level to which a cluster is raised once all its nodes know it; from then on, older programs are refused.
     /// Only as high as this program's own decisions need: until a cluster is raised, every node can return to the
     /// previous release.

@@ -1,6 +1,7 @@
 package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Shard;
@@ -66,7 +67,7 @@ final class Inlet {
     /// See [io.quorate.core.shard.Client#isPresent]. An older program would not answer, and is not asked.
     boolean isPresent(long moment, Runnable then) {
         boolean isAsked =
-                rules.hold(Rule.WAITER_IS_PRESENT) && router.level(name.origin().node()) >= PresenceQuestions.LEVEL;
+                rules.hold(Rule.WAITER_IS_PRESENT) && router.level(name.origin().node()) >= FeatureLevel.PRESENCE;
         return !isAsked || questions.isAnswered(moment, router.nowNanos(), then);
     }
 

@@ -12,8 +12,6 @@ final class PresenceQuestions {
     /// The session of questions and answers.
     static final long SESSION = 0;
 
-    static final int LEVEL = 4;
-
     /// Requests for a key wait this long for a silent node: many round trips, and less than the failure detector takes.
     private static final long PATIENCE_NANOS_MIN = 200_000_000;
     /// A distant or busy node gets twice the time of its last answer, up to this.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class DeclarationsTest {
     private static final Set<String> SCRIPTED_SINCE =
             Set.of("blpop", "brpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax");
 
+    @Tag("slow")
     @Test
     void eachCommandIsDeclaredAsRedisDeclaresIt(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares commands about positions with those of a real Redis.
+@Tag("slow")
 class GeoComparisonTest {
     private static final int SEQUENCES = 400;
     private static final int LENGTH = 40;

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares estimates with those of a real Redis, also across `DUMP` and `RESTORE`.
+@Tag("slow")
 class HyperLogLogComparisonTest {
     private static final int SEQUENCES = 60;
     private static final int LENGTH = 40;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// Left out are `keymiss`, which Redis also has for missing keys among several, as those of `SINTER`, and with Redis
 /// 7.0 the consumers of a group that come and go: since 7.2 they exist even if they got nothing.
+@Tag("slow")
 class KeyEventsComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 1_000);
     private static final int LENGTH = 30;

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class RealTextTest {
     }
 
     /// Compares whole numbers below 10^17 and fractions with few digits; with Redis 7.4 any number.
+    @Tag("slow")
     @Test
     void numbersAreWrittenAsByRedis(@TempDir Path folder) throws IOException {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");

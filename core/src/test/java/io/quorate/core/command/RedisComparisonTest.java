@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// - `COPY ... DB` finds one database in Quorate and sixteen in Redis.
 /// - The latest deadline, 2^63 - 1, stands for none in Quorate, so a key with that deadline expires a millisecond
 ///   earlier.
+@Tag("slow")
 class RedisComparisonTest {
     private static final int COMMANDS = 6_000;
     private static final long VALUE_BYTES_MAX = 1 << 20;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// - Ranges of names have no meaning if scores differ, so they are only used on a set with one score.
 /// - `SORT` in Redis is misled by an earlier number that was out of range.
 /// - Unordered replies are compared as sets, and random ones by their size.
+@Tag("slow")
 class SequenceComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 5_000);
     private static final int LENGTH = 50;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class StreamsTest {
     private static final int MANY = 200_000;
 
     /// Streams of some hundred entries, and so of several nodes.
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void longStreamsBehaveAsInRedis(CommandRunner.Where where, @TempDir Path folder) throws IOException {
@@ -42,6 +44,7 @@ class StreamsTest {
     /// Newest entries are deleted, and their ids given to new ones, which may come to lie in other nodes.
     ///
     /// Without `XTRIM MINID`: Redis then keeps entries below the lowest id, if their node had a higher one.
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void idsMayReturnAsInRedis(CommandRunner.Where where, @TempDir Path folder) throws IOException {

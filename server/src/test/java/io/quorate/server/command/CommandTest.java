@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class CommandTest {
     private static final Set<String> SCRIPTED_SINCE =
             Set.of("blpop", "brpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax");
 
+    @Tag("slow")
     @Test
     @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void aCommandThatRedisHasIsDescribedAsRedisDescribesIt() throws Exception {

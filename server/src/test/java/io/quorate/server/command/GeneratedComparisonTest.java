@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Generated sequences get the same replies, of the same types, from a real Redis and from a node, in both versions of
 /// the protocol: sent by a client, and called by scripts and functions.
+@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class GeneratedComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 300);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class MonitorTest {
         return String.join("\r\n", requests) + "\r\n";
     }
 
+    @Tag("slow")
     @Test
     @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void theLinesAreThoseOfRedis(@TempDir Path folder) throws IOException {
@@ -106,6 +108,7 @@ class MonitorTest {
     }
 
     /// Any bytes, in requests of any length.
+    @Tag("slow")
     @Test
     @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void generatedRequestsLookAsInRedis(@TempDir Path folder) throws IOException {
@@ -126,6 +129,7 @@ class MonitorTest {
         }
     }
 
+    @Tag("slow")
     @Test
     @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void aMonitorIsAnsweredAsInRedis(@TempDir Path folder) throws IOException {

@@ -14,12 +14,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Subscribers of a node get what those of a real Redis get.
+@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class PublishCommandsTest extends BesideRedis {
     private static final int CLIENTS = 4;

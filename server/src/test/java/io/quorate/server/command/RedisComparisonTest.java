@@ -8,11 +8,13 @@ import io.quorate.server.BesideRedis;
 import io.quorate.server.RunningNode;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A real Redis and a node must reply with the same bytes to the same requests.
+@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class RedisComparisonTest extends BesideRedis {
     private static void assertSame(String requests) throws IOException {

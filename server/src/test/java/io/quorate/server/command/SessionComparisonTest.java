@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Generated sequences of commands that change the state of a connection or of the server get the same bytes from a
 /// real Redis and from a node: loaded scripts and functions, databases, tracking.
+@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class SessionComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 100);

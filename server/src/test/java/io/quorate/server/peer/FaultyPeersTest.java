@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Faults between two otherwise healthy nodes.
+@Tag("slow")
 @Timeout(30)
 @SuppressWarnings("NullAway.Init") // opened before each test
 class FaultyPeersTest {

@@ -16,12 +16,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The short way and Netty's way, mixed, against Netty's own handler as the client.
+@Tag("slow")
 @SuppressWarnings("FutureReturnValueIgnored") // the bytes that arrive show the outcome
 class SmallRecordsTest {
     @TempDir

@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The ports that cluster clients are told while the nodes change to TLS.
+@Tag("slow")
 @Timeout(180)
 class TlsClusterTest {
     private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1(?:, |:)(\\d+)");

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The users of a cluster of real nodes.
+@Tag("slow")
 class ClusterUsersTest {
     private static final String NOAUTH = "-NOAUTH Authentication required.";
 

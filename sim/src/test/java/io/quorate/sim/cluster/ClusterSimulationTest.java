@@ -2,6 +2,7 @@ package io.quorate.sim.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.FreshSeed;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,9 +48,10 @@ class ClusterSimulationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void freshSeedsFindNothing() {
-        var seeds = new SplittableRandom(System.nanoTime());
+        var seeds = new SplittableRandom(FreshSeed.draw());
         Map<String, Long> counts = new TreeMap<>();
         for (int i = 0; i < FRESH_SEEDS; i++) {
             SeedResult result = ClusterSimulation.run(seeds.nextLong());

@@ -3,11 +3,13 @@ package io.quorate.sim.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.sim.cost.CostTrial.Cost;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Costs that must not grow with the number of partitions.
+@Tag("slow")
 class CostTrialTest {
     private static CostTrial trial(int partitions) {
         return new CostTrial(partitions, () -> 0);

@@ -6,10 +6,12 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class ExplorationTest {
     static List<Scope> small() {
         return Scopes.SMALL;
