@@ -84,6 +84,17 @@ class MembersTest {
         }
     }
 
+    @Test
+    void theOnlyMemberServesAfterARestartThoughASpareIsDown() throws Exception {
+        try (var cluster = QuorateCluster.start(1, folder)) {
+            write(cluster, 0, "a");
+            cluster.stop(cluster.join());
+            cluster.stop(0);
+            cluster.start(0);
+            assertWritten(cluster, 0, "a");
+        }
+    }
+
     /// Writes data with a single node, in the folder that becomes that of `n2`.
     private void writeAlone() throws Exception {
         Configuration configuration = Configuration.defaults();

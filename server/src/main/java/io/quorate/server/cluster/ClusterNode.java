@@ -270,7 +270,12 @@ public final class ClusterNode implements PeerListener, Membership {
 
     @Override
     public PeerClocks peerClocks() {
-        return node.membership().peerClocks();
+        PeerClocks clocks = node.membership().peerClocks();
+        // The only voter serves without the others, which are spares. So it must not wait for their clocks.
+        boolean isAlone = clocks.nodeCount() > 0
+                && clocks.heard().isEmpty()
+                && node.voters().equals(List.of(self()));
+        return isAlone ? PeerClocks.NONE : clocks;
     }
 
     @Override
