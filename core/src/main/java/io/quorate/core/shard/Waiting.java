@@ -352,7 +352,18 @@ final class Waiting {
     boolean isPresent(Connection connection, Request request) {
         if (request.isUnasked || request.isPresenceAsked) return true;
         request.isPresenceAsked = true;
-        return connection.client().isPresent(keyWaits.nextMoment(), () -> wake(connection, request, null));
+        Runnable answered = () -> {
+            if (request.keyWait != null) keyWaits.stepBack(request.keyWait);
+            wake(connection, request, null);
+        };
+        if (connection.client().isPresent(keyWaits.nextMoment(), answered)) return true;
+        KeyWaits.Wait wait = request.keyWait;
+        if (wait != null) { // sent again: the line must not wait for a node that may stay silent
+            keyWaits.stepAside(wait);
+            wait.runs();
+            env.schedule(0, this::serveKeys);
+        }
+        return false;
     }
 
     /// Continues a request whose client's node has answered, or has not answered in time.
