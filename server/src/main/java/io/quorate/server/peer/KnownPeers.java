@@ -104,7 +104,9 @@ final class KnownPeers {
     Optional<PeerRefusal> judge(PeerConnection connection, Hello self, Hello other) {
         Optional<PeerRefusal> objection = PeerAdmission.objection(self, other);
         if (objection.isPresent()) return objection;
-        if (other.level() < levelNeeded) return Optional.of(PeerAdmission.outdated(other, levelNeeded));
+        // A removed node must learn that after its proof, and stop: no upgrade would let it in.
+        boolean isOutdated = other.level() < levelNeeded && !removed.contains(other.node());
+        if (isOutdated) return Optional.of(PeerAdmission.outdated(other, levelNeeded));
         if (connection.role() == PeerConnection.Role.ACCEPTOR) return Optional.empty();
         NodeId expected = dialling.expected(connection);
         if (expected != null && !expected.equals(other.node())) {

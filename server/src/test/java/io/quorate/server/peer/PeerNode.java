@@ -203,6 +203,13 @@ final class PeerNode implements AutoCloseable, PeerListener {
         return this;
     }
 
+    void require(int level) {
+        onLoop(() -> {
+            network.require(level);
+            return true;
+        });
+    }
+
     void removed(NodeId... nodes) {
         onLoop(() -> {
             network.removed(new TreeSet<>(Arrays.asList(nodes)));

@@ -152,6 +152,16 @@ class PeerRefusalsTest {
     }
 
     @Test
+    void aNodeThatWasRemovedBeforeTheClusterWasRaised() throws IOException {
+        PeerNode one = open(node(1));
+        PeerNode two = open(node(2));
+        one.removed(two.id());
+        one.require(Integer.MAX_VALUE);
+        assertRefused(two, one, "removed", "was removed");
+        two.await(two::isRemoved);
+    }
+
+    @Test
     void aNodeThatIsRemovedWhileItIsThere() throws IOException {
         PeerNode one = open(node(1));
         PeerNode two = open(node(2));
