@@ -47,7 +47,7 @@ public final class QuorateSource implements TableProvider, DataSourceRegister {
         }
         if (column.metadata().contains(Names.CHANGES_FORMS) && column.dataType() instanceof DecimalType type) {
             log.warn(
-                    "column '{}' has numbers in several forms, which all get that of {}: text-columns keeps the text",
+                    "column '{}' has numbers in several forms, and is read as {}: text-columns keeps the text",
                     column.name(),
                     type.simpleString());
         }

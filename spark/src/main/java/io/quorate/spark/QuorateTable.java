@@ -18,6 +18,8 @@ import org.apache.spark.sql.connector.catalog.TableCapability;
 import org.apache.spark.sql.connector.read.ScanBuilder;
 import org.apache.spark.sql.connector.write.LogicalWriteInfo;
 import org.apache.spark.sql.connector.write.WriteBuilder;
+import org.apache.spark.sql.types.Metadata;
+import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.sql.util.CaseInsensitiveStringMap;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +84,18 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
     @Override
     public WriteBuilder newWriteBuilder(LogicalWriteInfo write) {
         Options options = Options.ofWrite(with(write.options()));
-        return new Saving(options, write.schema(), new ReadsOf(options.keys()), false);
+        return new Saving(options, withMetadata(write.schema()), new ReadsOf(options.keys()), false);
+    }
+
+    /// The columns of a write with the metadata that the frame has for them. Spark leaves the metadata out.
+    private StructType withMetadata(StructType written) {
+        var columns = new StructType();
+        for (StructField column : written.fields()) {
+            boolean isKnown = schema.getFieldIndex(column.name()).isDefined();
+            Metadata marks = isKnown ? schema.apply(column.name()).metadata() : column.metadata();
+            columns = columns.add(column.name(), column.dataType(), column.nullable(), marks);
+        }
+        return columns;
     }
 
     private record ReadsOf(Keys target) implements Saving.Reads {

@@ -118,6 +118,31 @@ class InferenceTest {
                 .containsExactly("100.00,0.00000052,0.00000040");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"overwrite", "append", "copy"})
+    void aNumberThatIsOnlyPassedOnKeepsItsText(String write) {
+        String table = "kept-" + write;
+        rig.create(table);
+        rig.run("HSET", table + ":1", "version", "1.9", "n", "5", "total", "9.5");
+        rig.run("HSET", table + ":2", "version", "1.10", "n", "1e-07", "total", "100.00");
+        Dataset<Row> rows = rig.reader(table)
+                .option("key-column", "id")
+                .load()
+                .where("version > 1")
+                .selectExpr("id", "version", "n renamed", "total + 1 total");
+
+        String target = write.equals("copy") ? table + "-new" : table;
+        rig.writer(rows)
+                .option("table", target)
+                .mode(write.equals("overwrite") ? write : "append")
+                .save();
+
+        assertThat(rig.hash(target + ":1"))
+                .containsAllEntriesOf(Map.of("version", "1.9", "renamed", "5", "total", "10.50"));
+        assertThat(rig.hash(target + ":2"))
+                .containsAllEntriesOf(Map.of("version", "1.10", "renamed", "1e-07", "total", "101.00"));
+    }
+
     @Test
     void noRowsCountAsZero() {
         rig.create("void");

@@ -45,7 +45,8 @@ class SecureStoreTest {
                 "tls-cert-file=" + node.certificate(),
                 "tls-key-file=" + node.key(),
                 "tls-ca-cert-file=" + trusted,
-                "user=job on >" + PASSWORD + " ~report:* ~_spark-staging:* +@read +@write +@transaction");
+                "user=job on >" + PASSWORD + " ~report:* ~_spark-staging:* +@read +@write +@transaction",
+                "user=appender on >" + PASSWORD + " ~report:* +@read +@write +@transaction");
         try (var cluster = QuorateCluster.start(1, folder.resolve("nodes"), _ -> settings)) {
             Map<String, String> options = Map.of(
                     "address",
@@ -77,6 +78,15 @@ class SecureStoreTest {
                         .contains("report:*")
                         .doesNotContain(PASSWORD, "PRIVATE KEY");
             }
+
+            // An append to its own input needs no rights on the staging keys.
+            rig.writer(reader.load().selectExpr("id", "square + 1 square"))
+                    .options(options)
+                    .options(Map.of("user", "appender", "password", PASSWORD))
+                    .mode("append")
+                    .save();
+            assertThat(Rig.lines(reader.load().select("square"))).containsExactly("1", "2", "5");
+
             assertThatThrownBy(() -> reader.option("keys", "other:*").load())
                     .hasMessageContaining("NOPERM")
                     .hasMessageNotContaining(PASSWORD);

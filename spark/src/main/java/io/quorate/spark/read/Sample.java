@@ -16,11 +16,17 @@ import io.quorate.spark.store.RowKind;
 import io.quorate.spark.value.Json;
 import io.quorate.spark.value.Misfit;
 import io.quorate.spark.value.Shape;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.spark.SparkContext;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
@@ -44,14 +50,21 @@ public final class Sample implements Serializable {
     private static final int DRIVER_ROWS = 20_000;
 
     /// The task that samples the whole of a split, behind the rows that the driver has checked.
-    private record OfSplit(Options options, @Nullable RowKind kind) implements Function<Split, Sample> {
+    ///
+    /// The task takes an index and returns bytes, because Spark may send both with Kryo, which cannot copy records.
+    private record OfSplit(Options options, @Nullable RowKind kind, List<Split> splits)
+            implements Function<Integer, byte[]> {
         @Override
-        public Sample call(Split split) {
+        public byte[] call(Integer index) throws IOException {
             var sample = new Sample(options, kind, CHECKED_ROWS);
             try (Lease lease = Lease.of(options)) {
-                sample.read(lease.client(), split, Long.MAX_VALUE);
+                sample.read(lease.client(), splits.get(index), Long.MAX_VALUE);
             }
-            return sample;
+            var bytes = new ByteArrayOutputStream();
+            try (var out = new ObjectOutputStream(bytes)) {
+                out.writeObject(sample);
+            }
+            return bytes.toByteArray();
         }
     }
 
@@ -95,10 +108,10 @@ public final class Sample implements Serializable {
         }
         List<Split> rest = List.copyOf(splits.subList(done, splits.size()));
         JavaSparkContext.fromSparkContext(spark)
-                .parallelize(rest, rest.size())
-                .map(new OfSplit(options, sample.kind))
+                .parallelize(IntStream.range(0, rest.size()).boxed().toList(), rest.size())
+                .map(new OfSplit(options, sample.kind, rest))
                 .collect()
-                .forEach(sample::add);
+                .forEach(bytes -> sample.add(ofTask(bytes)));
         return sample;
     }
 
@@ -150,9 +163,11 @@ public final class Sample implements Serializable {
         return kind;
     }
 
-    private static StructField column(String name, Shape shape) {
+    private StructField column(String name, Shape shape) {
         var remarks = new MetadataBuilder();
         if (shape.changesForms()) remarks.putString(Names.CHANGES_FORMS, name);
+        if (shape.changesForms() && kind == RowKind.HASH)
+            remarks.putString(Names.FORMS_PREFIX, options.keys().prefix());
         shape.oddValue().ifPresent(value -> remarks.putString(Names.ODD_VALUE, value));
         return DataTypes.createStructField(name, shape.type(), true, remarks.build());
     }
@@ -178,6 +193,14 @@ public final class Sample implements Serializable {
             }
         }
         return true;
+    }
+
+    private static Sample ofTask(byte[] bytes) {
+        try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
+            return (Sample) in.readObject();
+        } catch (IOException | ClassNotFoundException unreadable) {
+            throw new IllegalStateException("cannot read the sample of a task", unreadable);
+        }
     }
 
     private void add(Sample other) {

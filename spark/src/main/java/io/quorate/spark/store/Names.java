@@ -15,6 +15,8 @@ public final class Names {
 
     /// The entry in the metadata of an inferred column that prints some of its numbers in another form: its name.
     public static final String CHANGES_FORMS = "quorate.changes-forms";
+    /// The entry beside [#CHANGES_FORMS] if the rows are hashes: the part of their keys that the key column leaves out.
+    public static final String FORMS_PREFIX = "quorate.forms-prefix";
     /// The entry in the metadata of an inferred column that has numbers, but is text: the value that is the cause.
     public static final String ODD_VALUE = "quorate.odd-value";
 

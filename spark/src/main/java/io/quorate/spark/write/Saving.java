@@ -93,7 +93,8 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
             // Spark reads the input again after the loss of an executor, and must not find rows of this job there.
             boolean stages = overwrites || reads.mayReadTarget();
             Target target = Target.of(lease.client(), options, overwrites);
-            return new Job(new TaskWriter.Factory(target, schema, fields, stages), overwrites, reads);
+            boolean holds = stages && !overwrites && !Staging.isAllowed(lease.client(), target);
+            return new Job(new TaskWriter.Factory(target, schema, fields, stages, holds), overwrites, reads);
         }
     }
 
@@ -132,7 +133,7 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
                 for (Staged task : tasks) Staging.read(client, plan.target(), task, sink::add);
                 sink.finish();
             }
-            Staging.clear(client, plan.target());
+            if (!plan.holds()) Staging.clear(client, plan.target());
         }
 
         private static List<Staged> staged(WriterCommitMessage[] messages) {

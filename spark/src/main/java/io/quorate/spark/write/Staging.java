@@ -17,7 +17,8 @@ import org.apache.spark.sql.connector.write.WriterCommitMessage;
 
 /// Keeps the rows of one task in the store, until all tasks have succeeded and the driver writes the rows.
 ///
-/// Rows are packed into chunks, which are fields of a few hashes.
+/// Rows are packed into chunks, which are fields of a few hashes. The chunks of an append whose user has no rights
+/// on these hashes go to the driver with the result of the task.
 final class Staging implements Sink {
     /// Several hashes, so that the nodes share the chunks.
     private static final int HASH_COUNT = 16;
@@ -26,9 +27,30 @@ final class Staging implements Sink {
     /// Chunks of a job that never runs again expire. No job takes so long.
     private static final Duration LIFETIME = Duration.ofDays(7);
 
-    /// The chunks of one attempt of a task.
-    record Staged(String attempt, int partition, int chunkCount, long rowCount, long byteCount)
-            implements WriterCommitMessage {
+    /// The chunks of one attempt of a task. No record, because Spark may send it with Kryo, which cannot copy one.
+    static final class Staged implements WriterCommitMessage {
+        private final String attempt = UUID.randomUUID().toString();
+        private final int partition;
+        /// The chunks that are not in the store.
+        private final ArrayList<byte[]> held = new ArrayList<>();
+        /// The chunks in the store.
+        private int chunkCount;
+
+        private long rowCount;
+        private long byteCount;
+
+        private Staged(int partition) {
+            this.partition = partition;
+        }
+
+        long rowCount() {
+            return rowCount;
+        }
+
+        long byteCount() {
+            return byteCount;
+        }
+
         private String field(int chunk) {
             return attempt + ":" + chunk;
         }
@@ -37,14 +59,23 @@ final class Staging implements Sink {
     private final QuorateClient client;
     private final Target target;
     private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
-    private Staged staged;
-    private long rowCount;
-    private long byteCount;
+    private final boolean holds;
+    private final Staged staged;
 
-    Staging(QuorateClient client, Target target, int partition) {
+    Staging(QuorateClient client, Target target, int partition, boolean holds) {
+        this.holds = holds;
         this.client = client;
         this.target = target;
-        staged = new Staged(UUID.randomUUID().toString(), partition, 0, 0, 0);
+        staged = new Staged(partition);
+    }
+
+    /// Whether the user has the rights to stage rows in the store. The question changes nothing.
+    static boolean isAllowed(QuorateClient client, Target target) {
+        String hash = hash(target, 0);
+        List<Request> commands =
+                List.of(Request.of("HGET", hash, "none"), Request.of("EXPIRE", hash, LIFETIME.toSeconds()));
+        return !(Writes.ofAll(client.repeat(() -> client.transaction(commands))) instanceof Outcome.NotApplied refused
+                && refused.reason().startsWith("NOPERM"));
     }
 
     Staged staged() {
@@ -63,23 +94,27 @@ final class Staging implements Sink {
             for (byte[] text : texts) row.putInt(text.length).put(text);
         }
         chunk.write(row.array(), 0, row.position());
-        byteCount += change.byteCount() + 2 * Integer.BYTES;
-        rowCount++;
+        staged.byteCount += change.byteCount() + 2 * Integer.BYTES;
+        staged.rowCount++;
         if (chunk.size() >= CHUNK_BYTES) finish();
     }
 
     @Override
     public void finish() {
         if (chunk.size() == 0) return;
-        int index = staged.chunkCount();
-        staged = new Staged(staged.attempt(), staged.partition(), index + 1, rowCount, byteCount);
-        String hash = hash(target, staged.partition() + index);
+        if (holds) staged.held.add(chunk.toByteArray());
+        else store();
+        chunk.reset();
+    }
+
+    private void store() {
+        int index = staged.chunkCount++;
+        String hash = hash(target, staged.partition + index);
         transaction(
                 client,
                 hash,
                 Request.of("HSET", hash, staged.field(index), chunk.toByteArray()),
                 Request.of("EXPIRE", hash, LIFETIME.toSeconds()));
-        chunk.reset();
     }
 
     @Override
@@ -89,8 +124,9 @@ final class Staging implements Sink {
     ///
     /// @throws IllegalStateException if a chunk is gone
     static void read(QuorateClient client, Target target, Staged staged, Consumer<Change> then) {
-        for (int index = 0; index < staged.chunkCount(); index++) {
-            String hash = hash(target, staged.partition() + index);
+        for (byte[] chunk : staged.held) unpack(chunk, then);
+        for (int index = 0; index < staged.chunkCount; index++) {
+            String hash = hash(target, staged.partition + index);
             // A transaction, because its leader answers it at any level of the table.
             Reply chunk = transaction(client, hash, Request.of("HGET", hash, staged.field(index)))
                     .get(0);
@@ -98,15 +134,19 @@ final class Staging implements Sink {
                 throw new IllegalStateException("the staged rows for "
                         + target.options().keys() + " are gone: another job has overwritten the same keys meanwhile");
             }
-            ByteBuffer rows = ByteBuffer.wrap(chunk.bytes());
-            while (rows.hasRemaining()) then.accept(new Change(text(rows), texts(rows), texts(rows), texts(rows)));
+            unpack(chunk.bytes(), then);
         }
+    }
+
+    private static void unpack(byte[] chunk, Consumer<Change> then) {
+        ByteBuffer rows = ByteBuffer.wrap(chunk);
+        while (rows.hasRemaining()) then.accept(new Change(text(rows), texts(rows), texts(rows), texts(rows)));
     }
 
     /// Deletes the chunks of a task that has failed. Gives up at the first failure: the chunks expire anyway.
     static void discard(QuorateClient client, Target target, Staged staged) {
-        for (int index = 0; index < staged.chunkCount(); index++) {
-            Outcome outcome = client.write("HDEL", hash(target, staged.partition() + index), staged.field(index));
+        for (int index = 0; index < staged.chunkCount; index++) {
+            Outcome outcome = client.write("HDEL", hash(target, staged.partition + index), staged.field(index));
             if (!(outcome instanceof Outcome.Applied)) return;
         }
     }

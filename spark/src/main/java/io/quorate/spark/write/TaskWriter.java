@@ -10,13 +10,16 @@ import org.apache.spark.sql.connector.write.DataWriter;
 import org.apache.spark.sql.connector.write.DataWriterFactory;
 import org.apache.spark.sql.connector.write.WriterCommitMessage;
 import org.apache.spark.sql.types.StructType;
+import org.jspecify.annotations.Nullable;
 
 /// The task that writes or stages one partition of Spark. Its rows arrive in the order of their keys.
 final class TaskWriter implements DataWriter<InternalRow> {
     /// The plan that the driver sends to the executors.
     ///
     /// @param fields the name of the field for each column
-    record Factory(Target target, StructType schema, List<String> fields, boolean stages) implements DataWriterFactory {
+    /// @param holds whether staged rows go to the driver, and not to the store
+    record Factory(Target target, StructType schema, List<String> fields, boolean stages, boolean holds)
+            implements DataWriterFactory {
         @Override
         public DataWriter<InternalRow> createWriter(int partition, long task) {
             return new TaskWriter(this, partition);
@@ -28,6 +31,7 @@ final class TaskWriter implements DataWriter<InternalRow> {
     private final Target target;
     private final Encoder encoder;
     private final Lease lease;
+    private final @Nullable Staging staging;
     private final Sink sink;
     private final EntryIds entryIds;
     private byte[] lastKey = {};
@@ -36,7 +40,10 @@ final class TaskWriter implements DataWriter<InternalRow> {
         target = plan.target();
         encoder = new Encoder(target.options(), plan.schema(), plan.fields());
         lease = Lease.of(target.options());
-        sink = plan.stages() ? new Staging(lease.client(), target, partition) : target.open(lease.client(), false);
+        staging = plan.stages() ? new Staging(lease.client(), target, partition, plan.holds()) : null;
+        Sink last = staging == null ? target.open(lease.client(), false) : staging;
+        List<NumberForms.Origin> origins = NumberForms.origins(target, plan.schema(), plan.fields());
+        sink = origins.isEmpty() ? last : new NumberForms(lease.client(), target, origins, last);
         entryIds = new EntryIds(sink);
     }
 
@@ -60,12 +67,12 @@ final class TaskWriter implements DataWriter<InternalRow> {
     public WriterCommitMessage commit() {
         entryIds.flush();
         sink.finish();
-        return sink instanceof Staging staging ? staging.staged() : new Appended();
+        return staging == null ? new Appended() : staging.staged();
     }
 
     @Override
     public void abort() {
-        if (sink instanceof Staging staging) Staging.discard(lease.client(), target, staging.staged());
+        if (staging != null) Staging.discard(lease.client(), target, staging.staged());
     }
 
     @Override
