@@ -106,6 +106,13 @@ class JobsOnTheStoreTest {
                 .contains(
                         "column 'limit' is text, because of the value 'n/a'",
                         "--option text-columns=total keeps the text");
+
+        String query = "SELECT *, total * 2 AS twice FROM acct WHERE total > 5";
+        assertThat(run("sql", query, "--into", "acct", "--key-column", "_key", "--overwrite")
+                        .err())
+                .contains("2 rows written");
+        assertThat(client.read("HMGET", "acct:1", "total", "twice").texts()).containsExactly("9.5", "19.00");
+        assertThat(run("sql", "SELECT count(DISTINCT total) FROM acct").err()).contains("text-columns=total");
     }
 
     @Test

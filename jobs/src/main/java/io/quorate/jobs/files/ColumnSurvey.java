@@ -22,6 +22,8 @@ final class ColumnSurvey {
 
     /// Numbers that may be versions or sections, where 1.1 and 1.10 differ.
     private static final Pattern SECTION = Pattern.compile("\\d{1,2}\\.[1-9]0?");
+    /// Fractions that no version has: -2.5, 0.05 and 100.00. Beside them, 1.1 and 1.10 are one amount.
+    private static final Pattern AMOUNT = Pattern.compile("-.*|\\d+\\.0\\d+");
     /// The form in which a spreadsheet saves a whole number of 12 digits or more, such as an identifier.
     private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+1[1-9]");
 
@@ -51,6 +53,7 @@ final class ColumnSurvey {
     private boolean hasTypedValue;
     private boolean hasBothMarks;
     private boolean hasMeasure;
+    private boolean hasAmount;
     private boolean hasBareInteger;
     private boolean hasZeroAtEnd;
 
@@ -130,6 +133,7 @@ final class ColumnSurvey {
         hasBothMarks |= hasPoint && hasComma;
         hasMeasure =
                 hasMeasure || (hasPoint || hasComma) && MEASURE.matcher(number).matches();
+        hasAmount = hasAmount || hasPoint && AMOUNT.matcher(number).matches();
         hasBareInteger |= !hasPoint && !hasComma && !number.equals("0");
         hasZeroAtEnd |= hasPoint && number.endsWith("0");
         if (shortened == null
@@ -181,9 +185,9 @@ final class ColumnSurvey {
         return hasZeroAtEnd && hasBareInteger;
     }
 
-    /// A value such as 1.1, if the column also has 1.10.
+    /// A value such as 1.1, if the column also has 1.10, and may consist of versions or sections.
     Optional<Example> twin() {
-        return Optional.ofNullable(twin);
+        return Optional.ofNullable(hasAmount || hasMeasure || hasBothMarks ? null : twin);
     }
 
     /// A remark, if the column's type may surprise the user.

@@ -216,7 +216,9 @@ record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHe
         // Years are usual names of columns.
         if (YEAR.matcher(cell).matches())
             return !below.isEmpty() && below.stream().allMatch(YEAR.asMatchPredicate());
-        if (ColumnSurvey.isNumberOrTime(cell) || NO_NAME.matcher(cell).matches()) return true;
+        if (ColumnSurvey.isNumberOrTime(cell)) return true;
+        // A pivot has such names, above numbers.
+        if (NO_NAME.matcher(cell).matches()) return below.stream().noneMatch(ColumnSurvey::isNumberOrTime);
         // 01067 above 10115, or A-17 above A-18.
         String shape = DIGITS.matcher(cell).replaceAll("0");
         return shape.contains("0")

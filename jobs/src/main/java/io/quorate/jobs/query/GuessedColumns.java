@@ -67,9 +67,14 @@ final class GuessedColumns {
                 .filter(column -> column.metadata().contains(Names.ODD_VALUE))
                 .map(column -> "column '" + column.name() + "' is text, because of the value "
                         + column.metadata().getString(Names.ODD_VALUE) + ": try_cast makes numbers of it");
-        Stream<String> forms = changingForms()
+        // A comparison takes 1.1 and 1.10 for one value, also if the result lacks the column.
+        Stream<StructField> compared = used.stream()
+                .filter(column ->
+                        column.metadata().contains(Names.CHANGES_FORMS) && column.dataType() instanceof DecimalType)
+                .map(column -> new StructField(column.name(), column.dataType(), true, column.metadata()));
+        Stream<String> forms = Stream.concat(changingForms(), compared)
                 .filter(column -> isStored || column.dataType() instanceof DecimalType)
-                .map(column -> "column '" + column.name() + "' has numbers in several forms, which all get that of "
+                .map(column -> "column '" + column.name() + "' has numbers in several forms, and is read as "
                         + column.dataType().simpleString() + ": --option text-columns="
                         + column.metadata().getString(Names.CHANGES_FORMS) + " keeps the text");
         return Stream.concat(texts, forms).distinct().toList();

@@ -122,6 +122,10 @@ class TextFilesTest {
                 arguments("a\tb\n1,234.5\t1,250\n", "[a, b] [[1234.5,1250]]"),
                 arguments("a\tb\n250.00\t1.255\n", "[a, b] [[250.00,1.255]]"),
                 arguments("land,2025,2026\nx,1,2\n", "[land, 2025, 2026] [[x,1,2]]"),
+                arguments("land,false,true\nx,1,2\n", "[land, false, true] [[x,1,2]]"),
+                arguments("day,ann@example.org\nMon,3\n", "[day, ann@example.org] [[Mon,3]]"),
+                arguments("k,v\na,9.5\nb,9.50\nc,100.00\n", "[k, v] [[a,9.5], [b,9.50], [c,100.00]]"),
+                arguments("k,v\na,9.5\nb,9.50\nc,0.05\n", "[k, v] [[a,9.5], [b,9.50], [c,0.05]]"),
                 arguments("k,v\n1,'=1\n", "[k, v] [[1,'=1]]"),
                 arguments("\"unit price\",n\n\"1,234.5\",1\n", "[unit price, n] [[1234.5,1]]"));
     }
