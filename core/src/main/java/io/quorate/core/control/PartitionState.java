@@ -2,7 +2,6 @@ package io.quorate.core.control;
 
 import static io.quorate.core.control.RefusedException.unless;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

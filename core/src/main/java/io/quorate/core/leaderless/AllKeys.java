@@ -8,7 +8,6 @@ import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Found;
-import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TooLargeException;

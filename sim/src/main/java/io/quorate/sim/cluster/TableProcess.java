@@ -1,6 +1,5 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.DataCommands;
