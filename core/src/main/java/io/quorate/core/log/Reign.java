@@ -340,6 +340,6 @@ public final class Reign {
     @Override
     public String toString() {
         return "leads " + assignment + " from " + openingOffset + (isServing ? " serving" : "") + " "
-                + followers.values();
+                + followers.values() + returnOffsets;
     }
 }
