@@ -7,11 +7,13 @@ import io.quorate.sim.run.SeedResult;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClockSimulationTest {
+    @Tag("slow")
     @Test
     void wrongClocksBreakNoPromiseOfAnyKindOfTable() {
         Set<String> happened = new TreeSet<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CommandSimulationTest {
     private static final int SEEDS = 20;
 
+    @Tag("slow")
     @Test
     void noSeedFindsAnythingWrong() {
         for (long seed = 1; seed <= SEEDS; seed++) {

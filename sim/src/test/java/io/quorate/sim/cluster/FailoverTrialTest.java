@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.sim.cluster.FailoverTrial.Failover;
 import io.quorate.sim.cluster.FailoverTrial.Trouble;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ class FailoverTrialTest {
                 .allSatisfy(one -> assertThat(one.millis()).isBetween(1.0, 1_000.0));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(Trouble.class)
     void oneNodeInTroubleChangesEachLeaderOnceAtMost(Trouble trouble) {
