@@ -56,7 +56,7 @@ public final class CommandNames {
         xgroup create createconsumer delconsumer destroy help setid;
         xinfo consumers groups help stream;
         bulk help pace plan position read;
-        node add help remove replace report;
+        node add help remove replace report rewind;
         table alter create describe drop explain help list
         """;
 

@@ -71,6 +71,11 @@ public final class PartitionTimes {
         return Sweep.isServed(only()) && backpressure.room(rewindRecord()) == Room.READY;
     }
 
+    /// True if a single node's log will soon have room for that record, as just after a start.
+    public boolean isRoomComing() {
+        return Sweep.isServed(only()) && backpressure.room(rewindRecord()) == Room.COMING;
+    }
+
     /// Rewinds the time of a single node, where [#canRewindAlone()]. The record is durable after the next checkpoint.
     public void rewindAlone() {
         only().append(rewindRecord(), SYNCED);

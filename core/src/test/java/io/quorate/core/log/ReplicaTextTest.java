@@ -71,7 +71,8 @@ class ReplicaTextTest {
         assertThat(fields(Takeover.class))
                 .containsExactlyInAnyOrder("assignment", "self", "promises", "pullCount", "pulledFor");
         assertThat(fields(Reign.class))
-                .containsExactlyInAnyOrder("assignment", "self", "followers", "returnOffsets", "openingOffset", "isServing");
+                .containsExactlyInAnyOrder(
+                        "assignment", "self", "followers", "returnOffsets", "openingOffset", "isServing");
         assertThat(fields(Follower.class))
                 .containsExactlyInAnyOrder(
                         "node",

@@ -151,6 +151,13 @@ public final class Timekeeper {
     }
 
     private void rewindAlone(Consumer<Outcome> then) {
+        if (times().isRoomComing()) {
+            env.schedule(
+                    SteadyClock.LOOK_NANOS,
+                    () -> whyNoRewind()
+                            .ifPresentOrElse(why -> then.accept(new Outcome.Refused(why)), () -> rewindAlone(then)));
+            return;
+        }
         if (!times().canRewindAlone() || !markFolder()) {
             then.accept(new Outcome.Refused("nothing was done: the node takes no writes now; its log says why"));
             return;
