@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ class BackupTest {
         assertThat(driver.apply(number, puts)).isEqualTo(DONE);
     }
 
+    @Tag("slow")
     @Test
     void aBackupAcrossFileSystemsIsCopied() throws UnusableStoreException, IOException, InterruptedException {
         var disk = new SmallDisk(Files.createDirectory(temporary.resolve("other")), 24);
@@ -113,6 +115,7 @@ class BackupTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aBackupOnAFullDiskFailsAndLeavesNothing() throws UnusableStoreException, IOException, InterruptedException {
         Path other = Files.createDirectory(temporary.resolve("other"));

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class FileDiskTest {
         return disk;
     }
 
+    @Tag("slow")
     @Test
     void aFileThatDoesNotFitIsNotThereAndTheReasonIsSpace() throws Exception {
         var small = new SmallDisk(folder, 4);
