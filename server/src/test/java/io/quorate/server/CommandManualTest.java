@@ -3,8 +3,8 @@ package io.quorate.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.command.CommandManual;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.catalog.CommandManual;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.quorate.core.backup;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
 import io.quorate.core.node.Replicas;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSource;
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// A node's part in the backups of its cluster: it makes backups, and provides its copies to other nodes that make one.
 ///
 /// All methods are called on the shard's thread, and none blocks.
-public final class ClusterBackup implements Passenger {
+public final class ClusterBackup implements PeerService {
     private final ProcessId self;
     private final ShardEnv env;
     private final KnownCluster cluster;
-    private final Carriage carriage;
+    private final PeerChannel carriage;
     private final OpenViews views;
     private @Nullable BackupRun copying;
     private long lastNumber;

@@ -1,9 +1,9 @@
 package io.quorate.core.census;
 
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.CopyCounts;
 import io.quorate.core.shard.KeyCounts;
 import io.quorate.core.shard.ShardEnv;
@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// none, the last that were reported.
 ///
 /// All methods are called on the shard's thread.
-public final class KeyCensus implements Passenger {
+public final class KeyCensus implements PeerService {
     /// The cluster as this node knows it now.
     public interface Cluster {
         /// The numbers of all partitions with leaders.
@@ -58,7 +58,7 @@ public final class KeyCensus implements Passenger {
 
     private final ShardEnv env;
     private final Cluster cluster;
-    private final Carriage carriage;
+    private final PeerChannel carriage;
     /// The newest report of each partition, including this node's own.
     private final Map<Integer, Report> reports = new TreeMap<>();
 
@@ -68,7 +68,7 @@ public final class KeyCensus implements Passenger {
 
     /// @param carry makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.Replicas#carry]
-    public KeyCensus(ShardEnv env, Cluster cluster, Function<Passenger, Carriage> carry) {
+    public KeyCensus(ShardEnv env, Cluster cluster, Function<PeerService, PeerChannel> carry) {
         this.env = env;
         this.cluster = cluster;
         carriage = carry.apply(this);

@@ -3,9 +3,9 @@ package io.quorate.core.clients;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collection;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /// ```
 ///
 /// All methods are called on the shard's thread.
-public final class RemoteClients implements Passenger {
+public final class RemoteClients implements PeerService {
     private static final int REQUEST = 1;
     private static final int ANSWER = 2;
     /// Longest wait for an answer: as long as for that of a forwarded request.
@@ -47,7 +47,7 @@ public final class RemoteClients implements Passenger {
     private final ShardEnv env;
     private final Function<NodeId, String> names;
     private final BiConsumer<byte[][], Consumer<Reply>> here;
-    private final Carriage carriage;
+    private final PeerChannel carriage;
     private final Map<Long, Question> questions = new TreeMap<>();
     /// The latest request of each other node.
     private final Map<NodeId, Stamp> carriedOut = new TreeMap<>();
@@ -63,7 +63,7 @@ public final class RemoteClients implements Passenger {
             ShardEnv env,
             Function<NodeId, String> names,
             BiConsumer<byte[][], Consumer<Reply>> here,
-            Function<Passenger, Carriage> carry) {
+            Function<PeerService, PeerChannel> carry) {
         this.self = self;
         this.env = env;
         this.names = names;

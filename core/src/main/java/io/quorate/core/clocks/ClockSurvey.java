@@ -6,9 +6,9 @@ import io.quorate.core.membership.ClockReading;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.membership.Verdict;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// All methods are called on the node's thread.
-public final class ClockSurvey implements Passenger {
+public final class ClockSurvey implements PeerService {
     /// The surroundings of a survey.
     public interface Env {
         long monotonicNanos();
@@ -86,7 +86,7 @@ public final class ClockSurvey implements Passenger {
     private final ProcessId self;
     private final Env env;
     private final Membership membership;
-    private final Carriage carriage;
+    private final PeerChannel carriage;
 
     /// The newest open question of each node, including this one.
     private final SortedMap<NodeId, Question> questions = new TreeMap<>();
@@ -98,7 +98,7 @@ public final class ClockSurvey implements Passenger {
 
     /// @param carry makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.Replicas#carry]
-    public ClockSurvey(ProcessId self, Env env, Membership membership, Function<Passenger, Carriage> carry) {
+    public ClockSurvey(ProcessId self, Env env, Membership membership, Function<PeerService, PeerChannel> carry) {
         this.self = self;
         this.env = env;
         this.membership = membership;

@@ -40,7 +40,7 @@ public record CommandLimits(long valueBytesMax, int rowsPerTurnMax, long listing
     }
 
     /// The same limits for a command that must do all of its work in one turn.
-    CommandLimits inOneTurn() {
+    public CommandLimits inOneTurn() {
         return new CommandLimits(valueBytesMax, Integer.MAX_VALUE, listingBytesMax, databaseCount);
     }
 
@@ -50,7 +50,7 @@ public record CommandLimits(long valueBytesMax, int rowsPerTurnMax, long listing
     }
 
     /// True if these are the limits of [#inOneTurn()].
-    boolean areForOneTurn() {
+    public boolean areForOneTurn() {
         return rowsPerTurnMax == Integer.MAX_VALUE;
     }
 
@@ -59,7 +59,7 @@ public record CommandLimits(long valueBytesMax, int rowsPerTurnMax, long listing
     ///
     /// @param changed number of elements to remove or move
     /// @param left number of elements afterwards
-    boolean makesAnew(Execution execution, long changed, long left) {
+    public boolean makesAnew(Execution execution, long changed, long left) {
         return changed > (long) TURNS_IN_PLACE * rowsPerTurnMax && (execution.isAlone() || left < changed);
     }
 }

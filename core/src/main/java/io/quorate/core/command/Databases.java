@@ -13,7 +13,7 @@ import java.util.Arrays;
 public final class Databases {
     private Databases() {}
 
-    static Command select(CommandLimits limits) {
+    public static Command select(CommandLimits limits) {
         return Command.named("select")
                 .group("connection")
                 .categories(Command.Category.CONNECTION)
@@ -37,7 +37,7 @@ public final class Databases {
     /// Refuses a command that needs another database than 0 if its sender has none.
     ///
     /// @param what the beginning of Redis's refusal
-    static void requireOthers(Caller caller, String what) {
+    public static void requireOthers(Caller caller, String what) {
         refuseInClusterMode(caller, what);
         caller.whyOneDatabase().ifPresent(why -> {
             throw new Refusal(why);
@@ -46,14 +46,14 @@ public final class Databases {
 
     /// The part of [#requireOthers] that precedes the check of the arguments, as in Redis. The rest may raise the
     /// cluster's feature level, and so follows that check.
-    static void refuseInClusterMode(Caller caller, String what) {
+    public static void refuseInClusterMode(Caller caller, String what) {
         if (caller.seesCluster()) throw new Refusal("ERR " + what + " not allowed in cluster mode");
     }
 
     /// The number of a database among the arguments.
     ///
     /// @throws Refusal if there is no such database
-    static int number(Execution execution, int place, CommandLimits limits) {
+    public static int number(Execution execution, int place, CommandLimits limits) {
         return number(execution.argument(place), limits);
     }
 

@@ -58,22 +58,22 @@ public final class Encodings {
     }
 
     /// Bytes up to which the registers of an estimate are sparse.
-    int estimateBytes() {
+    public int estimateBytes() {
         return (int) bounds.estimateBytes();
     }
 
     /// Most entries in a node of a stream.
-    long nodeEntries() {
+    public long nodeEntries() {
         return bounds.nodeEntries() == 0 ? Long.MAX_VALUE : bounds.nodeEntries();
     }
 
     /// Most bytes in a node of a stream.
-    long nodeBytes() {
+    public long nodeBytes() {
         return bounds.nodeBytes() == 0 ? Long.MAX_VALUE : bounds.nodeBytes();
     }
 
     /// The encoding of a collection.
-    String of(Execution execution, Key key, Head head) {
+    public String of(Execution execution, Key key, Head head) {
         return switch (head.type()) {
             case Head.HASH -> {
                 String packed = head.hasTimes() ? "listpackex" : "listpack";

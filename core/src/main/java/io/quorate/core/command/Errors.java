@@ -65,7 +65,7 @@ public final class Errors {
     }
 
     /// The error for an option that `SCAN` or one of its kind does not have.
-    static String unknownScanOption(byte[] option) {
+    public static String unknownScanOption(byte[] option) {
         return Execution.says(option, "NOVALUES") ? "ERR NOVALUES option can only be used in HSCAN" : SYNTAX;
     }
 

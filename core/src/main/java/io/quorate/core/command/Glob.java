@@ -13,7 +13,7 @@ public final class Glob {
     private static final int MISMATCH = -1;
 
     /// The pattern `*`, which matches everything.
-    static final Glob ALL = new Glob(new byte[] {'*'});
+    public static final Glob ALL = new Glob(new byte[] {'*'});
 
     private final byte[] pattern;
 
@@ -23,7 +23,7 @@ public final class Glob {
     }
 
     /// True if the pattern is `*` alone.
-    boolean isAll() {
+    public boolean isAll() {
         return pattern.length == 1 && pattern[0] == '*';
     }
 

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A pattern from which `SORT` forms keys: in `weight_*` an element replaces the first `*`, and `user:*->age` reads a
 /// field of a hash. `#` is the element itself.
-final class KeyPattern {
+public final class KeyPattern {
     /// The matching keys may lie in several slots.
-    static final int ANY_SLOT = -1;
+    public static final int ANY_SLOT = -1;
 
     private final byte[] pattern;
     private final int star;
@@ -33,17 +33,17 @@ final class KeyPattern {
     }
 
     /// True if the pattern stands for the element itself.
-    boolean isElement() {
+    public boolean isElement() {
         return pattern.length == 1 && pattern[0] == '#';
     }
 
     /// True if the pattern has no `*`, so that no key is formed from it.
-    boolean isConstant() {
+    public boolean isConstant() {
         return star < 0;
     }
 
     /// The key for an element; only if the pattern is neither [#isElement()] nor [#isConstant()].
-    Key keyOf(int database, byte[] element) {
+    public Key keyOf(int database, byte[] element) {
         int end = arrow < 0 ? pattern.length : arrow;
         byte[] key = new byte[end - 1 + element.length];
         System.arraycopy(pattern, 0, key, 0, star);
@@ -53,7 +53,7 @@ final class KeyPattern {
     }
 
     /// The field of the hash at the key; null if the key is to hold a string.
-    byte @Nullable [] field() {
+    public byte @Nullable [] field() {
         return arrow < 0 ? null : Arrays.copyOfRange(pattern, arrow + 2, pattern.length);
     }
 
@@ -61,7 +61,7 @@ final class KeyPattern {
     /// wildcard.
     ///
     /// @return [#ANY_SLOT] if it has none
-    static int slotOf(byte[] pattern) {
+    public static int slotOf(byte[] pattern) {
         int tag = -1;
         boolean isTagEmpty = false;
         for (int i = 0; i < pattern.length; i++) {

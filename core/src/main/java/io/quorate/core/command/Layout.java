@@ -11,7 +11,7 @@ public interface Layout {
     /// @param firstSlot lowest slot
     /// @param slotCount number of slots, at least 1
     record Area(int partition, int firstSlot, int slotCount) {
-        int lastSlot() {
+        public int lastSlot() {
             return firstSlot + slotCount - 1;
         }
 
@@ -21,12 +21,12 @@ public interface Layout {
         }
 
         /// The first place of the partition's keys: see [Key#placeOf].
-        long start() {
+        public long start() {
             return Key.placeOf(Key.headsOfSlot(0, firstSlot));
         }
 
         /// The place after the partition's last key.
-        long end() {
+        public long end() {
             return Key.placeOf(Key.headsOfSlot(0, firstSlot + slotCount));
         }
 

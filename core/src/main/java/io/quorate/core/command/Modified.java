@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param arguments arguments of the command itself, its name first
 /// @param terms the terms that the modifiers ask for
-public record Modified(byte[][] arguments, Terms terms) {
+public record Modified(byte[][] arguments, RequestOptions terms) {
     private static final byte[] AT = {'A', 'T'};
     private static final byte[] AFTER = {'A', 'F', 'T', 'E', 'R'};
 
@@ -111,7 +111,7 @@ public record Modified(byte[][] arguments, Terms terms) {
             if (isGiven) throw new Refusal("ERR " + Errors.quoted(request[place]) + " is given twice");
             place += -modifier.arity() - 1; // all of its least arguments but the name of the next command
         }
-        var terms = new Terms(level, count, wantsReceipt, 0, guards, after);
+        var terms = new RequestOptions(level, count, wantsReceipt, 0, guards, after);
         return new Modified(Arrays.copyOfRange(request, place, request.length), terms);
     }
 }

@@ -5,14 +5,14 @@ import java.nio.charset.StandardCharsets;
 /// Integers as Redis writes and reads them: decimal, no sign but a minus, no leading zero, no space.
 ///
 /// A number has exactly one text, so a string of this form can be stored as a number and read back unchanged.
-final class Numbers {
+public final class Numbers {
     /// Most digits of a signed 64-bit number.
     private static final int DIGITS_MAX = 19;
 
     private Numbers() {}
 
     /// True if bytes are a signed 64-bit number.
-    static boolean isInteger(byte[] bytes, int from, int to) {
+    public static boolean isInteger(byte[] bytes, int from, int to) {
         boolean isNegative = from < to && bytes[from] == '-';
         int first = isNegative ? from + 1 : from;
         int digits = to - first;
@@ -26,14 +26,14 @@ final class Numbers {
     /// Parses a signed 64-bit number.
     ///
     /// @throws Refusal if the bytes are not one
-    static long integer(byte[] bytes, int from, int to) {
+    public static long integer(byte[] bytes, int from, int to) {
         if (!isInteger(bytes, from, to)) throw new Refusal(Errors.NOT_AN_INTEGER);
         return valueOf(bytes, from, to);
     }
 
     /// True if bytes are an unsigned number below 2^64. Redis reads cursors and the ids of entries less strictly than
     /// integers: white space, `+` and zeros may come first, and `-` may stand before zero.
-    static boolean isUnsigned(byte[] bytes) {
+    public static boolean isUnsigned(byte[] bytes) {
         int first = firstDigit(bytes);
         int digits = bytes.length - first;
         if (digits == 0 || digits > DIGITS_MAX + 1) return false;
@@ -47,7 +47,7 @@ final class Numbers {
     }
 
     /// Parses an unsigned number; the result has its 64 bits.
-    static long unsigned(byte[] digits) {
+    public static long unsigned(byte[] digits) {
         return -valueBelowZero(digits, firstDigit(digits), digits.length);
     }
 
@@ -63,7 +63,7 @@ final class Numbers {
     /// An argument whose sign is a direction.
     ///
     /// @throws Refusal if it is not a number, or is the lowest one, which has no positive counterpart
-    static long negatable(Execution execution, int place) {
+    public static long negatable(Execution execution, int place) {
         long number = execution.integer(place);
         if (number == Long.MIN_VALUE) {
             throw new Refusal(
@@ -75,7 +75,7 @@ final class Numbers {
     /// An argument that is a count.
     ///
     /// @throws Refusal if it is not a number, or negative
-    static long positive(Execution execution, int place) {
+    public static long positive(Execution execution, int place) {
         byte[] bytes = execution.argument(place);
         boolean isCount = isInteger(bytes, 0, bytes.length) && bytes[0] != '-';
         if (!isCount) throw new Refusal("ERR value is out of range, must be positive");
@@ -83,7 +83,7 @@ final class Numbers {
     }
 
     /// A number as bytes.
-    static byte[] bytes(long value) {
+    public static byte[] bytes(long value) {
         return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
     }
 

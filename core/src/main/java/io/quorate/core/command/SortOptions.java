@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param count most elements to return; negative for all
 /// @param patterns patterns of the values to return for each element; empty to return the element itself
 /// @param destinationPlace index of the argument that names the key for the result; 0 to return the result
-record SortOptions(
+public record SortOptions(
         @Nullable KeyPattern by,
         boolean isSorted,
         boolean isDescending,
@@ -26,7 +26,7 @@ record SortOptions(
 
     /// @param mayStore whether `STORE` is an option
     /// @throws Refusal if an option is unknown
-    static SortOptions of(Execution execution, boolean mayStore) {
+    public static SortOptions of(Execution execution, boolean mayStore) {
         KeyPattern by = null;
         boolean isSorted = true;
         boolean isDescending = false;
@@ -69,7 +69,7 @@ record SortOptions(
     }
 
     /// True if the command reads keys that are formed from elements.
-    boolean asksOthers() {
+    public boolean asksOthers() {
         return by != null && !by.isConstant() || patterns.stream().anyMatch(pattern -> !pattern.isConstant());
     }
 
@@ -92,16 +92,16 @@ record SortOptions(
 
     /// The same options with the members of a set sorted by themselves: an unsorted set would be stored in random
     /// order.
-    SortOptions byThemselves() {
+    public SortOptions byThemselves() {
         return new SortOptions(null, true, isDescending, true, from, count, patterns, destinationPlace);
     }
 
-    boolean isStored() {
+    public boolean isStored() {
         return destinationPlace > 0;
     }
 
     /// The part of a list that `LIMIT` selects.
-    <T> List<T> limited(List<T> all) {
+    public <T> List<T> limited(List<T> all) {
         int start = Math.clamp(from, 0, all.size());
         int length = (int) (count < 0 ? all.size() : Math.min(count, all.size()));
         return all.subList(start, Math.min(all.size(), start + length));

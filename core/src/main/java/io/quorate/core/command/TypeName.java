@@ -8,7 +8,7 @@ public final class TypeName {
     private TypeName() {}
 
     /// The name of a key's type.
-    static String of(Head head) {
+    public static String of(Head head) {
         return of(head.type());
     }
 
@@ -26,7 +26,7 @@ public final class TypeName {
     }
 
     /// The type with a name, in any case; empty if no key can have it.
-    static OptionalInt parse(Execution execution, int place) {
+    public static OptionalInt parse(Execution execution, int place) {
         if (execution.says(place, "STRING")) return OptionalInt.of(Head.STRING);
         if (execution.says(place, "HASH")) return OptionalInt.of(Head.HASH);
         if (execution.says(place, "LIST")) return OptionalInt.of(Head.LIST);

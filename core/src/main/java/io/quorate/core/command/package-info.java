@@ -1,10 +1,11 @@
-/// The data types and their commands, as pure functions: arguments and a view of the state in, a reply and writes out.
+/// Commands as pure functions: arguments and a view of the state in, a reply and writes out.
 ///
-/// Begin at [Command], which declares a command, and [DataCommands], which lists all of them. A command is declared
-/// once, in the file of its family ([Strings], [Keys], ...); parsing, routing, `COMMAND`, the manual and the tests read
-/// that declaration. [Execution] is the context in which a command's body runs. May use `collection`, `geo`,
-/// `lateness`, `partition`, `rdb`, `rule`, `store`, `table` and `wire`. Used by `shard`, `server` and `sim`. Semantics,
-/// error texts and edge cases are those of Redis 7.4.
+/// Begin at [Command], which declares a command. A command is declared once, in the package of its family (`string`,
+/// `hash`, `key`, ...), and `catalog` lists all families; parsing, routing, `COMMAND`, the manual and the tests read
+/// that declaration. [Execution] is the context in which a command's body runs. Semantics, error texts and edge cases
+/// are those of Redis 7.4.
+///
+/// May use `collection`, `partition`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.command;
 

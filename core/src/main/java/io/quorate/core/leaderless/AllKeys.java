@@ -3,7 +3,7 @@ package io.quorate.core.leaderless;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScanRequest;
+import io.quorate.core.command.keyspace.ScanRequest;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Copy;

@@ -1,6 +1,6 @@
 package io.quorate.core.leaderless;
 
-import io.quorate.core.command.LatenessPiece;
+import io.quorate.core.command.table.LatenessPiece;
 import io.quorate.core.lateness.Digest;
 import io.quorate.core.lateness.EventTime;
 import io.quorate.core.lateness.Tally;

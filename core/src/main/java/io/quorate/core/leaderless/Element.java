@@ -3,7 +3,7 @@ package io.quorate.core.leaderless;
 import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
-import io.quorate.core.command.RealText;
+import io.quorate.core.command.number.RealText;
 import io.quorate.core.merge.Dotted;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;

@@ -2,13 +2,13 @@ package io.quorate.core.leaderless;
 
 import io.quorate.core.collection.RankedList;
 import io.quorate.core.collection.Scored;
-import io.quorate.core.command.ElementCursor;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
-import io.quorate.core.command.RangeRequest;
-import io.quorate.core.command.RealText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.element.ElementCursor;
+import io.quorate.core.command.number.RealText;
+import io.quorate.core.command.zset.RangeRequest;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.Found;
 import io.quorate.core.store.Head;

@@ -3,9 +3,8 @@ package io.quorate.core.leaderless;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
-import io.quorate.core.command.Lateness;
-import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.table.Lateness;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Conflict;
 import java.util.List;
@@ -50,7 +49,7 @@ public final class LeaderlessCommands {
 
     private long runCount;
 
-    /// @param commands includes those of [io.quorate.core.command.DataCommands] and [#commands()]
+    /// @param commands includes those of [io.quorate.core.command.catalog.DataCommands] and [#commands()]
     /// @param readBytesMax most bytes of values that a command may read
     /// @param writeBytesMax most bytes of values that a command may write
     public LeaderlessCommands(CommandTable commands, long readBytesMax, long writeBytesMax) {

@@ -34,7 +34,7 @@ import java.util.random.RandomGenerator;
 /// ```
 ///
 /// Kinds below 128 are messages of replicas ([io.quorate.core.log.MessageCodec]), kinds from 130 on those of a
-/// [Passenger]; 252 is a [ShardNumber], 253 a frame on a detour ([Detours]).
+/// [PeerService]; 252 is a [ShardNumber], 253 a frame on a detour ([Detours]).
 public final class Node {
     private static final int MEMBERSHIP = 128;
     private static final int CONTROL = 129;

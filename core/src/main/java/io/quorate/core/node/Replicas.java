@@ -20,6 +20,9 @@ import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.quorum.QuorumCodec;
 import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.quorum.QuorumMessage;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
@@ -79,7 +82,7 @@ public final class Replicas {
 
     private Runnable turnEnded = () -> {};
     /// Components that send messages in the same frames, by the code of their kind.
-    private final Map<Integer, Passenger> passengers = new TreeMap<>();
+    private final Map<Integer, PeerService> passengers = new TreeMap<>();
 
     private LeaderlessCopy.Maker leaderlessMaker = ports -> {
         throw new IllegalStateException("partition " + ports.partition() + " has no leader, which is not hosted here");
@@ -165,7 +168,7 @@ public final class Replicas {
     /// Adds a passenger, whose messages travel in the same frames.
     ///
     /// @throws IllegalStateException if another passenger has the same kind
-    public Carriage carry(Passenger aboard) {
+    public PeerChannel carry(PeerService aboard) {
         int kind = aboard.kind().code();
         if (passengers.putIfAbsent(kind, aboard) != null) {
             throw new IllegalStateException("two passengers of the kind " + aboard.kind());
@@ -350,7 +353,7 @@ public final class Replicas {
     /// Takes the next message of a frame.
     void receiveNext(NodeId from, ByteSource frame) {
         if (frame.peekByte() >= MessageKind.FIRST_CODE) {
-            Passenger passenger = passengers.get(frame.getByte());
+            PeerService passenger = passengers.get(frame.getByte());
             ByteSource message = frame.slice(frame.getInt());
             if (passenger != null) passenger.receive(from, message);
             else count(Reception.UNKNOWN_KIND);

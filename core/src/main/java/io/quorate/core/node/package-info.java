@@ -5,10 +5,10 @@
 /// loop drives it, in the simulator virtual time. Each partition's copy is a [Hosted]. In a partition with a leader it
 /// is a [HostedReplica]: the replica, and the layer above it with its state and held replies: commands in production,
 /// plain registers when the simulator tests the protocol alone. Other components that talk to other nodes are
-/// [Passenger]s in its frames.
+/// [PeerService]s in its frames.
 ///
-/// May use `commitlog`, `control`, `identity`, `log`, `membership`, `merge`, `partition`, `quorum`, `rule`, `store`,
-/// `table`, `time` and `wire`.
+/// May use `commitlog`, `control`, `identity`, `log`, `membership`, `merge`, `partition`, `quorum`, `rpc`, `rule`,
+/// `store`, `table`, `time`, `wire`.
 @NullMarked
 package io.quorate.core.node;
 

@@ -1,9 +1,9 @@
 package io.quorate.core.publish;
 
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// message:  | wants an answer u8 | version | letters | age of the value, nanoseconds |
 /// ```
-final class EventSetting implements Passenger {
+final class EventSetting implements PeerService {
     /// Interval at which the value is sent to nodes that may lack it.
     private static final long REPEAT_NANOS = 250_000_000;
     /// Longest wait of a client for the other nodes.
@@ -48,7 +48,7 @@ final class EventSetting implements Passenger {
 
     /// @param startedNanos the time at which this process joined
     private record Joined(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Carriage carriage, long startedNanos) {}
+            ShardEnv env, Supplier<? extends Collection<NodeId>> others, PeerChannel carriage, long startedNanos) {}
 
     private final Runnable changed;
     /// The value that each other node has last shown to this process.
@@ -68,7 +68,7 @@ final class EventSetting implements Passenger {
     }
 
     /// Parameters as of [Exchange#shareEvents].
-    void join(ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<Passenger, Carriage> carry) {
+    void join(ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<PeerService, PeerChannel> carry) {
         var cluster = new Joined(env, others, carry.apply(this), env.monotonicNanos());
         joined = cluster;
         env.scheduleTick(REPEAT_NANOS, () -> tick(cluster));

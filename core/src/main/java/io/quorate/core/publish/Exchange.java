@@ -3,8 +3,8 @@ package io.quorate.core.publish;
 import io.quorate.core.command.Glob;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.store.KeyEvents;
 import java.util.Collection;
@@ -38,7 +38,7 @@ public final class Exchange {
             ProcessId self,
             ShardEnv env,
             Supplier<? extends Collection<NodeId>> others,
-            Function<Passenger, Carriage> carriage) {
+            Function<PeerService, PeerChannel> carriage) {
         neighbours = new Neighbours(self, env, others, carriage, subscriptions, this::publish, this::applyLetters);
         settingChanged();
     }
@@ -48,7 +48,7 @@ public final class Exchange {
     /// @param others the other nodes that can answer, at any time
     /// @param carriage as for [#join]
     public void shareEvents(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<Passenger, Carriage> carriage) {
+            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<PeerService, PeerChannel> carriage) {
         setting.join(env, others, carriage);
     }
 

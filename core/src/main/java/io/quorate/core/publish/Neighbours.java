@@ -2,9 +2,9 @@ package io.quorate.core.publish;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /// The other nodes of the cluster. Each message goes to all of them; how many subscribers they have is known from their
 /// reports, which lag behind by some milliseconds.
-final class Neighbours implements Passenger {
+final class Neighbours implements PeerService {
     /// Takes a message that a client of this node has published through another node.
     interface Own {
         void publish(Kind kind, byte[] channel, byte[] payload);
@@ -45,7 +45,7 @@ final class Neighbours implements Passenger {
     /// True once this node has wished for events. The end of a wish is repeated, too, because it may be lost.
     private boolean hasWished;
 
-    private final Carriage carriage;
+    private final PeerChannel carriage;
     private final Map<NodeId, Neighbour> neighbours = new TreeMap<>();
     /// Topics whose number of subscribers has changed in this turn.
     private final Set<Changed> changes = new LinkedHashSet<>();
@@ -56,7 +56,7 @@ final class Neighbours implements Passenger {
             ProcessId self,
             ShardEnv env,
             Supplier<? extends Collection<NodeId>> others,
-            Function<Passenger, Carriage> carriage,
+            Function<PeerService, PeerChannel> carriage,
             Subscriptions subscriptions,
             Own own,
             Runnable wished) {

@@ -4,9 +4,9 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Elsewhere;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Forwards requests to the leaders of their partitions, and carries out requests that other nodes forward.
 ///
 /// All methods are called on the shard's thread, and none blocks.
-public final class Router implements Elsewhere, Passenger {
+public final class Router implements Elsewhere, PeerService {
     /// Callbacks to the node.
     public interface Env {
         /// Monotonic time in nanoseconds from an arbitrary start.
@@ -51,7 +51,7 @@ public final class Router implements Elsewhere, Passenger {
     private final Leaders leaders;
     private final RouteConfig config;
     private final Rules rules;
-    private final Carriage carriage;
+    private final PeerChannel carriage;
     private final Reply overloaded;
     /// Links for requests of this process, by target node.
     private final Map<NodeId, Link> links = new TreeMap<>();
@@ -82,7 +82,7 @@ public final class Router implements Elsewhere, Passenger {
             Leaders leaders,
             RouteConfig config,
             Rules rules,
-            Function<Passenger, Carriage> carriage) {
+            Function<PeerService, PeerChannel> carriage) {
         this.self = self;
         this.env = env;
         this.leaders = leaders;

@@ -3,10 +3,10 @@ package io.quorate.core.script;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.Carriage;
 import io.quorate.core.node.LibraryRequests;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.LongScript;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSink;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// `SCRIPT KILL` and `FUNCTION KILL` end a script on any node, because clients do not know which one runs it.
 ///
 /// All methods are called on the shard's thread.
-public final class ScriptSpread implements Passenger {
+public final class ScriptSpread implements PeerService {
     private static final int SCRIPT = 1;
     private static final int FLUSH = 2;
     private static final int TAKEN = 3;
@@ -72,7 +72,7 @@ public final class ScriptSpread implements Passenger {
     /// Nodes that did not take the last order in time. Clients do not wait for them.
     private final Set<NodeId> silent = new TreeSet<>();
 
-    private @Nullable Carriage carriage;
+    private @Nullable PeerChannel carriage;
     private @Nullable ShardEnv env;
     private @Nullable ClusterLibraries clusterLibraries;
     private Supplier<? extends Collection<NodeId>> others = List::of;
@@ -98,7 +98,9 @@ public final class ScriptSpread implements Passenger {
     /// @param carry makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.Replicas#carry]
     public void join(
-            ShardEnv surroundings, Supplier<? extends Collection<NodeId>> nodes, Function<Passenger, Carriage> carry) {
+            ShardEnv surroundings,
+            Supplier<? extends Collection<NodeId>> nodes,
+            Function<PeerService, PeerChannel> carry) {
         env = surroundings;
         others = nodes;
         carriage = carry.apply(this);

@@ -7,7 +7,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.once.OnceToken;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,7 @@ final class Admission {
         Command command = CommandTable.resolve(named, modified.arguments());
         if (!command.isListed() || transactionCommands.isExec(command)) return modified;
         String modifier = Errors.quoted(request[0]).toUpperCase(Locale.ROOT);
-        Terms terms = modified.terms();
+        RequestOptions terms = modified.terms();
         if (connection.queue != null && !isOnlyFenced(terms)) {
             throw new Refusal(
                     "ERR " + modifier + " inside MULTI is not allowed: a transaction is carried out as a whole"
@@ -60,7 +60,7 @@ final class Admission {
         return modified;
     }
 
-    private static boolean isOnlyFenced(Terms terms) {
+    private static boolean isOnlyFenced(RequestOptions terms) {
         return terms.level().isEmpty()
                 && terms.count().isEmpty()
                 && !terms.wantsReceipt()
@@ -76,7 +76,7 @@ final class Admission {
 
     /// The refusal of a request before it runs; null if the request may run.
     @Nullable
-    Reply refusal(Connection connection, Command command, byte[][] arguments, Terms terms) {
+    Reply refusal(Connection connection, Command command, byte[][] arguments, RequestOptions terms) {
         if (!command.accepts(arguments.length)) return wrongArity(command);
         boolean isContainer = !command.subcommands().isEmpty();
         if (isContainer && arguments.length > 1) { // a known subcommand was resolved already

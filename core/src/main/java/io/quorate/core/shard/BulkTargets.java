@@ -6,7 +6,7 @@ import io.quorate.core.bulk.Planning;
 import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
@@ -26,7 +26,7 @@ final class BulkTargets {
     }
 
     /// @throws Refusal if the request is malformed, or its tables have changed since the plan
-    static Target find(Partitions partitions, Command command, byte[][] arguments, Terms terms) {
+    static Target find(Partitions partitions, Command command, byte[][] arguments, RequestOptions terms) {
         if (terms.database() != 0) throw new Refusal("ERR BULK reads database 0 only");
         KnownTables known = partitions.knownTables();
         boolean isPage = command.name().equals(PageRequest.COMMAND);

@@ -3,7 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.ReadLevel;
@@ -48,7 +48,7 @@ final class CausalRequests {
     /// Adds the token of `AFTER` to the session of a client.
     ///
     /// @throws Refusal if the token is invalid
-    void admit(Connection connection, Terms terms) {
+    void admit(Connection connection, RequestOptions terms) {
         if (terms.after().isEmpty()) return;
         ClientSession session = connection.session;
         if (connection.isNode() || session == null)
@@ -60,7 +60,7 @@ final class CausalRequests {
     /// True if the parts of a split command are causal.
     ///
     /// @throws Refusal if a table or the cluster cannot give that level
-    boolean isCausalSplit(Connection connection, Command command, byte[][] arguments, Terms terms) {
+    boolean isCausalSplit(Connection connection, Command command, byte[][] arguments, RequestOptions terms) {
         if (command.keys().isEmpty()
                 || terms.count().isPresent() && terms.after().isEmpty()) return false;
         Optional<ReadLevel> level = connection.levelOf(terms);

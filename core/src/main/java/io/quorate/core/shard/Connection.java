@@ -2,7 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.ReadLevel;
 import java.util.ArrayDeque;
@@ -293,13 +293,13 @@ public final class Connection implements Caller {
 
     /// The level of a request; empty for that of its keys' tables. `AFTER` asks for `causal` at least, unless another
     /// node has added it: that node names the level itself.
-    Optional<ReadLevel> levelOf(Terms terms) {
+    Optional<ReadLevel> levelOf(RequestOptions terms) {
         if (terms.after().isEmpty() || isNode()) return terms.level().isPresent() ? terms.level() : level;
         return Optional.of(terms.level().filter(ReadLevel.LINEARIZABLE::equals).orElse(ReadLevel.CAUSAL));
     }
 
     /// True if a request depends on its session, whatever the tables of its keys say.
-    boolean asksForCausal(Terms terms) {
+    boolean asksForCausal(RequestOptions terms) {
         return terms.after().isPresent() || levelOf(terms).orElse(null) == ReadLevel.CAUSAL;
     }
 

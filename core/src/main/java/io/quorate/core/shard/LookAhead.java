@@ -4,7 +4,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.store.Key;
 import java.util.Iterator;
 
@@ -48,7 +48,7 @@ final class LookAhead {
         Command command = named == null ? null : CommandTable.resolve(named, arguments);
         if (command == null || command.keys().isEmpty() || !command.accepts(arguments.length)) return;
         try {
-            Partition its = targets.find(connection, command, arguments, Terms.USUAL.in(database), partition)
+            Partition its = targets.find(connection, command, arguments, RequestOptions.USUAL.in(database), partition)
                     .partition();
             if (!its.log().isServing()) return;
             command.keysOf(arguments).stream()

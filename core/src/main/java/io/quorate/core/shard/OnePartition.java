@@ -2,9 +2,9 @@ package io.quorate.core.shard;
 
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
-import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Layout;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
+import io.quorate.core.command.table.Lateness;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.table.Table;
 import io.quorate.core.time.HybridTime;
@@ -37,7 +37,7 @@ final class OnePartition implements Partitions {
     }
 
     @Override
-    public Target targetOf(Connection connection, Command command, byte[][] arguments, Terms terms) {
+    public Target targetOf(Connection connection, Command command, byte[][] arguments, RequestOptions terms) {
         boolean isExec = transactionCommands.isExec(command);
         boolean isOfKeys = isExec || command.mayWrite() || command.is(Command.Flag.READONLY);
         if (!isOfKeys && command.keys().isEmpty()) {

@@ -3,8 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
-import io.quorate.core.command.Refusal;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +15,7 @@ interface Partitions {
     ///
     /// @throws Refusal if its keys lie in different partitions, or their tables are not served now or cannot
     ///     give the level
-    Target targetOf(Connection connection, Command command, byte[][] arguments, Terms terms);
+    Target targetOf(Connection connection, Command command, byte[][] arguments, RequestOptions terms);
 
     /// The target of a request from another node that names a partition and no key.
     Target targetIn(int partition, Command command);

@@ -3,7 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class Request {
     /// The only epoch in which the request may be carried out; 0 for any.
     final long epoch;
     /// The consistency level that the client asks for, and whether it wants a receipt.
-    final Terms terms;
+    final RequestOptions terms;
     /// Offset up to which the request reads the state of a replica; [#NEWEST] if it runs as usual.
     long shownOffset = NEWEST;
     /// The positions that the request's session has in its partition; null unless the request is causal.
@@ -82,7 +82,7 @@ final class Request {
     @Nullable
     String error;
 
-    Request(Command command, byte[][] arguments, Terms terms, Target target, long seed, long epoch) {
+    Request(Command command, byte[][] arguments, RequestOptions terms, Target target, long seed, long epoch) {
         this.terms = terms;
         this.epoch = epoch;
         this.command = command;
@@ -93,6 +93,6 @@ final class Request {
 
     /// A request of the shard's own, without a client.
     static Request ofTheShard(Target target) {
-        return new Request(NO_COMMAND, NO_ARGUMENTS, Terms.USUAL, target, 0, 0);
+        return new Request(NO_COMMAND, NO_ARGUMENTS, RequestOptions.USUAL, target, 0, 0);
     }
 }

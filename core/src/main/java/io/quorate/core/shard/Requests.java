@@ -3,12 +3,12 @@ package io.quorate.core.shard;
 import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
-import io.quorate.core.command.Course;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
+import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.identity.User;
 import io.quorate.core.table.ReadLevel;
 import java.util.Optional;
@@ -133,7 +133,7 @@ final class Requests {
         }
         Command first = commands.find(request[0]);
         if (first == null || !Modified.isModifier(first)) {
-            begin(connection, request, Terms.USUAL.in(database), partition, epoch);
+            begin(connection, request, RequestOptions.USUAL.in(database), partition, epoch);
             return;
         }
         Modified modified;
@@ -147,7 +147,7 @@ final class Requests {
         begin(connection, modified.arguments(), modified.terms().in(database), partition, epoch);
     }
 
-    private void begin(Connection connection, byte[][] arguments, Terms terms, int partition, long epoch) {
+    private void begin(Connection connection, byte[][] arguments, RequestOptions terms, int partition, long epoch) {
         Command named = commands.find(arguments[0]);
         Command command = named == null ? null : CommandTable.resolve(named, arguments);
         if (command == null || Watermarks.isPart(command) && connection.kind() != Connection.Kind.REMOTE) {
@@ -181,7 +181,7 @@ final class Requests {
         // The large values that a bulk reader fetches one by one do not make the node busy.
         if (command.keys().isEmpty()) connection.readsInBulk |= BulkTargets.hasToken(command);
         else if (!connection.readsInBulk) bulkPace.onRequest();
-        Course course;
+        ScatterPlan course;
         Target target = null;
         boolean isCausal;
         try {
@@ -233,7 +233,7 @@ final class Requests {
     }
 
     /// Begins a request anew after a pause.
-    private Runnable again(Connection connection, byte[][] arguments, Terms terms, int partition, long epoch) {
+    private Runnable again(Connection connection, byte[][] arguments, RequestOptions terms, int partition, long epoch) {
         return () -> internalErrors.passOn(() -> {
             begin(connection, arguments, terms, partition, epoch);
             return true;
@@ -241,7 +241,12 @@ final class Requests {
     }
 
     private Request request(
-            Connection connection, Command command, byte[][] arguments, Terms terms, Target target, long epoch) {
+            Connection connection,
+            Command command,
+            byte[][] arguments,
+            RequestOptions terms,
+            Target target,
+            long epoch) {
         var request = new Request(command, arguments, terms, target, env.random(), epoch);
         request.ticket = connection.ticket;
         request.mayBeDone = request.ticket != null && request.ticket.isAgain();
@@ -251,7 +256,7 @@ final class Requests {
     /// Ends the wait of another node's client. If this node does not know the wait, an earlier leader may have carried
     /// the request out: then the answer is its reply.
     private void endWait(
-            Connection connection, Command end, byte[][] arguments, Terms terms, int partition, long epoch) {
+            Connection connection, Command end, byte[][] arguments, RequestOptions terms, int partition, long epoch) {
         boolean isNode = connection.kind() == Connection.Kind.REMOTE;
         Ticket ticket = connection.ticket;
         boolean isKnown = ticket == null || waiting.hasPromised(connection, ticket);
@@ -275,7 +280,8 @@ final class Requests {
         gate.answer(connection, Held.released(reply));
     }
 
-    private void enqueue(Connection connection, Queue queue, Command command, byte[][] arguments, Terms terms) {
+    private void enqueue(
+            Connection connection, Queue queue, Command command, byte[][] arguments, RequestOptions terms) {
         if (queue.isAborted() || queue.add(command, arguments, terms.database(), terms.guards())) {
             gate.answer(connection, Held.released(Reply.QUEUED));
         } else {
@@ -289,12 +295,14 @@ final class Requests {
 
     // ---- Commands over several partitions ----
 
-    private @Nullable Course courseOf(Connection connection, Command command, byte[][] arguments, Terms terms) {
-        return internalErrors.<@Nullable Course>guard(
+    private @Nullable ScatterPlan courseOf(
+            Connection connection, Command command, byte[][] arguments, RequestOptions terms) {
+        return internalErrors.<@Nullable ScatterPlan>guard(
                 command, () -> scatterGather.courseOf(connection, command, arguments, terms.database()));
     }
 
-    private void split(Connection connection, Course course, Command command, Terms terms, boolean isCausal) {
+    private void split(
+            Connection connection, ScatterPlan course, Command command, RequestOptions terms, boolean isCausal) {
         Optional<ReadLevel> level = isCausal ? connection.levelOf(terms) : terms.level();
         ScatterGather.Copies copies =
                 (user, number, request, then) -> readCopy(connection, user, number, request, then);

@@ -11,7 +11,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Guards;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.identity.User;
 import io.quorate.core.table.TableName;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ public final class Rights {
     // ---- Questions, which report nothing ----
 
     /// The reason why an account may not send a command with its prefixes; null if it may.
-    public @Nullable Denial denial(Account account, Command command, byte[][] arguments, Terms terms) {
+    public @Nullable Denial denial(Account account, Command command, byte[][] arguments, RequestOptions terms) {
         Denial denial = account.denial(command, arguments, tables);
         if (denial == null && (terms.level().isPresent() || terms.count().isPresent())) denial = prefix(account, "at");
         if (denial == null && terms.after().isPresent()) denial = prefix(account, "after");
@@ -149,7 +149,7 @@ public final class Rights {
     ///
     /// @param isExec whether the command is `EXEC`
     @Nullable
-    Reply refusal(Connection connection, Command command, byte[][] arguments, Terms terms, boolean isExec) {
+    Reply refusal(Connection connection, Command command, byte[][] arguments, RequestOptions terms, boolean isExec) {
         Grant grant = grantOf(connection);
         if (grant.account().hasAllRights() || command.is(Command.Flag.NO_AUTH)) return null;
         if (grant.user().equals(User.ANONYMOUS)) return NOAUTH;
@@ -163,7 +163,12 @@ public final class Rights {
     }
 
     private @Nullable Reply refusalAtLeader(
-            Connection connection, Grant grant, Command command, byte[][] arguments, Terms terms, boolean isExec) {
+            Connection connection,
+            Grant grant,
+            Command command,
+            byte[][] arguments,
+            RequestOptions terms,
+            boolean isExec) {
         // A transaction stands or falls with its EXEC. Behind a refused MULTI the commands could run one by one.
         if (!isExec && (connection.isInTransaction() || command.name().equals("multi"))) return null;
         // A blocking command that is sent again may have taken data already, and must get that reply.

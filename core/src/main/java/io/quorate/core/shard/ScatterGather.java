@@ -1,14 +1,14 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
-import io.quorate.core.command.Course;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
+import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.User;
 import io.quorate.core.partition.HashSlot;
@@ -45,7 +45,7 @@ final class ScatterGather {
     /// @param isCausal whether each part takes its partition's share of the session along
     record Manner(
             Command command,
-            Terms terms,
+            RequestOptions terms,
             Optional<ReadLevel> asked,
             Optional<ReadLevel> usual,
             boolean isCausal,
@@ -54,23 +54,23 @@ final class ScatterGather {
             return command.mayWrite();
         }
 
-        private byte[][] withLevel(Course.Part part) {
+        private byte[][] withLevel(ScatterPlan.Part part) {
             if (terms.count().isPresent()) return Modified.at(terms.count().get(), part.request());
             return level(part).map(its -> Modified.at(its, part.request())).orElse(part.request());
         }
 
         /// The connection's level is not for tables without leaders, which refuse it if it is asked for.
-        private Optional<ReadLevel> level(Course.Part part) {
+        private Optional<ReadLevel> level(ScatterPlan.Part part) {
             boolean hasLeader = !PartitionId.of(part.partition()).isLeaderless();
             return asked.or(() -> hasLeader ? usual : Optional.empty());
         }
 
-        private boolean readsCopies(Course.Part part) {
+        private boolean readsCopies(ScatterPlan.Part part) {
             if (mayWrite()) return false;
             return level(part).map(its -> its != ReadLevel.LINEARIZABLE).orElse(followsSession(part));
         }
 
-        private boolean followsSession(Course.Part part) {
+        private boolean followsSession(ScatterPlan.Part part) {
             return isCausal && !PartitionId.of(part.partition()).isLeaderless();
         }
     }
@@ -79,7 +79,7 @@ final class ScatterGather {
     ///
     /// @param user the client's user when the command began
     /// @param then receives the reply, never from inside a call
-    private record Run(Connection connection, User user, Course course, Manner manner, Consumer<Reply> then) {}
+    private record Run(Connection connection, User user, ScatterPlan course, Manner manner, Consumer<Reply> then) {}
 
     private final Partitions partitions;
     private final Elsewhere elsewhere;
@@ -110,7 +110,7 @@ final class ScatterGather {
     ///
     /// @throws io.quorate.core.command.Refusal if the request is malformed
     @Nullable
-    Course courseOf(Connection connection, Command command, byte[][] arguments, int database) {
+    ScatterPlan courseOf(Connection connection, Command command, byte[][] arguments, int database) {
         if (command.apart().isEmpty() || connection.isInTransaction()) return null;
         if (connection.kind() == Connection.Kind.REMOTE) return null; // the request is a part itself
         boolean isOfAll = command.keys().isEmpty();
@@ -170,9 +170,9 @@ final class ScatterGather {
     ///
     /// @return the reply that the client's next request has to wait for; null if the client has its reply, or gets
     ///     it in the order of its connection's replies
-    Reply.@Nullable Later carryOut(Connection connection, Course course, Manner manner) {
+    Reply.@Nullable Later carryOut(Connection connection, ScatterPlan course, Manner manner) {
         // A later write must not overtake a causal part that goes to the leader because the copy here is behind.
-        if (course.pace() == Course.Pace.ONE_ROUND && !manner.isCausal()) {
+        if (course.pace() == ScatterPlan.Pace.ONE_ROUND && !manner.isCausal()) {
             // If this shard stops, the outcome is unknown here.
             var held = Held.waiting(Reply.OK, manner.mayWrite()).withoutReceipt();
             Reply known = begin(connection, course, manner, reply -> {
@@ -198,9 +198,9 @@ final class ScatterGather {
     ///
     /// @param then receives the reply, never from inside this call
     /// @return the reply if there is nothing to ask; else null
-    private @Nullable Reply begin(Connection connection, Course course, Manner manner, Consumer<Reply> then) {
+    private @Nullable Reply begin(Connection connection, ScatterPlan course, Manner manner, Consumer<Reply> then) {
         var run = new Run(connection, connection.client().user(), course, manner, then);
-        if (course.pace() == Course.Pace.ONE_AT_A_TIME) {
+        if (course.pace() == ScatterPlan.Pace.ONE_AT_A_TIME) {
             line.add(run);
             if (line.size() == 1) env.schedule(0, () -> startFirst(run));
             return null;
@@ -228,7 +228,7 @@ final class ScatterGather {
 
     /// @return the reply if there is nothing more to ask; else null
     private @Nullable Reply goOn(Run run, List<Reply> replies) {
-        Course.Step step;
+        ScatterPlan.Step step;
         try {
             step = internalErrors.guard(
                     run.manner().command(), () -> run.course().next(replies));
@@ -237,19 +237,19 @@ final class ScatterGather {
             return replies.isEmpty() || !run.manner().mayWrite() ? refused.reply() : HALF_WAY;
         }
         return switch (step) {
-            case Course.Step.Answer(Reply reply) -> reply;
-            case Course.Step.Ask(List<Course.Part> parts) -> ask(run, parts);
+            case ScatterPlan.Step.Answer(Reply reply) -> reply;
+            case ScatterPlan.Step.Ask(List<ScatterPlan.Part> parts) -> ask(run, parts);
         };
     }
 
-    private @Nullable Reply ask(Run run, List<Course.Part> parts) {
+    private @Nullable Reply ask(Run run, List<ScatterPlan.Part> parts) {
         Connection connection = run.connection();
         if (connection.route == null) connection.route = elsewhere.open().orElse(null);
         Route route = connection.route;
         if (route == null) return NOBODY;
         var round = new Round(run, parts.size());
         for (int i = 0; i < parts.size(); i++) {
-            Course.Part part = parts.get(i);
+            ScatterPlan.Part part = parts.get(i);
             int place = i;
             Consumer<Reply> then = reply -> round.answered(place, reply);
             if (!run.manner().readsCopies(part)) {
@@ -269,7 +269,7 @@ final class ScatterGather {
     }
 
     /// Has the leader of a partition carry out its part.
-    private void ask(Run run, Route route, Course.Part part, Consumer<Reply> then) {
+    private void ask(Run run, Route route, ScatterPlan.Part part, Consumer<Reply> then) {
         SessionMark needs = needs(run, part);
         route.ask(new Route.Asked(
                 run.user(),
@@ -298,13 +298,13 @@ final class ScatterGather {
     }
 
     /// The positions that a part needs; null unless it is causal.
-    private static @Nullable SessionMark needs(Run run, Course.Part part) {
+    private static @Nullable SessionMark needs(Run run, ScatterPlan.Part part) {
         ClientSession session = run.connection().session;
         return session != null && run.manner().followsSession(part) ? session.needs(part.partition()) : null;
     }
 
     /// A part with its database, its level and its share of the session.
-    private byte[][] request(Run run, Course.Part part, @Nullable SessionMark needs) {
+    private byte[][] request(Run run, ScatterPlan.Part part, @Nullable SessionMark needs) {
         byte[][] words = run.manner().withLevel(part);
         if (needs != null) {
             words = Modified.after(

@@ -4,11 +4,11 @@ import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Errors;
-import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Levels;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
+import io.quorate.core.command.table.Lateness;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
@@ -113,7 +113,7 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
-    public Target targetOf(Connection connection, Command command, byte[][] arguments, Terms terms) {
+    public Target targetOf(Connection connection, Command command, byte[][] arguments, RequestOptions terms) {
         takeTimes();
         boolean isExec = transactionCommands.isExec(command);
         boolean isRefusedAnyway = isExec
@@ -184,7 +184,8 @@ final class SlotPartitions implements Partitions {
         return new Target(partition, number, demand, mayWrite, mayBeStale, map.version(), tables, isCausal);
     }
 
-    private Target leaderless(Connection connection, Table table, List<byte[]> keys, Terms terms, boolean mayWrite) {
+    private Target leaderless(
+            Connection connection, Table table, List<byte[]> keys, RequestOptions terms, boolean mayWrite) {
         if (terms.database() != 0) throw Databases.withoutLeaders(table.name());
         if (connection.isInTransaction()) {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders, and a transaction needs one: use a"

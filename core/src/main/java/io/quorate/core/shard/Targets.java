@@ -3,7 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.Terms;
+import io.quorate.core.command.RequestOptions;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class Targets {
     ///
     /// @param partition the partition that another node names if its request names no key
     /// @throws Refusal as [Partitions#targetOf]
-    Target find(Connection connection, Command command, byte[][] arguments, Terms terms, int partition) {
+    Target find(Connection connection, Command command, byte[][] arguments, RequestOptions terms, int partition) {
         if (BulkTargets.hasToken(command)) {
             return internalErrors.guard(command, () -> BulkTargets.find(partitions, command, arguments, terms));
         }
@@ -53,7 +53,7 @@ final class Targets {
                         : ofKeys(connection, command, arguments, terms));
     }
 
-    private Target ofKeys(Connection connection, Command command, byte[][] arguments, Terms terms) {
+    private Target ofKeys(Connection connection, Command command, byte[][] arguments, RequestOptions terms) {
         Target plain = partitions.targetOf(connection, command, arguments, terms);
         Target target = guarded.of(connection, command, arguments, terms.guards(), plain);
         return plain.isCausal() && !target.isCausal() ? target.causal() : target;

@@ -2,9 +2,9 @@ package io.quorate.core.tracking;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.MessageKind;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.ShardEnv;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A node cannot know what has changed before a stream begins, after one of its messages was lost, or while the other
 /// node is silent. Then any key may have changed.
-final class ChangeStreams implements Passenger {
+final class ChangeStreams implements PeerService {
     private static final long TICK_NANOS = 500_000_000;
     /// Time without a word after which a node counts as silent: some lost frames are no reason.
     private static final long SILENCE_NANOS = 3_000_000_000L;
@@ -54,7 +54,7 @@ final class ChangeStreams implements Passenger {
     private final Supplier<? extends Collection<NodeId>> others;
     private final TrackedKeys keys;
     private final Rules rules;
-    private final Carriage carriage;
+    private final PeerChannel carriage;
     private final Map<NodeId, Neighbour> neighbours = new TreeMap<>();
     /// Number of this node's wish; 0 if its clients track nothing.
     private long wish;
@@ -74,7 +74,7 @@ final class ChangeStreams implements Passenger {
             ProcessId self,
             ShardEnv env,
             Supplier<? extends Collection<NodeId>> others,
-            Function<Passenger, Carriage> carriage,
+            Function<PeerService, PeerChannel> carriage,
             TrackedKeys keys,
             Rules rules) {
         this.rules = rules;

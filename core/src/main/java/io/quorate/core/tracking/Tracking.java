@@ -2,8 +2,8 @@ package io.quorate.core.tracking;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Connection;
@@ -46,7 +46,7 @@ public final class Tracking {
             ProcessId self,
             ShardEnv env,
             Supplier<? extends Collection<NodeId>> others,
-            Function<Passenger, Carriage> carriage) {
+            Function<PeerService, PeerChannel> carriage) {
         streams = new ChangeStreams(self, env, others, carriage, keys, rules);
         if (rules.hold(Rule.EARLY_DROP_IS_REPEATED)) keys.repeatEarly();
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
-import io.quorate.core.command.DataCommands;
+import io.quorate.core.command.catalog.DataCommands;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Keys with the same slot and the same hash, as an attacker would craft them: XXH64 without a secret can be inverted.
-final class CollidingKeys {
+public final class CollidingKeys {
     private static final long PRIME_1 = 0x9E3779B185EBCA87L;
     private static final long PRIME_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long PRIME_3 = 0x165667B19E3779F9L;
@@ -21,14 +21,14 @@ final class CollidingKeys {
     private CollidingKeys() {}
 
     /// @param count at most 100,000
-    static List<byte[]> of(int count) {
+    public static List<byte[]> of(int count) {
         return near(count, 0);
     }
 
     /// Keys of one slot whose hashes are `step` apart.
     ///
     /// @param count at most 100,000
-    static List<byte[]> near(int count, long step) {
+    public static List<byte[]> near(int count, long step) {
         List<byte[]> keys = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             // The hash tag decides the slot, whatever follows it.

@@ -1,5 +1,6 @@
 package io.quorate.core.command;
 
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
@@ -59,7 +60,7 @@ public final class CommandRunner {
         this(where, CommandLimits.of(valueBytesMax));
     }
 
-    CommandRunner(Where where, CommandLimits limits) {
+    public CommandRunner(Where where, CommandLimits limits) {
         this.where = where;
         this.table = new CommandTable(DataCommands.all(limits));
         this.store = new MemoryStore(where == Where.STORE || where == Where.OVERLAY);
@@ -67,36 +68,36 @@ public final class CommandRunner {
         this.rows = new Rows(store, 0, new RowMemory(0), Rules.ALL);
     }
 
-    void advance(long millis) {
+    public void advance(long millis) {
         nowMillis += millis;
     }
 
-    long nowMillis() {
+    public long nowMillis() {
         return nowMillis;
     }
 
     /// The events of the keys.
-    KeyEvents keyEvents() {
+    public KeyEvents keyEvents() {
         return keyEvents;
     }
 
     /// Sets an action to run between two pieces of a command.
-    void between(Runnable action) {
+    public void between(Runnable action) {
         between = action;
     }
 
     /// From now on runs commands as `EXEC` runs queued ones.
-    void enterTransaction() {
+    public void enterTransaction() {
         isInTransaction = true;
     }
 
     /// Most rows that a command has requested at once so far.
-    int largestScan() {
+    public int largestScan() {
         return store.largestScan();
     }
 
     /// The write set of the last command, or of the last of its pieces that wrote; empty if nothing was written.
-    Optional<WriteSet> lastWrite() {
+    public Optional<WriteSet> lastWrite() {
         return lastWrite;
     }
 

@@ -2,6 +2,7 @@ package io.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.catalog.DataCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

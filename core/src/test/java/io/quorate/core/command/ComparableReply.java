@@ -1,5 +1,7 @@
 package io.quorate.core.command;
 
+import io.quorate.core.command.number.RealText;
+import io.quorate.core.command.number.Scores;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /// Draws commands for the deadlines of fields. A deadline has passed, or is days away, so no field expires by itself
 /// during a test.
-final class RandomFieldExpiry {
+public final class RandomFieldExpiry {
     /// The latest deadline of a field is 70,368,744,177,663 ms after 1970.
     private static final List<String> AT_SECONDS =
             List.of("60000000000", "60000000001", "60000000002", "70368744177", "70368744178", "1", "0");
@@ -23,13 +23,13 @@ final class RandomFieldExpiry {
 
     /// @param key draws a key
     /// @param field draws a field
-    RandomFieldExpiry(SplittableRandom random, Supplier<String> key, Supplier<String> field) {
+    public RandomFieldExpiry(SplittableRandom random, Supplier<String> key, Supplier<String> field) {
         this.random = random;
         this.key = key;
         this.field = field;
     }
 
-    List<String> next() {
+    public List<String> next() {
         return switch (random.nextInt(12)) {
             case 0, 1 -> setting("hexpireat", AT_SECONDS, List.of("NX", "xx", "GT", "lt"));
             case 2, 3, 4 -> setting("hpexpireat", AT_MILLIS, List.of("nx", "XX", "gt", "LT"));

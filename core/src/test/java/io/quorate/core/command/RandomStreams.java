@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /// Draws commands for streams. Their ids are small numbers, mostly ascending, so that replies do not depend on the
 /// time.
-final class RandomStreams {
+public final class RandomStreams {
     private static final List<String> GROUPS = List.of("g", "g", "g", "h", "none");
     private static final List<String> CONSUMERS = List.of("alice", "bob", "carol");
     private static final List<String> COUNTS = List.of("1", "2", "3", "7", "100", "0", "-1", "x");
@@ -21,13 +21,13 @@ final class RandomStreams {
     private long newest;
 
     /// @param key draws a key
-    RandomStreams(SplittableRandom random, Supplier<String> key, RedisVersion version) {
+    public RandomStreams(SplittableRandom random, Supplier<String> key, RedisVersion version) {
         this.version = version;
         this.random = random;
         this.key = key;
     }
 
-    List<String> next() {
+    public List<String> next() {
         return switch (random.nextInt(26)) {
             case 0, 1, 2, 3, 4, 5, 6 -> add();
             case 7, 8 -> range();
@@ -46,7 +46,7 @@ final class RandomStreams {
     }
 
     /// An id that is usually higher than all before it.
-    String newId() {
+    public String newId() {
         newest += random.nextInt(3);
         return newest + "-*";
     }

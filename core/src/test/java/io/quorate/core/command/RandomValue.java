@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// A value of any type, small or large, as the commands that create it at `key`.
-final class RandomValue {
+public final class RandomValue {
     private static final String[] ADDING = {"SET", "RPUSH", "SADD", "HSET", "ZADD", "SADD"};
     private static final int[] COUNTS = {1, 2, 5, 100, 600};
     private static final String[] SCORES = {"0", "-1", "1.5", "0.1", "inf", "-inf", "1e300", "17", "1234567890123456789"
@@ -16,7 +16,7 @@ final class RandomValue {
     private final SplittableRandom random;
     private final List<byte[][]> commands = new ArrayList<>();
 
-    RandomValue(SplittableRandom random) {
+    public RandomValue(SplittableRandom random) {
         this.random = random;
         int type = random.nextInt(ADDING.length);
         boolean isNumbers = type == ADDING.length - 1;
@@ -30,7 +30,7 @@ final class RandomValue {
         }
     }
 
-    List<byte[][]> commands() {
+    public List<byte[][]> commands() {
         return commands;
     }
 

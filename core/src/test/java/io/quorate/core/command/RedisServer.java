@@ -111,7 +111,7 @@ public final class RedisServer implements AutoCloseable {
         }
     }
 
-    Reply run(byte[]... arguments) throws IOException {
+    public Reply run(byte[]... arguments) throws IOException {
         return runAll(List.<byte[][]>of(arguments)).getFirst();
     }
 

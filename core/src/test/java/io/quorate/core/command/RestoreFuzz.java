@@ -13,9 +13,9 @@ public final class RestoreFuzz {
     /// A runner keeps the rows of old values, and creating a runner costs more than a command.
     private static final int RUNS_OF_A_RUNNER = 1_000;
     /// In place of a type that no server has.
-    static final byte STREAM = (byte) 0xfe;
+    public static final byte STREAM = (byte) 0xfe;
     /// As [#STREAM], for the consumer groups.
-    static final byte GROUPS = (byte) 0xfd;
+    public static final byte GROUPS = (byte) 0xfd;
 
     private static CommandRunner runner = runner();
     private static int runs;
@@ -70,7 +70,7 @@ public final class RestoreFuzz {
     }
 
     /// The value that the last input has left.
-    static Reply left(String... command) {
+    public static Reply left(String... command) {
         byte[][] bytes = new byte[command.length][];
         for (int i = 0; i < bytes.length; i++) bytes[i] = bytes(command[i]);
         return runner.run(bytes);

@@ -2,6 +2,7 @@ package io.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.number.RealText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,11 +14,11 @@ import java.util.List;
 /// A transcript is played four times, with the rows in different locations: see [CommandRunner.Where].
 public final class Transcript {
     /// Longest value in a transcript, bytes.
-    static final long VALUE_BYTES_MAX = 1_000;
+    public static final long VALUE_BYTES_MAX = 1_000;
 
     private Transcript() {}
 
-    static void play(String transcript) {
+    public static void play(String transcript) {
         for (CommandRunner.Where where : CommandRunner.Where.values()) {
             play(transcript, new CommandRunner(where, VALUE_BYTES_MAX), where.name());
         }

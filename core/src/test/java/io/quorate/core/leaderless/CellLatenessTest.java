@@ -3,8 +3,8 @@ package io.quorate.core.leaderless;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.command.LatenessPiece;
 import io.quorate.core.command.Transcript;
+import io.quorate.core.command.table.LatenessPiece;
 import io.quorate.core.lateness.Tally;
 import io.quorate.core.table.Conflict;
 import java.util.Optional;

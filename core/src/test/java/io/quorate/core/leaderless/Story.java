@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
-import io.quorate.core.command.DataCommands;
-import io.quorate.core.command.Lateness;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Transcript;
+import io.quorate.core.command.catalog.DataCommands;
+import io.quorate.core.command.table.Lateness;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.Answer;
 import io.quorate.core.quorum.Copy;

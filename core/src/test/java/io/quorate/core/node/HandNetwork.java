@@ -1,6 +1,8 @@
 package io.quorate.core.node;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSink;
@@ -21,7 +23,7 @@ public final class HandNetwork implements ShardEnv {
 
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::number));
-    private final Map<NodeId, Passenger> passengers = new TreeMap<>();
+    private final Map<NodeId, PeerService> passengers = new TreeMap<>();
     private final Set<NodeId> isolated = new TreeSet<>();
     private long nowNanos;
     private long aheadMillis;
@@ -31,7 +33,7 @@ public final class HandNetwork implements ShardEnv {
 
     /// Takes a node's passenger, in place of that of its earlier process, which then sends nothing.
     @SuppressWarnings("ReferenceEquality") // a passenger is its process
-    public Function<Passenger, Carriage> at(NodeId self) {
+    public Function<PeerService, PeerChannel> at(NodeId self) {
         return passenger -> {
             passengers.put(self, passenger);
             return (to, message) -> {
@@ -44,7 +46,7 @@ public final class HandNetwork implements ShardEnv {
     }
 
     private void deliver(NodeId from, NodeId to, byte[] message) {
-        Passenger receiver = passengers.get(to);
+        PeerService receiver = passengers.get(to);
         if (receiver != null) receiver.receive(from, new ByteSource(message));
     }
 

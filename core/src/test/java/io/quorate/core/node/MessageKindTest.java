@@ -2,6 +2,7 @@ package io.quorate.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rpc.MessageKind;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

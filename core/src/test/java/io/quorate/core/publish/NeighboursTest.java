@@ -74,7 +74,7 @@ class NeighboursTest {
 
     private final Time time = new Time();
     private final List<Exchange> exchanges = new ArrayList<>();
-    private final List<io.quorate.core.node.Passenger> passengers = new ArrayList<>();
+    private final List<io.quorate.core.rpc.PeerService> passengers = new ArrayList<>();
     private boolean isCut;
     private int copies = 1;
 

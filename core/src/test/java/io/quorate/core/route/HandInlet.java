@@ -1,8 +1,8 @@
 package io.quorate.core.route;
 
 import io.quorate.core.command.CommandLimits;
-import io.quorate.core.command.DataCommands;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Event;
@@ -52,7 +52,7 @@ class ChangeStreamsTest {
     private final class Node implements ShardEnv {
         final NodeId id;
         final long start;
-        final List<Passenger> passengers = new ArrayList<>();
+        final List<PeerService> passengers = new ArrayList<>();
         final Tracking tracking = new Tracking(task -> schedule(0, task), rules);
         boolean isDown;
 

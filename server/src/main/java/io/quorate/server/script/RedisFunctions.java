@@ -1,7 +1,7 @@
 package io.quorate.server.script;
 
-import io.quorate.core.command.RealText;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.number.RealText;
 import io.quorate.core.script.Script;
 import io.quorate.server.log.NodeLog;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.quorate.server.script;
 
-import io.quorate.core.command.RealText;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.number.RealText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

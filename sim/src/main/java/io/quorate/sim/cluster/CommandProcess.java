@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.command.CommandLimits;
-import io.quorate.core.command.DataCommands;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;

@@ -2,8 +2,8 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
-import io.quorate.core.command.DataCommands;
-import io.quorate.core.command.TableCommands;
+import io.quorate.core.command.catalog.DataCommands;
+import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;

@@ -4,8 +4,8 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.Carriage;
-import io.quorate.core.node.Passenger;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.script.Calls;
 import io.quorate.core.script.Interpreter;
 import io.quorate.core.script.Libraries;
@@ -67,7 +67,7 @@ public final class SimScripts implements Interpreter, Surroundings {
 
     /// Brings loaded scripts to other nodes: [ScriptSpread#join].
     public void join(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<Passenger, Carriage> carriage) {
+            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<PeerService, PeerChannel> carriage) {
         spread.join(env, others, carriage);
     }
 

@@ -1,0 +1,177 @@
+package io.quorate.core.command.element;
+
+import io.quorate.core.collection.Extent;
+import io.quorate.core.collection.Filling;
+import io.quorate.core.collection.Making;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A command that builds a collection of any size, a piece per turn, and then installs it at once.
+///
+/// Until then no other command writes to this command's keys ([#holds]). If one of these keys changes nevertheless,
+/// because it expires or all keys are deleted, the command starts again. The new elements lie under a generation that
+/// stays buried until a key refers to it: if the command or the process ends early, the sweep removes them.
+public final class Building implements Continuation {
+    private static final byte[] NO_BYTES = new byte[0];
+
+    /// The collection to build, and its destination.
+    ///
+    /// @param keys all keys that the command names
+    /// @param key the key in whose slot the rows lie
+    public record Plan(List<Key> keys, Key key, Making making, End end) {}
+
+    /// Installs the new collection.
+    public interface End {
+        /// @param made null if the collection has no elements
+        Reply put(Transaction transaction, @Nullable Head made);
+    }
+
+    private final CommandLimits limits;
+    private final Command.Body body;
+    private final Plan plan;
+    /// Values of the keys at the beginning; null for a missing key.
+    private final List<@Nullable Head> before;
+
+    private Making rest;
+    /// Generation of the rows built so far; [Head#NO_GENERATION] before the first.
+    private long generation = Head.NO_GENERATION;
+
+    private Building(CommandLimits limits, Command.Body body, Plan plan, List<@Nullable Head> before) {
+        this.limits = limits;
+        this.body = body;
+        this.plan = plan;
+        this.before = before;
+        this.rest = plan.making();
+    }
+
+    /// Does the first piece. That is all of the work if there is little, or inside `MULTI`.
+    ///
+    /// @param body the command's body, to start again
+    public static Reply of(Execution execution, CommandLimits limits, Command.Body body, Plan plan) {
+        List<@Nullable Head> before = prefixes(execution.transaction(), plan.keys());
+        return new Building(limits, body, plan, before).goOn(execution);
+    }
+
+    /// Builds a collection that replaces the value of its key, and replies with the number of elements.
+    ///
+    /// @param sources keys that the collection is built from
+    public static Reply inPlaceOf(
+            Execution execution, CommandLimits limits, Command.Body body, List<Key> sources, Filling<?> filling) {
+        Key destination = filling.key();
+        List<Key> keys = new ArrayList<>(sources);
+        keys.add(destination);
+        return of(execution, limits, body, new Plan(keys, destination, filling, (transaction, made) -> {
+            if (made == null) {
+                transaction.remove(destination);
+                return Reply.ZERO;
+            }
+            transaction.put(destination, made);
+            return Reply.integer(Extent.of(made).count());
+        }));
+    }
+
+    /// Replaces the collection at a key by the elements that a command leaves in it; the deadline stays.
+    ///
+    /// @param kept the elements, at least one
+    public static Reply ofKept(
+            Execution execution, CommandLimits limits, Command.Body body, Filling<?> kept, Reply reply) {
+        Key key = kept.key();
+        return of(execution, limits, body, new Plan(List.of(key), key, kept, (transaction, made) -> {
+            Head former = transaction.headPrefix(key);
+            if (made != null && former != null) transaction.put(key, made.withDeadline(former.deadlineMillis()));
+            return reply;
+        }));
+    }
+
+    @Override
+    public Reply run(Execution execution) {
+        return isAsBefore(execution.transaction()) ? goOn(execution) : body.execute(execution);
+    }
+
+    private Reply goOn(Execution execution) {
+        Transaction transaction = execution.transaction();
+        boolean isInPieces = execution.isAlone() && !limits.areForOneTurn();
+        int countMax = isInPieces ? limits.rowsPerTurnMax() : Integer.MAX_VALUE;
+        Making.Progress progress = rest.next(transaction, countMax);
+        // Large elements are returned in portions, whatever count is asked for.
+        while (progress.rest() != null && !isInPieces)
+            progress = progress.rest().next(transaction, countMax);
+        Head made = progress.made();
+        Making left = progress.rest();
+        if (left == null) {
+            if (generation != Head.NO_GENERATION)
+                transaction.deleteRow(plan.key().buried(generation));
+            return plan.end().put(transaction, made);
+        }
+        long under = made == null ? Head.NO_GENERATION : made.generation();
+        if (under != generation) transaction.putRow(plan.key().buried(under), NO_BYTES);
+        execution.effect(() -> {
+            rest = left;
+            generation = under;
+        });
+        return new Reply.Continued(this);
+    }
+
+    private boolean isAsBefore(Transaction transaction) {
+        if (!transaction.rules().hold(Rule.BUILT_FROM_ONE_STATE)) return true;
+        boolean isThere = generation == Head.NO_GENERATION
+                || transaction.row(plan.key().buried(generation)).isPresent();
+        return isThere && areSame(before, prefixes(transaction, plan.keys()));
+    }
+
+    /// Compares enough to detect a change by other commands: these can only delete or replace a key.
+    private static boolean areSame(List<@Nullable Head> before, List<@Nullable Head> now) {
+        for (int i = 0; i < before.size(); i++) {
+            Head one = before.get(i);
+            Head other = now.get(i);
+            if (one == null || other == null) {
+                if (one != null || other != null) return false;
+            } else if (one.type() != other.type()
+                    || one.deadlineMillis() != other.deadlineMillis()
+                    || one.generation() != other.generation()
+                    || one.valueLength() != other.valueLength()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static List<@Nullable Head> prefixes(Transaction transaction, List<Key> keys) {
+        transaction.requirePrefixes(keys);
+        List<@Nullable Head> prefixes = new ArrayList<>(keys.size());
+        for (Key key : keys) prefixes.add(transaction.headPrefix(key));
+        return prefixes;
+    }
+
+    @Override
+    public void wrote(WriteSet writeSet) {
+        // The sources are compared before each piece instead.
+    }
+
+    @Override
+    public boolean holdsKeys() {
+        return true;
+    }
+
+    @Override
+    public boolean holds(Key key) {
+        return plan.keys().stream().anyMatch(each -> each.head().equals(key.head()));
+    }
+
+    @Override
+    public boolean isMaking(RowKey buried) {
+        return generation != Head.NO_GENERATION && plan.key().buried(generation).equals(buried);
+    }
+}

@@ -1,0 +1,266 @@
+package io.quorate.core.command.geo;
+
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
+import static io.quorate.core.command.Command.Flag.READONLY;
+import static io.quorate.core.command.Command.Flag.WRITE;
+import static io.quorate.core.command.KeyRange.Use.ACCESS;
+import static io.quorate.core.command.KeyRange.Use.OW;
+import static io.quorate.core.command.KeyRange.Use.RO;
+import static io.quorate.core.command.KeyRange.Use.RW;
+import static io.quorate.core.command.KeyRange.Use.UPDATE;
+
+import io.quorate.core.collection.Ranking;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Numbers;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.geo.GeoSearch.From;
+import io.quorate.core.command.number.Scores;
+import io.quorate.core.command.zset.ScoreUpdate;
+import io.quorate.core.command.zset.SortedSets;
+import io.quorate.core.geo.GeoCell;
+import io.quorate.core.geo.GeoPoint;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.DoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Positions on the earth as members of sorted sets: the score is the number of a small cell of the map.
+public final class Geo {
+    private static final String SEARCH_COST =
+            "O(N+log(M)) where N is the number of members in the cells around the area, and M that of all members";
+    private static final String RESULTS = " [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]] [ASC | DESC]";
+    private static final String UNIT = "<M | KM | FT | MI>";
+
+    /// Most decimals of a coordinate: a double has no more that differ here.
+    private static final int COORDINATE_DECIMALS = 17;
+    private static final int DISTANCE_DECIMALS = 4;
+    /// Place of the first option of `GEOADD`.
+    private static final int OPTIONS = 2;
+
+    private Geo() {}
+
+    public static List<Command> commands(CommandLimits limits) {
+        List<Command> all = new ArrayList<>(members());
+        all.addAll(searches(limits));
+        all.addAll(olderSearches(limits));
+        return all;
+    }
+
+    private static Command.Declaration named(String name) {
+        return Command.named(name).group("geo").categories(Command.Category.GEO);
+    }
+
+    private static List<Command> members() {
+        return List.of(
+                named("geoadd")
+                        .arity(-5)
+                        .flags(WRITE, DENYOOM)
+                        .keys(KeyRange.one(1, RW, UPDATE))
+                        .since("3.2.0")
+                        .complexity("O(log(N)) for each member, where N is the size of the sorted set")
+                        .summary("Adds members with their positions, or moves them; returns how many are new.")
+                        .syntax("key [NX | XX] [CH] longitude latitude member [longitude latitude member ...]")
+                        .does(Geo::add),
+                named("geodist")
+                        .arity(-4)
+                        .flags(READONLY)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .since("3.2.0")
+                        .summary("Returns the distance between two members.")
+                        .syntax("key member1 member2 [M | KM | FT | MI]")
+                        .does(Geo::distance),
+                named("geohash")
+                        .arity(-2)
+                        .flags(READONLY)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .since("3.2.0")
+                        .complexity("O(1) for each member")
+                        .summary("Returns the positions of members as geohashes.")
+                        .syntax("key [member [member ...]]")
+                        .does(run -> each(run, Reply.NULL, score -> Reply.bulk(GeoCell.text(score)))),
+                named("geopos")
+                        .arity(-2)
+                        .flags(READONLY)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .since("3.2.0")
+                        .complexity("O(1) for each member")
+                        .summary("Returns the positions of members as longitude and latitude.")
+                        .syntax("key [member [member ...]]")
+                        .does(run -> each(run, Reply.NULL_ARRAY, score -> position(GeoCell.point(score)))));
+    }
+
+    private static List<Command> searches(CommandLimits limits) {
+        String where = " <FROMMEMBER member | FROMLONLAT longitude latitude> <BYRADIUS radius " + UNIT
+                + " | BYBOX width height " + UNIT + ">";
+        return List.of(
+                named("geosearch")
+                        .arity(-7)
+                        .flags(READONLY)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .since("6.2.0")
+                        .complexity(SEARCH_COST)
+                        .summary("Returns the members in a circle or a box.")
+                        .syntax("key" + where + " [ASC | DESC] [COUNT count [ANY]] [WITHCOORD] [WITHDIST] [WITHHASH]")
+                        .does(new GeoSearch.Body(limits, From.OPTIONS, 1, false)),
+                named("geosearchstore")
+                        .arity(-8)
+                        .flags(WRITE, DENYOOM)
+                        .keys(KeyRange.one(1, OW, UPDATE))
+                        .keys(KeyRange.one(2, RO, ACCESS))
+                        .since("6.2.0")
+                        .complexity(SEARCH_COST)
+                        .summary("Stores the members in a circle or a box as a new sorted set, and returns their"
+                                + " number.")
+                        .syntax("destination source" + where + " [ASC | DESC] [COUNT count [ANY]] [STOREDIST]")
+                        .does(new GeoSearch.Body(limits, From.OPTIONS, 2, true)));
+    }
+
+    private static List<Command> olderSearches(CommandLimits limits) {
+        return List.of(
+                storing("georadius", From.POSITION)
+                        .syntax("key longitude latitude radius " + UNIT + RESULTS + " [STORE key | STOREDIST key]")
+                        .does(new GeoSearch.Body(limits, From.POSITION, 1, true)),
+                storing("georadiusbymember", From.MEMBER)
+                        .syntax("key member radius " + UNIT + RESULTS + " [STORE key | STOREDIST key]")
+                        .does(new GeoSearch.Body(limits, From.MEMBER, 1, true)),
+                reading("georadius_ro", From.POSITION)
+                        .syntax("key longitude latitude radius " + UNIT + RESULTS)
+                        .does(new GeoSearch.Body(limits, From.POSITION, 1, false)),
+                reading("georadiusbymember_ro", From.MEMBER)
+                        .syntax("key member radius " + UNIT + RESULTS)
+                        .does(new GeoSearch.Body(limits, From.MEMBER, 1, false)));
+    }
+
+    private static Command.Declaration storing(String name, From from) {
+        return older(name, from)
+                .flags(WRITE, DENYOOM, MOVABLEKEYS)
+                .keys(KeyRange.one(1, RO, ACCESS))
+                .keys(KeyRange.found(new KeyRange.Search.Keyword("STORE", from.end(), 0), "", OW, UPDATE))
+                .keys(KeyRange.found(new KeyRange.Search.Keyword("STOREDIST", from.end(), 0), "", OW, UPDATE))
+                .since("3.2.0");
+    }
+
+    private static Command.Declaration reading(String name, From from) {
+        return older(name, from)
+                .flags(READONLY)
+                .keys(KeyRange.one(1, RO, ACCESS))
+                .since("3.2.10");
+    }
+
+    private static Command.Declaration older(String name, From from) {
+        String instead = from == From.MEMBER
+                ? "`GEOSEARCH` with the `BYRADIUS` and `FROMMEMBER` arguments"
+                : "`GEOSEARCH` with the `BYRADIUS` argument";
+        return named(name)
+                .arity(-from.end())
+                .complexity(SEARCH_COST)
+                .deprecated("6.2.0", instead)
+                .summary("Returns the members in a circle around a " + from.word() + ".");
+    }
+
+    // ---- Members ----
+
+    /// `GEOADD` is a `ZADD` with scores made of positions.
+    private static Reply add(Execution execution) {
+        int from = OPTIONS;
+        while (from < execution.count() && isOption(execution, from)) from++;
+        boolean isBoth = says(execution, from, "NX") && says(execution, from, "XX");
+        if ((execution.count() - from) % 3 != 0 || isBoth) throw new Refusal(Errors.SYNTAX);
+        List<byte[]> scored = new ArrayList<>();
+        scored.add("ZADD".getBytes(StandardCharsets.US_ASCII));
+        for (int place = 1; place < from; place++) scored.add(execution.argument(place));
+        for (int place = from; place < execution.count(); place += 3) {
+            scored.add(Numbers.bytes(
+                    GeoCell.of(point(execution, place), GeoCell.STEPS_MAX).number()));
+            scored.add(execution.argument(place + 2));
+        }
+        Execution adding = execution.part(scored.toArray(new byte[0][]));
+        Reply reply = new ScoreUpdate(adding).carryOut();
+        execution.effect(adding::takeEffect);
+        return reply;
+    }
+
+    private static boolean isOption(Execution execution, int place) {
+        return execution.says(place, "NX") || execution.says(place, "XX") || execution.says(place, "CH");
+    }
+
+    private static boolean says(Execution execution, int end, String option) {
+        for (int place = OPTIONS; place < end; place++) if (execution.says(place, option)) return true;
+        return false;
+    }
+
+    private static Reply distance(Execution execution) {
+        double metres = 1;
+        if (execution.count() == 5) metres = metresIn(execution, 4);
+        else if (execution.count() > 5) throw new Refusal(Errors.SYNTAX);
+        Ranking ranking = SortedSets.read(execution, 1);
+        Double one = ranking.score(execution.argument(2));
+        Double other = ranking.score(execution.argument(3));
+        if (one == null || other == null) return Reply.NULL;
+        return distance(GeoCell.point(one).metresTo(GeoCell.point(other)) / metres);
+    }
+
+    private static Reply each(Execution execution, Reply missing, DoubleFunction<Reply> of) {
+        Ranking ranking = SortedSets.read(execution, 1);
+        List<byte[]> members = List.of(execution.arguments()).subList(2, execution.count());
+        ranking.require(members);
+        List<Reply> replies = new ArrayList<>();
+        for (byte[] member : members) {
+            Double score = ranking.score(member);
+            replies.add(score == null ? missing : of.apply(score));
+        }
+        return Reply.array(replies);
+    }
+
+    // ---- Arguments ----
+
+    /// The position that two arguments give.
+    static GeoPoint point(Execution execution, int place) {
+        var point = new GeoPoint(Scores.of(execution, place), Scores.of(execution, place + 1));
+        if (point.isValid()) return point;
+        throw new Refusal(String.format(
+                Locale.ROOT, "ERR invalid longitude,latitude pair %f,%f", point.longitude(), point.latitude()));
+    }
+
+    /// The metres in the unit that an argument names.
+    static double metresIn(Execution execution, int place) {
+        if (execution.says(place, "M")) return 1;
+        if (execution.says(place, "KM")) return 1_000;
+        if (execution.says(place, "FT")) return 0.3048;
+        if (execution.says(place, "MI")) return 1_609.34;
+        throw new Refusal("ERR unsupported unit provided. please use M, KM, FT, MI");
+    }
+
+    // ---- Replies ----
+
+    static Reply distance(double value) {
+        return Reply.bulk(new BigDecimal(value)
+                .setScale(DISTANCE_DECIMALS, RoundingMode.HALF_EVEN)
+                .toPlainString());
+    }
+
+    static Reply position(GeoPoint point) {
+        return Reply.array(List.of(coordinate(point.longitude()), coordinate(point.latitude())));
+    }
+
+    private static Reply coordinate(double degrees) {
+        BigDecimal rounded = new BigDecimal(degrees).setScale(COORDINATE_DECIMALS, RoundingMode.HALF_EVEN);
+        return new Reply.Decimal(rounded.stripTrailingZeros().toPlainString());
+    }
+
+    /// The position of a member; null if there is no such member.
+    static @Nullable GeoPoint pointOf(Ranking ranking, byte[] member) {
+        Double score = ranking.score(member);
+        return score == null ? null : GeoCell.point(score);
+    }
+}

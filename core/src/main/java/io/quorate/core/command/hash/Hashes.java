@@ -1,0 +1,348 @@
+package io.quorate.core.command.hash;
+
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.READONLY;
+import static io.quorate.core.command.Command.Flag.WRITE;
+import static io.quorate.core.command.KeyRange.Use.ACCESS;
+import static io.quorate.core.command.KeyRange.Use.DELETE;
+import static io.quorate.core.command.KeyRange.Use.INSERT;
+import static io.quorate.core.command.KeyRange.Use.RO;
+import static io.quorate.core.command.KeyRange.Use.RW;
+import static io.quorate.core.command.KeyRange.Use.UPDATE;
+
+import io.quorate.core.collection.Members;
+import io.quorate.core.collection.Shape;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Numbers;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.element.DumpedElements;
+import io.quorate.core.command.element.ElementCursor;
+import io.quorate.core.command.element.PickedMembers;
+import io.quorate.core.command.number.ExtendedFloat;
+import io.quorate.core.rdb.Elements;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Hashes: fields with values under one key.
+public final class Hashes {
+    private static final String SIZE = "O(N) where N is the size of the hash";
+
+    /// Builds a hash in pieces.
+    public static final Shape<DumpedElements.Field> SHAPE = (transaction, key, made, more) -> {
+        var fields = new Members(transaction, key, Head.HASH, made);
+        for (DumpedElements.Field field : more) {
+            fields.add(field.name(), field.value());
+            if (field.deadlineMillis() != Elements.NEVER) fields.addDeadline(field.name(), field.deadlineMillis());
+        }
+        return fields.head();
+    };
+
+    private Hashes() {}
+
+    public static List<Command> commands() {
+        List<Command> all = new ArrayList<>();
+        all.addAll(writing());
+        all.addAll(readingFields());
+        all.addAll(readingAll());
+        all.addAll(FieldExpiry.commands());
+        return all;
+    }
+
+    static Command.Declaration named(String name) {
+        return Command.named(name).group("hash").since("2.0.0").categories(Command.Category.HASH);
+    }
+
+    private static List<Command> writing() {
+        return List.of(
+                named("hset")
+                        .arity(-4)
+                        .flags(WRITE, DENYOOM, FAST)
+                        .keys(KeyRange.one(1, RW, UPDATE))
+                        .complexity("O(N) where N is the number of fields being set")
+                        .summary("Sets fields of a hash and returns how many of them are new.")
+                        .syntax("key field value [field value ...]")
+                        .does(run -> Reply.integer(set(run, "hset"))),
+                named("hmset")
+                        .arity(-4)
+                        .flags(WRITE, DENYOOM, FAST)
+                        .keys(KeyRange.one(1, RW, UPDATE))
+                        .deprecated("4.0.0", "`HSET` with multiple field-value pairs")
+                        .complexity("O(N) where N is the number of fields being set")
+                        .summary("Sets fields of a hash.")
+                        .syntax("key field value [field value ...]")
+                        .does(run -> {
+                            set(run, "hmset");
+                            return Reply.OK;
+                        }),
+                named("hsetnx")
+                        .arity(4)
+                        .flags(WRITE, DENYOOM, FAST)
+                        .keys(KeyRange.one(1, RW, INSERT))
+                        .summary("Sets a field of a hash if it does not exist.")
+                        .syntax("key field value")
+                        .does(Hashes::setIfAbsent),
+                named("hincrby")
+                        .arity(4)
+                        .flags(WRITE, DENYOOM, FAST)
+                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                        .summary("Increments a number in a field; a field that does not exist counts as 0.")
+                        .syntax("key field increment")
+                        .does(Hashes::add),
+                named("hincrbyfloat")
+                        .arity(4)
+                        .flags(WRITE, DENYOOM, FAST)
+                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                        .since("2.6.0")
+                        .summary("Increments a floating point number in a field; a field that does not exist counts as"
+                                + " 0.")
+                        .syntax("key field increment")
+                        .does(Hashes::addFloat),
+                named("hdel")
+                        .arity(-3)
+                        .flags(WRITE, FAST)
+                        .keys(KeyRange.one(1, RW, DELETE))
+                        .complexity("O(N) where N is the number of fields to be removed")
+                        .summary("Deletes fields of a hash and returns how many existed.")
+                        .syntax("key field [field ...]")
+                        .does(Hashes::delete));
+    }
+
+    private static List<Command> readingFields() {
+        return List.of(
+                named("hget")
+                        .arity(3)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .summary("Returns the value of a field.")
+                        .syntax("key field")
+                        .does(run -> valueOf(read(run).get(run.argument(2)))),
+                named("hmget")
+                        .arity(-3)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .complexity("O(N) where N is the number of fields being requested")
+                        .summary("Returns the values of several fields.")
+                        .syntax("key field [field ...]")
+                        .does(Hashes::getSeveral),
+                named("hstrlen")
+                        .arity(3)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.one(1, RO))
+                        .since("3.2.0")
+                        .summary("Returns the length of a field's value, in bytes.")
+                        .syntax("key field")
+                        .does(run -> {
+                            byte[] value = read(run).get(run.argument(2));
+                            return Reply.integer(value == null ? 0 : value.length);
+                        }),
+                named("hexists")
+                        .arity(3)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.one(1, RO))
+                        .summary("Returns whether a hash has a field: 1 or 0.")
+                        .syntax("key field")
+                        .does(run -> Reply.integer(read(run).has(run.argument(2)) ? 1 : 0)),
+                named("hlen")
+                        .arity(2)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.one(1, RO))
+                        .summary("Returns the number of fields of a hash.")
+                        .syntax("key")
+                        .does(run -> Reply.integer(read(run).count())));
+    }
+
+    private static List<Command> readingAll() {
+        return List.of(
+                all("hkeys", "Returns the fields of a hash.")
+                        .does(run -> listed(run, (member, names) -> names.add(member.name()))),
+                all("hvals", "Returns the values of a hash.")
+                        .does(run -> listed(run, (member, values) -> values.add(member.value()))),
+                all("hgetall", "Returns the fields of a hash with their values.")
+                        .does(run -> new Reply.Pairs(flat(read(run).all()))),
+                named("hrandfield")
+                        .arity(-2)
+                        .flags(READONLY)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .tips("nondeterministic_output")
+                        .since("6.2.0")
+                        .complexity("O(N) where N is the number of fields returned")
+                        .summary("Returns random fields of a hash: distinct ones, or with repetition if the count is"
+                                + " negative.")
+                        .syntax("key [count [WITHVALUES]]")
+                        .does(Hashes::random),
+                named("hscan")
+                        .arity(-3)
+                        .flags(READONLY)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .tips("nondeterministic_output")
+                        .since("2.8.0")
+                        .complexity("O(1) for every call; O(N) for a complete iteration over N fields")
+                        .summary("Returns some fields with their values, and a cursor to continue with; 0 begins and"
+                                + " ends.")
+                        .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
+                        .does(Hashes::scan));
+    }
+
+    private static Command.Declaration all(String name, String summary) {
+        return named(name)
+                .arity(2)
+                .flags(READONLY)
+                .keys(KeyRange.one(1, RO, ACCESS))
+                .tips("nondeterministic_output_order")
+                .complexity(SIZE)
+                .summary(summary)
+                .syntax("key");
+    }
+
+    // ---- Writing ----
+
+    static Members toWrite(Execution execution) {
+        Key key = execution.key(1);
+        return new Members(execution.transaction(), key, Head.HASH, execution.head(key, Head.HASH));
+    }
+
+    private static long set(Execution execution, String name) {
+        if (execution.count() % 2 != 0) throw new Refusal(Errors.wrongArity(name));
+        Members members = toWrite(execution);
+        long newCount = members.putAll(everySecond(execution, 2), everySecond(execution, 3));
+        members.save();
+        return newCount;
+    }
+
+    private static List<byte[]> everySecond(Execution execution, int first) {
+        List<byte[]> arguments = new ArrayList<>(execution.count() / 2);
+        for (int place = first; place < execution.count(); place += 2) arguments.add(execution.argument(place));
+        return arguments;
+    }
+
+    private static Reply setIfAbsent(Execution execution) {
+        Members members = toWrite(execution);
+        if (members.has(execution.argument(2))) return Reply.ZERO;
+        members.put(execution.argument(2), execution.argument(3));
+        members.save();
+        return Reply.ONE;
+    }
+
+    private static Reply add(Execution execution) {
+        long increment = execution.integer(3);
+        Members members = toWrite(execution);
+        byte[] former = members.get(execution.argument(2));
+        if (former != null && !Numbers.isInteger(former, 0, former.length)) {
+            throw new Refusal("ERR hash value is not an integer");
+        }
+        long before = former == null ? 0 : Numbers.integer(former, 0, former.length);
+        long value = before + increment;
+        if (((before ^ value) & (increment ^ value)) < 0) {
+            throw new Refusal("ERR increment or decrement would overflow");
+        }
+        members.putInTime(execution.argument(2), Numbers.bytes(value));
+        members.save();
+        return Reply.integer(value);
+    }
+
+    private static Reply addFloat(Execution execution) {
+        ExtendedFloat increment = ExtendedFloat.parse(execution.argument(3));
+        if (!increment.isFinite()) throw new Refusal("ERR value is NaN or Infinity");
+        Members members = toWrite(execution);
+        byte[] former = members.get(execution.argument(2));
+        ExtendedFloat sum = (former == null ? ExtendedFloat.ZERO : floatOf(former)).plus(increment);
+        if (!sum.isFinite()) throw new Refusal("ERR increment would produce NaN or Infinity");
+        byte[] value = sum.toBytes();
+        members.putInTime(execution.argument(2), value);
+        members.save();
+        return Reply.bulk(value);
+    }
+
+    private static ExtendedFloat floatOf(byte[] value) {
+        try {
+            return ExtendedFloat.parse(value);
+        } catch (Refusal none) {
+            throw new Refusal("ERR hash value is not a float");
+        }
+    }
+
+    private static Reply delete(Execution execution) {
+        Members members = toWrite(execution);
+        List<byte[]> fields = Arrays.asList(execution.arguments()).subList(2, execution.count());
+        long count = members.removeAll(fields);
+        members.save();
+        return Reply.integer(count);
+    }
+
+    // ---- Reading ----
+
+    static Members read(Execution execution) {
+        Key key = execution.key(1);
+        return new Members(execution.transaction(), key, Head.HASH, execution.read(key, Head.HASH));
+    }
+
+    private static Reply valueOf(byte @Nullable [] value) {
+        return value == null ? Reply.NULL : Reply.bulk(value);
+    }
+
+    private static Reply getSeveral(Execution execution) {
+        Members members = read(execution);
+        List<byte[]> fields = Arrays.asList(execution.arguments()).subList(2, execution.count());
+        members.require(fields);
+        List<Reply> values = new ArrayList<>(fields.size());
+        for (byte[] field : fields) values.add(valueOf(members.get(field)));
+        return Reply.array(values);
+    }
+
+    private interface Part {
+        void add(Members.Member member, List<byte[]> to);
+    }
+
+    private static Reply listed(Execution execution, Part part) {
+        List<byte[]> parts = new ArrayList<>();
+        for (Members.Member member : read(execution).all()) part.add(member, parts);
+        return Reply.bulks(parts);
+    }
+
+    private static List<Reply> flat(List<Members.Member> members) {
+        List<Reply> both = new ArrayList<>(2 * members.size());
+        for (Members.Member member : members) {
+            both.add(Reply.bulk(member.name()));
+            both.add(Reply.bulk(member.value()));
+        }
+        return both;
+    }
+
+    private static Reply random(Execution execution) {
+        if (execution.count() == 2) {
+            List<Members.Member> one = PickedMembers.of(execution, read(execution), -1);
+            return one.isEmpty() ? Reply.NULL : Reply.bulk(one.getFirst().name());
+        }
+        long count = execution.integer(2);
+        boolean withValues = execution.count() == 4 && execution.says(3, "WITHVALUES");
+        if (execution.count() > 4 || execution.count() == 4 && !withValues) throw new Refusal(Errors.SYNTAX);
+        List<Members.Member> picked = PickedMembers.of(execution, read(execution), count);
+        if (withValues) return new Reply.Couples(flat(picked));
+        List<byte[]> names = new ArrayList<>(picked.size());
+        for (Members.Member member : picked) names.add(member.name());
+        return Reply.bulks(names);
+    }
+
+    private static Reply scan(Execution execution) {
+        ElementCursor cursor = ElementCursor.at(execution, 2);
+        Key key = execution.key(1);
+        Head head = execution.read(key, Head.HASH);
+        if (head == null) return ElementCursor.nothing();
+        boolean[] hasNoValues = new boolean[1];
+        cursor.withOptions(execution, 3, place -> {
+            if (!execution.says(place, "NOVALUES")) return 0;
+            hasNoValues[0] = true;
+            return 1;
+        });
+        return cursor.over(new Members(execution.transaction(), key, Head.HASH, head), !hasNoValues[0]);
+    }
+}

@@ -1,0 +1,244 @@
+package io.quorate.core.command.key;
+
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.READONLY;
+import static io.quorate.core.command.Command.Flag.WRITE;
+import static io.quorate.core.command.KeyRange.Use.ACCESS;
+import static io.quorate.core.command.KeyRange.Use.DELETE;
+import static io.quorate.core.command.KeyRange.Use.INSERT;
+import static io.quorate.core.command.KeyRange.Use.OW;
+import static io.quorate.core.command.KeyRange.Use.RM;
+import static io.quorate.core.command.KeyRange.Use.RO;
+import static io.quorate.core.command.KeyRange.Use.RW;
+import static io.quorate.core.command.KeyRange.Use.UPDATE;
+
+import io.quorate.core.collection.Copying;
+import io.quorate.core.collection.Making;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Databases;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.TypeName;
+import io.quorate.core.command.element.Building;
+import io.quorate.core.command.scatter.KeysApart;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Transaction;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/// Single keys of any type: deleted, renamed, copied, inspected.
+public final class Keys {
+    private static final String[] POLICY_SUM = {"request_policy:multi_shard", "response_policy:agg_sum"};
+
+    private static final String RENAME_COST =
+            "O(1); O(N) where N is the number of elements if the keys have different slots";
+
+    private Keys() {}
+
+    public static List<Command> commands(CommandLimits limits) {
+        return List.of(
+                named("del")
+                        .arity(-2)
+                        .flags(WRITE)
+                        .keys(KeyRange.all(RM, DELETE))
+                        .tips(POLICY_SUM)
+                        .apart(KeysApart::deleted)
+                        .complexity("O(N) where N is the number of keys")
+                        .summary("Deletes keys and returns how many existed.")
+                        .syntax("key [key ...]")
+                        .does(run -> count(
+                                run, (execution, key) -> execution.transaction().remove(key))),
+                named("unlink")
+                        .arity(-2)
+                        .flags(WRITE, FAST)
+                        .keys(KeyRange.all(RM, DELETE))
+                        .tips(POLICY_SUM)
+                        .apart(KeysApart::deleted)
+                        .since("4.0.0")
+                        .complexity("O(N) where N is the number of keys")
+                        .summary("Does what `DEL` does: space is reclaimed in the background either way.")
+                        .syntax("key [key ...]")
+                        .does(run -> count(
+                                run, (execution, key) -> execution.transaction().remove(key))),
+                named("exists")
+                        .arity(-2)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.all(RO))
+                        .tips(POLICY_SUM)
+                        .apart(KeysApart::counted)
+                        .complexity("O(N) where N is the number of keys")
+                        .summary("Returns how many of the keys exist; a key that is named twice counts twice.")
+                        .syntax("key [key ...]")
+                        .does(run -> count(run, (execution, key) -> execution.readPrefix(key) != null)),
+                named("touch")
+                        .arity(-2)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.all(RO))
+                        .tips(POLICY_SUM)
+                        .apart(KeysApart::counted)
+                        .since("3.2.1")
+                        .complexity("O(N) where N is the number of keys")
+                        .summary("Does what `EXISTS` does: access times are not kept.")
+                        .syntax("key [key ...]")
+                        .does(run -> count(run, (execution, key) -> execution.readPrefix(key) != null)),
+                named("type")
+                        .arity(2)
+                        .flags(READONLY, FAST)
+                        .keys(KeyRange.one(1, RO))
+                        .summary("Returns the type of a key's value; `none` if the key does not exist.")
+                        .syntax("key")
+                        .does(Keys::type),
+                named("rename")
+                        .arity(3)
+                        .flags(WRITE)
+                        .keys(KeyRange.one(1, RW, ACCESS, DELETE))
+                        .keys(KeyRange.one(2, OW, UPDATE))
+                        .summary("Renames a key, which keeps its deadline; replaces any value of the new key.")
+                        .syntax("key newkey")
+                        .complexity(RENAME_COST)
+                        .does(new Renaming(limits, true)),
+                named("renamenx")
+                        .arity(3)
+                        .flags(WRITE, FAST)
+                        .keys(KeyRange.one(1, RW, ACCESS, DELETE))
+                        .keys(KeyRange.one(2, OW, INSERT))
+                        .summary("Renames a key, which keeps its deadline, if the new key does not exist.")
+                        .syntax("key newkey")
+                        .complexity(RENAME_COST)
+                        .does(new Renaming(limits, false)),
+                named("copy")
+                        .arity(-3)
+                        .flags(WRITE, DENYOOM)
+                        .keys(KeyRange.one(1, RO, ACCESS))
+                        .keys(KeyRange.one(2, OW, UPDATE))
+                        .since("6.2.0")
+                        .complexity("O(N) where N is the length of the value")
+                        .summary("Copies the value and the deadline of a key to another key.")
+                        .syntax("source destination [DB destination-db] [REPLACE]")
+                        .does(new CopyCommand(limits)),
+                named("move")
+                        .arity(3)
+                        .flags(WRITE, FAST)
+                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                        .complexity("O(1); O(N) where N is the number of elements of a large collection")
+                        .summary("Moves a key, which keeps its deadline, to another database if it does not exist"
+                                + " there.")
+                        .syntax("key db")
+                        .does(new Moving(limits)));
+    }
+
+    private static Command.Declaration named(String name) {
+        return Command.named(name).group("generic").categories(Command.Category.KEYSPACE);
+    }
+
+    /// Counts the keys for which a condition holds, each as often as it is named.
+    private static Reply count(Execution execution, BiPredicate<Execution, Key> what) {
+        long count = 0;
+        for (int place = 1; place < execution.count(); place++) {
+            if (what.test(execution, execution.key(place))) count++;
+        }
+        return Reply.integer(count);
+    }
+
+    private static Reply type(Execution execution) {
+        Head head = execution.readPrefix(execution.key(1));
+        return new Reply.Simple(head == null ? "none" : TypeName.of(head));
+    }
+
+    /// `RENAME`, or `RENAMENX`, which does not overwrite.
+    private record Renaming(CommandLimits limits, boolean overwrites) implements Command.Body {
+        @Override
+        public Reply execute(Execution execution) {
+            Transaction transaction = execution.transaction();
+            Key source = execution.key(1);
+            Key destination = execution.key(2);
+            Head head = transaction.head(source);
+            if (head == null) throw new Refusal(Errors.NO_SUCH_KEY);
+            boolean isSame = Arrays.equals(source.bytes(), destination.bytes());
+            if (isSame) return overwrites ? Reply.OK : Reply.ZERO;
+            if (!overwrites && transaction.exists(destination)) return Reply.ZERO;
+            Building.End end = (last, made) -> {
+                last.remove(source);
+                if (made != null) last.put(destination, made);
+                return overwrites ? Reply.OK : Reply.ONE;
+            };
+            // A collection's elements stay in place if both keys have the same slot; otherwise they are copied.
+            if (source.slot() == destination.slot()) return end.put(transaction, head);
+            return copy(execution, limits, this, head, destination, end);
+        }
+    }
+
+    private record Moving(CommandLimits limits) implements Command.Body {
+        @Override
+        public Reply execute(Execution execution) {
+            Databases.refuseInClusterMode(execution.caller(), "MOVE is");
+            Transaction transaction = execution.transaction();
+            Key source = execution.key(1);
+            Key destination = Key.of(Databases.number(execution, 2, limits), execution.argument(1));
+            requireOther(source, destination);
+            Databases.requireOthers(execution.caller(), "MOVE is");
+            Head head = transaction.head(source);
+            if (head == null || transaction.exists(destination)) return Reply.ZERO;
+            return copy(execution, limits, this, head, destination, (last, made) -> {
+                last.remove(source);
+                if (made != null) last.put(destination, made);
+                return Reply.ONE;
+            });
+        }
+    }
+
+    private record CopyCommand(CommandLimits limits) implements Command.Body {
+        @Override
+        public Reply execute(Execution execution) {
+            boolean overwrites = false;
+            int database = execution.database();
+            for (int place = 3; place < execution.count(); place++) {
+                if (execution.says(place, "REPLACE")) {
+                    overwrites = true;
+                } else if (execution.says(place, "DB") && place + 1 < execution.count()) {
+                    database = Databases.number(execution, ++place, limits);
+                } else {
+                    throw new Refusal(Errors.SYNTAX);
+                }
+            }
+            if (database != 0) Databases.requireOthers(execution.caller(), "Copying to another database is");
+            Transaction transaction = execution.transaction();
+            Key source = execution.key(1);
+            Key destination = Key.of(database, execution.argument(2));
+            requireOther(source, destination);
+            Head head = execution.readHead(source);
+            if (head == null || transaction.exists(destination) && !overwrites) return Reply.ZERO;
+            return copy(execution, limits, this, head, destination, (last, made) -> {
+                if (made != null) last.put(destination, made);
+                return Reply.ONE;
+            });
+        }
+    }
+
+    private static void requireOther(Key source, Key destination) {
+        if (source.head().equals(destination.head())) {
+            throw new Refusal("ERR source and destination objects are the same");
+        }
+    }
+
+    /// Copies the value of a command's first key to another key.
+    private static Reply copy(
+            Execution execution,
+            CommandLimits limits,
+            Command.Body body,
+            Head head,
+            Key destination,
+            Building.End end) {
+        Key source = execution.key(1);
+        Making copying = Copying.of(source, head, destination);
+        var plan = new Building.Plan(List.of(source, destination), destination, copying, end);
+        return Building.of(execution, limits, body, plan);
+    }
+}

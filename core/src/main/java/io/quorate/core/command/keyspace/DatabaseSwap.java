@@ -1,0 +1,139 @@
+package io.quorate.core.command.keyspace;
+
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.WRITE;
+
+import io.quorate.core.collection.Copying;
+import io.quorate.core.collection.Making;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Databases;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Glob;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.Page;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.store.Transaction;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `SWAPDB`: writes each key of two databases to the other one, all in one write set.
+///
+/// A row's key names its database, so the rows have to be written again. Counts, watches, blocked clients and caches
+/// follow as after any other write. The number of rows is bounded, because other clients wait meanwhile.
+public final class DatabaseSwap implements Command.Body {
+    /// Most keys and elements of large collections in both databases.
+    static final int ROWS_MAX = 10_000;
+
+    private static final byte[] ANY = "*".getBytes(StandardCharsets.US_ASCII);
+
+    /// A value on its way to the other database.
+    private record Copy(
+            Key source, Key destination, @Nullable Head head) {}
+
+    private final CommandLimits limits;
+
+    private DatabaseSwap(CommandLimits limits) {
+        this.limits = limits;
+    }
+
+    public static Command command(CommandLimits limits) {
+        return Command.named("swapdb")
+                .group("server")
+                .since("4.0.0")
+                .categories(Command.Category.KEYSPACE, Command.Category.DANGEROUS)
+                .arity(3)
+                .flags(WRITE, FAST)
+                .complexity("O(N) where N is the number of keys, and of elements of large collections, in both"
+                        + " databases: " + ROWS_MAX + " at most")
+                .summary("Swaps two databases.")
+                .syntax("index1 index2")
+                .does(new DatabaseSwap(limits));
+    }
+
+    @Override
+    public Reply execute(Execution execution) {
+        Databases.refuseInClusterMode(execution.caller(), "SWAPDB is");
+        long one = index(execution, 1, "ERR invalid first DB index");
+        long other = index(execution, 2, "ERR invalid second DB index");
+        if (Math.min(one, other) < 0 || Math.max(one, other) >= limits.databaseCount()) {
+            throw new Refusal("ERR DB index is out of range");
+        }
+        Databases.requireOthers(execution.caller(), "SWAPDB is");
+        if (one != other) swap(execution.transaction(), (int) one, (int) other);
+        return Reply.OK;
+    }
+
+    private static long index(Execution execution, int place, String error) {
+        try {
+            long number = execution.integer(place);
+            if (number == (int) number) return number;
+        } catch (Refusal _) {
+            // Refused below.
+        }
+        throw new Refusal(error);
+    }
+
+    private static void swap(Transaction transaction, int one, int other) {
+        if (transaction.keyCount(one) + transaction.keyCount(other) > ROWS_MAX) throw tooLarge();
+        List<Key> keys = new ArrayList<>(keysOf(transaction, one));
+        keys.addAll(keysOf(transaction, other));
+        transaction.require(keys);
+        List<Copy> copies = copies(transaction, keys, one + other);
+        for (Copy copy : copies) transaction.remove(copy.source());
+        for (Copy copy : copies) if (copy.head() != null) transaction.put(copy.destination(), copy.head());
+    }
+
+    private static List<Key> keysOf(Transaction transaction, int database) {
+        RowKey first = Key.headsFrom(database, 0);
+        RowKey end = Key.headsFrom(database, Key.PLACES);
+        Page page =
+                transaction.scan(new Scan(first, end, ROWS_MAX, new HeadFilter(new Glob(ANY), HeadFilter.ANY_TYPE)));
+        if (page.next().isPresent()) throw tooLarge();
+        return page.rows().stream().map(row -> Key.ofHead(row.key())).toList();
+    }
+
+    /// Copies the elements of all collections. The rows that are missing in memory are fetched together.
+    ///
+    /// @param sum of the numbers of both databases
+    private static List<Copy> copies(Transaction transaction, List<Key> keys, int sum) {
+        List<Copy> copies = new ArrayList<>(keys.size());
+        List<RowKey> rows = new ArrayList<>();
+        List<Scan> scans = new ArrayList<>();
+        for (Key key : keys) {
+            Key destination = Key.of(sum - key.database(), key.bytes());
+            try {
+                Head head = transaction.head(key); // null if it has expired
+                copies.add(
+                        new Copy(key, destination, head == null ? null : copied(transaction, key, head, destination)));
+            } catch (NotResidentException missing) {
+                rows.addAll(missing.rows());
+                scans.addAll(missing.scans());
+            }
+        }
+        if (copies.size() < keys.size()) throw new NotResidentException(rows, scans);
+        return copies;
+    }
+
+    private static @Nullable Head copied(Transaction transaction, Key source, Head head, Key destination) {
+        Making rest = Copying.of(source, head, destination);
+        while (true) {
+            Making.Progress progress = rest.next(transaction, ROWS_MAX);
+            if (transaction.writeCount() > ROWS_MAX) throw tooLarge();
+            if (progress.rest() == null) return progress.made();
+            rest = progress.rest();
+        }
+    }
+
+    private static Refusal tooLarge() {
+        return new Refusal("ERR SWAPDB writes all keys again, and so takes at most " + ROWS_MAX
+                + " keys and elements of large collections in both databases");
+    }
+}

@@ -1,0 +1,44 @@
+package io.quorate.core.command.keyspace;
+
+import io.quorate.core.command.Glob;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Scan;
+
+/// The keys that a listing wants. The reader applies the filter, so that no other key reaches the shard.
+///
+/// Keeps the deadline of a key that has one, but does not filter by it: only the run of the command knows the time, and
+/// a filter that contains a time would differ each time the command is repeated.
+///
+/// @param glob the pattern that the key must match
+/// @param type the type of the value, [#ANY_TYPE] or [#NO_TYPE]
+public record HeadFilter(Glob glob, int type) implements Scan.Filter {
+    static final int ANY_TYPE = -1;
+    /// Matches no key.
+    static final int NO_TYPE = -2;
+
+    /// Every key.
+    static final HeadFilter ALL = new HeadFilter(Glob.ALL, ANY_TYPE);
+
+    @Override
+    public Scan.Keep keep(byte[] key, byte[] value) {
+        Head head = Head.decode(value);
+        if (!admits(key, Key.HEAD_PREFIX, head.type())) return Scan.Keep.NOTHING;
+        return head.expires() ? Scan.Keep.PREFIX : Scan.Keep.KEY;
+    }
+
+    @Override
+    public boolean needsOnlyPrefixes() {
+        return true;
+    }
+
+    /// True if a key is wanted.
+    ///
+    /// @param from index of the key's first byte
+    /// @param itsType such as [Head#SET]
+    public boolean admits(byte[] key, int from, int itsType) {
+        if (type != ANY_TYPE && type != itsType) return false;
+        // `*` matches every key, the empty one included, which the pattern itself does not match in Redis.
+        return glob.isAll() || glob.matches(key, from, key.length);
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.core.command.keyspace;
+
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Glob;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.TypeName;
+
+/// The arguments of a `SCAN`.
+///
+/// @param from the place in the order of keys at which to begin
+/// @param count approximate number of keys to look at
+/// @param filter selects the keys of the reply
+public record ScanRequest(long from, int count, HeadFilter filter) {
+    /// Parses the arguments.
+    ///
+    /// @param isExact whether the cursor is a place, as nodes send it to each other
+    /// @throws Refusal if they are invalid
+    public static ScanRequest of(Execution execution, boolean isExact) {
+        byte[] cursor = execution.argument(1);
+        long from = isExact ? ScanCursor.exactPlaceOf(cursor) : ScanCursor.placeOf(cursor);
+        long count = KeyCursor.COUNT_DEFAULT;
+        Glob glob = Glob.ALL;
+        int type = HeadFilter.ANY_TYPE;
+        for (int place = 2; place < execution.count(); place += 2) {
+            if (place + 1 == execution.count()) throw new Refusal(Errors.unknownScanOption(execution.argument(place)));
+            if (execution.says(place, "COUNT")) {
+                count = execution.integer(place + 1);
+                if (count < 1) throw new Refusal(Errors.SYNTAX);
+            } else if (execution.says(place, "MATCH")) {
+                glob = new Glob(execution.argument(place + 1));
+            } else if (execution.says(place, "TYPE")) {
+                type = TypeName.parse(execution, place + 1).orElse(HeadFilter.NO_TYPE);
+            } else {
+                throw new Refusal(Errors.unknownScanOption(execution.argument(place)));
+            }
+        }
+        return new ScanRequest(from, (int) Math.min(count, KeyCursor.COUNT_MAX), new HeadFilter(glob, type));
+    }
+}

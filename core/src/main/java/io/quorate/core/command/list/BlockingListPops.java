@@ -1,0 +1,94 @@
+package io.quorate.core.command.list;
+
+import static io.quorate.core.command.Command.Flag.BLOCKING;
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.WRITE;
+import static io.quorate.core.command.KeyRange.Use.ACCESS;
+import static io.quorate.core.command.KeyRange.Use.DELETE;
+import static io.quorate.core.command.KeyRange.Use.INSERT;
+import static io.quorate.core.command.KeyRange.Use.RW;
+
+import io.quorate.core.collection.Sequence;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.element.Blocking;
+import io.quorate.core.command.element.BlockingPops;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import java.util.List;
+
+/// Commands that remove elements from lists, and wait for some while there are none: see [Blocking].
+final class BlockingListPops {
+    private BlockingListPops() {}
+
+    static List<Command> commands() {
+        return List.of(
+                BlockingPops.popAny(Lists.named("blpop"))
+                        .since("2.0.0")
+                        .summary("Removes the first element of the first list that is not empty, and returns it with"
+                                + " its key; waits for an element if there is none.")
+                        .does(run -> popList(run, true)),
+                BlockingPops.popAny(Lists.named("brpop"))
+                        .since("2.0.0")
+                        .summary("Removes the last element of the first list that is not empty, and returns it with"
+                                + " its key; waits for an element if there is none.")
+                        .does(run -> popList(run, false)),
+                move("blmove", 6)
+                        .since("6.2.0")
+                        .summary("Removes an element from one end of a list, adds it to one end of another list, and"
+                                + " returns it; waits for an element if there is none.")
+                        .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout")
+                        .does(run -> {
+                            boolean fromFront = Lists.isLeft(run, 3);
+                            boolean toFront = Lists.isLeft(run, 4);
+                            return move(run, fromFront, toFront, Blocking.seconds(run, 5));
+                        }),
+                move("brpoplpush", 4)
+                        .since("2.2.0")
+                        .deprecated("6.2.0", "`BLMOVE` with the `RIGHT` and `LEFT` arguments")
+                        .summary("Removes the last element of a list, adds it to the front of another list, and returns"
+                                + " it; waits for an element if there is none.")
+                        .syntax("source destination timeout")
+                        .does(run -> move(run, false, true, Blocking.seconds(run, 3))),
+                BlockingPops.popSome(Lists.named("blmpop"))
+                        .complexity("O(N+M) where N is the number of keys and M the number of elements returned")
+                        .summary("Removes elements from one end of the first list that is not empty, and returns them"
+                                + " with its key; waits for an element if there is none.")
+                        .syntax("timeout numkeys key [key ...] <LEFT | RIGHT> [COUNT count]")
+                        .does(run -> {
+                            long millis = Blocking.seconds(run, 1);
+                            return BlockingPops.orWait(run, Lists.popFirst(run, 2), Head.LIST, millis);
+                        }));
+    }
+
+    private static Command.Declaration move(String name, int arity) {
+        return Lists.named(name)
+                .arity(arity)
+                .flags(WRITE, DENYOOM, BLOCKING)
+                .keys(KeyRange.one(1, RW, ACCESS, DELETE))
+                .keys(KeyRange.one(2, RW, INSERT));
+    }
+
+    private static Reply popList(Execution execution, boolean isFront) {
+        int end = execution.count() - 1;
+        long millis = Blocking.seconds(execution, end);
+        for (int place = 1; place < end; place++) {
+            Sequence sequence = Lists.toWrite(execution, execution.key(place));
+            if (sequence.count() == 0) continue;
+            byte[] element = Lists.take(sequence, isFront, 1).getFirst();
+            sequence.save();
+            return Reply.array(List.of(Reply.bulk(execution.argument(place)), Reply.bulk(element)));
+        }
+        return Blocking.reply(execution, Blocking.keys(execution, 1, end), Head.LIST, millis, Reply.NULL_ARRAY);
+    }
+
+    /// Only the source is waited for, so only a write to it wakes the request.
+    private static Reply move(Execution execution, boolean fromFront, boolean toFront, long millis) {
+        Reply moved = Lists.move(execution, fromFront, toFront);
+        if (!moved.equals(Reply.NULL)) return moved;
+        List<Key> source = Blocking.keys(execution, 1, 2);
+        return Blocking.reply(execution, source, Head.LIST, millis, Reply.NULL);
+    }
+}

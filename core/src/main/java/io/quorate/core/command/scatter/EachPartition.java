@@ -1,0 +1,45 @@
+package io.quorate.core.command.scatter;
+
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Layout;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.ScatterPlan;
+import java.util.List;
+
+/// A command over all keys, in which each partition handles its own.
+public final class EachPartition implements ScatterPlan {
+    private final byte[][] arguments;
+    private final List<Layout.Area> areas;
+    private final boolean isWrite;
+
+    private EachPartition(byte[][] arguments, Layout layout, boolean isWrite) {
+        this.arguments = arguments;
+        this.areas = layout.areas();
+        this.isWrite = isWrite;
+    }
+
+    /// A command whose replies are numbers, which are added up.
+    public static ScatterPlan counted(byte[][] arguments, Layout layout, long seed) {
+        return new EachPartition(arguments, layout, false);
+    }
+
+    /// A command that writes and replies `OK`.
+    public static ScatterPlan written(byte[][] arguments, Layout layout, long seed) {
+        return new EachPartition(arguments, layout, true);
+    }
+
+    @Override
+    public Step next(List<Reply> replies) {
+        if (replies.isEmpty() && !areas.isEmpty()) {
+            return new Step.Ask(areas.stream()
+                    .map(area -> new Part(area.partition(), arguments))
+                    .toList());
+        }
+        List<Reply> errors = HalfWay.firstError(replies);
+        if (errors.isEmpty()) return new Step.Answer(isWrite ? Reply.OK : Sums.of(replies));
+        if (!isWrite) return new Step.Answer(errors.getFirst());
+        List<List<String>> names =
+                areas.stream().map(area -> List.of(area.name())).toList();
+        return new Step.Answer(HalfWay.of(Errors.quoted(arguments[0]), names, replies));
+    }
+}

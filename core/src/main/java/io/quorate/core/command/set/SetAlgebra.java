@@ -1,0 +1,145 @@
+package io.quorate.core.command.set;
+
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
+import static io.quorate.core.command.Command.Flag.READONLY;
+import static io.quorate.core.command.Command.Flag.WRITE;
+import static io.quorate.core.command.KeyRange.Use.ACCESS;
+import static io.quorate.core.command.KeyRange.Use.OW;
+import static io.quorate.core.command.KeyRange.Use.RO;
+import static io.quorate.core.command.KeyRange.Use.UPDATE;
+
+import io.quorate.core.collection.Filling;
+import io.quorate.core.collection.IntegerOrder;
+import io.quorate.core.collection.Walk;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.element.Building;
+import io.quorate.core.command.element.CountedKeys;
+import io.quorate.core.command.set.MemberSelection.Operation;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Unions, intersections and differences of sets.
+public final class SetAlgebra {
+    private static final String COST_ALL = "O(N) where N is the number of members in all given sets";
+    private static final String COST_COMMON =
+            "O(N*M) where N is the size of the smallest set and M is the number of sets";
+
+    private SetAlgebra() {}
+
+    public static List<Command> commands(CommandLimits limits) {
+        return List.of(
+                answering("sinter", COST_COMMON, "Returns the members that are in all sets.", Operation.INTERSECTION),
+                answering("sunion", COST_ALL, "Returns the members that are in any of the sets.", Operation.UNION),
+                answering(
+                        "sdiff",
+                        COST_ALL,
+                        "Returns the members that are in the first set and in no other.",
+                        Operation.DIFFERENCE),
+                Sets.named("sintercard")
+                        .arity(-3)
+                        .flags(READONLY, MOVABLEKEYS)
+                        .keys(KeyRange.counted(1, RO, ACCESS))
+                        .since("7.0.0")
+                        .complexity(COST_COMMON)
+                        .summary("Counts the members that are in all sets, up to a limit.")
+                        .syntax("numkeys key [key ...] [LIMIT limit]")
+                        .does(SetAlgebra::countCommon),
+                storing(
+                        limits,
+                        "sinterstore",
+                        COST_COMMON,
+                        "Stores the members that are in all sets as a new set, and returns their number.",
+                        Operation.INTERSECTION),
+                storing(
+                        limits,
+                        "sunionstore",
+                        COST_ALL,
+                        "Stores the members that are in any of the sets as a new set, and returns their number.",
+                        Operation.UNION),
+                storing(
+                        limits,
+                        "sdiffstore",
+                        COST_ALL,
+                        "Stores the members that are in the first set and in no other as a new set, and returns their"
+                                + " number.",
+                        Operation.DIFFERENCE));
+    }
+
+    private static Command answering(String name, String complexity, String summary, Operation operation) {
+        return Sets.named(name)
+                .arity(-2)
+                .flags(READONLY)
+                .keys(KeyRange.all(RO, ACCESS))
+                .tips("nondeterministic_output_order")
+                .complexity(complexity)
+                .summary(summary)
+                .syntax("key [key ...]")
+                .does(run -> new Reply.Members(inOrder(operation, selected(run, operation, keys(run, 1, run.count())))
+                        .map(Reply::bulk)
+                        .toList()));
+    }
+
+    /// A union of a few integers is sorted, as in Redis. Other results have the order of the set that is walked
+    /// through.
+    private static Stream<byte[]> inOrder(Operation operation, List<byte[]> members) {
+        boolean isByValue = operation == Operation.UNION
+                && members.size() <= IntegerOrder.COUNT_MAX
+                && members.stream().allMatch(Sets::isInteger);
+        return isByValue ? members.stream().sorted(IntegerOrder::compare) : members.stream();
+    }
+
+    private static Command storing(
+            CommandLimits limits, String name, String complexity, String summary, Operation operation) {
+        return Sets.named(name)
+                .arity(-3)
+                .flags(WRITE, DENYOOM)
+                .keys(KeyRange.one(1, OW, UPDATE))
+                .keys(KeyRange.allFrom(2, RO, ACCESS))
+                .complexity(complexity)
+                .summary(summary)
+                .syntax("destination key [key ...]")
+                .does(new Storing(limits, operation));
+    }
+
+    /// Keys of sets that the client reads.
+    private static List<Key> keys(Execution execution, int from, int to) {
+        List<Key> keys = new ArrayList<>();
+        for (int place = from; place < to; place++) {
+            Sets.read(execution, place); // refuses other types
+            keys.add(execution.key(place));
+        }
+        return keys;
+    }
+
+    private static List<byte[]> selected(Execution execution, Operation operation, List<Key> keys) {
+        Transaction transaction = execution.transaction();
+        return Walk.all(MemberSelection.of(transaction, operation, keys), transaction);
+    }
+
+    private static Reply countCommon(Execution execution) {
+        CountedKeys keys = CountedKeys.at(execution, 1, "ERR Number of keys can't be greater than number of args");
+        long limit = keys.limit();
+        long count = selected(execution, Operation.INTERSECTION, keys(execution, 2, keys.end()))
+                .size();
+        return Reply.integer(limit == 0 ? count : Math.min(limit, count));
+    }
+
+    /// Replaces the value of a key by a new set.
+    private record Storing(CommandLimits limits, Operation operation) implements Command.Body {
+        @Override
+        public Reply execute(Execution execution) {
+            List<Key> sources = keys(execution, 2, execution.count());
+            Key destination = execution.key(1);
+            Walk<byte[]> members = MemberSelection.of(execution.transaction(), operation, sources);
+            return Building.inPlaceOf(execution, limits, this, sources, Filling.of(destination, Sets.SHAPE, members));
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/// Commands on sets. Begin at [Sets].
+///
+/// May use `collection`, `command`, `command.element`, `store`.
+@NullMarked
+package io.quorate.core.command.set;
+
+import org.jspecify.annotations.NullMarked;

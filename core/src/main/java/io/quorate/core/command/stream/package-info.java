@@ -1,0 +1,7 @@
+/// Commands on streams and their consumer groups. Begin at [Streams].
+///
+/// May use `collection`, `command`, `command.element`, `rdb`, `store`.
+@NullMarked
+package io.quorate.core.command.stream;
+
+import org.jspecify.annotations.NullMarked;

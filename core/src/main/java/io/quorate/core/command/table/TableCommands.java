@@ -1,0 +1,368 @@
+package io.quorate.core.command.table;
+
+import static io.quorate.core.command.Command.Flag.ADMIN;
+import static io.quorate.core.command.Command.Flag.NO_MULTI;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reach;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.table.Conflict;
+import io.quorate.core.table.Definition;
+import io.quorate.core.table.DiscardedWrite;
+import io.quorate.core.table.LostWrite;
+import io.quorate.core.table.Measured;
+import io.quorate.core.table.Table;
+import io.quorate.core.table.TableCatalog;
+import io.quorate.core.table.TableExplanation;
+import io.quorate.core.table.TableName;
+import io.quorate.core.table.TableOptions;
+import io.quorate.core.table.TableSetting;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// `TABLE`: lists, describes and defines tables.
+public final class TableCommands {
+    private static final String OPTIONS = "[option=value [option=value ...]]";
+
+    private static final String HELP = """
+        TABLE <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
+        CREATE <name> [AS strong|fast] [<option>=<value> ...]
+            Create a table: the keys that begin with its name and a colon.
+        ALTER <name> <option>=<value> [...]
+            Change options of a table.
+        DROP <name> [FORCE]
+            Drop a table; with FORCE even if it has keys, which are deleted.
+        LIST
+            Print all tables.
+        DESCRIBE <name>
+            Print the options of a table.
+        EXPLAIN <name>
+            Explain what a table guarantees and which writes it can lose.
+        HELP
+            Print this help.\
+        """;
+
+    private final Supplier<TableCatalog> catalog;
+
+    private final Hints hints;
+
+    /// Advice on the way in which clients use a table.
+    public interface Hints {
+        /// @param isOfTable tells whether the keys with a prefix, the part before their first colon, are the table's
+        Optional<String> about(Predicate<String> isOfTable);
+    }
+
+    /// @param catalog the tables; requested whenever a command runs
+    public TableCommands(Supplier<TableCatalog> catalog) {
+        this(catalog, _ -> Optional.empty());
+    }
+
+    /// As above, with hints for `TABLE EXPLAIN`.
+    public TableCommands(Supplier<TableCatalog> catalog, Hints hints) {
+        this.hints = hints;
+        this.catalog = catalog;
+    }
+
+    /// `TABLE`, `LOST` and `DISCARDED`.
+    public List<Command> commands() {
+        return List.of(command(), lostCommand(), discardedCommand());
+    }
+
+    private Command lostCommand() {
+        return Command.named("lost")
+                .reach(Reach.tableAt(1, Reach.Need.READ))
+                .arity(2)
+                .flags(ADMIN, NO_MULTI)
+                .group("tables")
+                .since("0.1.0")
+                .complexity("O(N) where N is the number of writes that failovers have cut off")
+                .summary("Lists the writes of a table that a failover has cut off although they were, or may have been,"
+                        + " acknowledged, so that they can be repeated. Writes that were only on a lost disk are not"
+                        + " known.")
+                .syntax("table")
+                .does(this::lost);
+    }
+
+    private Reply lost(Execution execution) {
+        String name = text(execution, 1);
+        find(name);
+        var reply = new Reply.Later();
+        execution.effect(() -> catalog.get().lost(name, lost -> reply.complete(() -> replyTo(lost))));
+        return reply;
+    }
+
+    private static Reply replyTo(TableCatalog.Lost lost) {
+        List<Reply> writes = new ArrayList<>();
+        for (LostWrite write : lost.writes()) writes.add(replyTo(write));
+        return replyTo(writes, lost.unlistedCount(), lost.unheard());
+    }
+
+    /// @param unlistedCount number of further writes that are not recorded
+    /// @param unheard names of the nodes that have not replied
+    private static Reply replyTo(List<Reply> writes, long unlistedCount, List<String> unheard) {
+        return new Reply.Pairs(List.of(
+                Reply.bulk("writes"),
+                Reply.array(writes),
+                Reply.bulk("not-listed"),
+                Reply.integer(unlistedCount),
+                Reply.bulk("not-heard"),
+                Reply.array(unheard.stream().map(Reply::bulk).toList())));
+    }
+
+    private Command discardedCommand() {
+        return Command.named("discarded")
+                .reach(Reach.tableAt(1, Reach.Need.READ))
+                .arity(2)
+                .flags(ADMIN, NO_MULTI)
+                .group("tables")
+                .since("0.1.0")
+                .complexity("O(N) where N is the number of writes that were thrown away")
+                .summary("Lists the writes that last write wins has thrown away in a table without leaders, although"
+                        + " the writer of the newer value did not know of them.")
+                .syntax("table")
+                .does(this::discarded);
+    }
+
+    private Reply discarded(Execution execution) {
+        String name = text(execution, 1);
+        Table table = find(name).table();
+        boolean isByTime =
+                table.quorum().filter(its -> its.conflict() == Conflict.LWW).isPresent();
+        if (!isByTime) {
+            return Reply.error("ERR table '" + name + "' throws no write away: DISCARDED is for tables with"
+                    + " replication=quorum conflict=lww" + (table.quorum().isEmpty() ? "; see LOST" : ""));
+        }
+        var reply = new Reply.Later();
+        execution.effect(() -> catalog.get().discarded(name, all -> reply.complete(() -> replyTo(all))));
+        return reply;
+    }
+
+    private static Reply replyTo(TableCatalog.Discarded discarded) {
+        List<Reply> writes = new ArrayList<>();
+        for (DiscardedWrite write : discarded.writes()) {
+            List<Reply> pairs = new ArrayList<>();
+            pairs.add(Reply.bulk("key"));
+            pairs.add(Reply.bulk(write.key()));
+            put(pairs, "", write.lost());
+            put(pairs, "kept-", write.kept());
+            writes.add(new Reply.Pairs(pairs));
+        }
+        return replyTo(writes, discarded.unlistedCount(), discarded.unheard());
+    }
+
+    private static void put(List<Reply> pairs, String prefix, DiscardedWrite.Side side) {
+        pairs.add(Reply.bulk(prefix + "value"));
+        pairs.add(side.value().map(Reply::bulk).orElse(Reply.NULL));
+        put(pairs, prefix + "writer", side.writer());
+        pairs.add(Reply.bulk(prefix + "time-ms"));
+        pairs.add(Reply.integer(side.timeMillis()));
+    }
+
+    private static Reply replyTo(LostWrite write) {
+        List<Reply> pairs = new ArrayList<>();
+        put(pairs, "version", write.epoch() + "-" + write.offset());
+        pairs.add(Reply.bulk("time-ms"));
+        pairs.add(Reply.integer(write.timeMillis()));
+        put(pairs, "acknowledged", write.isAcknowledged() ? "yes" : "maybe");
+        pairs.add(Reply.bulk("key"));
+        pairs.add(Reply.bulk(write.key()));
+        put(pairs, "effect", write.effect().name().toLowerCase(Locale.ROOT));
+        pairs.add(Reply.bulk("value"));
+        pairs.add(write.value().map(Reply::bulk).orElse(Reply.NULL));
+        return new Reply.Pairs(pairs);
+    }
+
+    /// The container and its subcommands.
+    public Command command() {
+        return Command.named("table")
+                .arity(-2)
+                .group("tables")
+                .since("0.1.0")
+                .complexity("Depends on subcommand.")
+                .summary("A container for commands about tables.")
+                .subcommand(named("create", -3, "Creates a table: the keys that begin with its name and a colon.")
+                        .flags(ADMIN, NO_MULTI)
+                        .complexity("O(N) where N is the number of keys, in the background")
+                        .syntax("name [AS preset] " + OPTIONS)
+                        .reach(Reach.tableAt(2, Reach.Need.WRITE))
+                        .does(this::create))
+                .subcommand(named("alter", -4, "Changes options of a table, which keeps its keys.")
+                        .flags(ADMIN, NO_MULTI)
+                        .syntax("name option=value [option=value ...]")
+                        .reach(Reach.tableAt(2, Reach.Need.WRITE))
+                        .does(this::alter))
+                .subcommand(named("drop", -3, "Drops a table; with FORCE even if it has keys, which are deleted.")
+                        .flags(ADMIN, NO_MULTI)
+                        .complexity("O(N) where N is the number of keys, in the background")
+                        .syntax("name [FORCE]")
+                        .reach(Reach.tableAt(2, Reach.Need.WRITE))
+                        .does(this::drop))
+                .subcommand(named("list", 2, "Returns all tables with their options.")
+                        .complexity("O(N) where N is the number of tables")
+                        .categories(Command.Category.READ)
+                        .does(this::list))
+                .subcommand(named("describe", 3, "Returns the options of a table.")
+                        .syntax("name")
+                        .categories(Command.Category.READ)
+                        .reach(Reach.tableAt(2, Reach.Need.SOME))
+                        .does(this::describe))
+                .subcommand(named(
+                                "explain",
+                                3,
+                                "Explains what a table guarantees, which writes it can lose, and what the nodes have"
+                                        + " measured since they started.")
+                        .flags(NO_MULTI)
+                        .syntax("name")
+                        .categories(Command.Category.READ)
+                        .reach(Reach.tableAt(2, Reach.Need.SOME))
+                        .does(this::explain))
+                .subcommand(named("help", 2, "Returns helpful text about the different subcommands.")
+                        .does(_ -> Reply.bulks(HELP.lines()
+                                .map(line -> line.getBytes(StandardCharsets.UTF_8))
+                                .toList())))
+                .does(execution -> Reply.error(Errors.unknownSubcommand("table", execution.argument(1))));
+    }
+
+    private static Command.Declaration named(String name, int arity, String summary) {
+        return Command.named("table|" + name)
+                .arity(arity)
+                .group("tables")
+                .since("0.1.0")
+                .summary(summary);
+    }
+
+    // ---- Definitions ----
+
+    private Reply create(Execution execution) {
+        String name = text(execution, 2);
+        if (name.equals(TableName.DEFAULT)) throw new Refusal("ERR table default already exists: use TABLE ALTER");
+        return define(execution, new Definition.Created(checked(() -> TableOptions.created(name, words(execution)))));
+    }
+
+    private Reply alter(Execution execution) {
+        Table before = find(execution).table();
+        return define(execution, new Definition.Altered(checked(() -> TableOptions.altered(before, words(execution)))));
+    }
+
+    private Reply drop(Execution execution) {
+        boolean isForced = execution.count() == 4 && execution.says(3, "FORCE");
+        if (execution.count() > 4 || execution.count() == 4 && !isForced) throw new Refusal(Errors.SYNTAX);
+        return define(execution, new Definition.Dropped(find(execution).table().name(), isForced));
+    }
+
+    private Reply define(Execution execution, Definition definition) {
+        var reply = new Reply.Later();
+        execution.effect(() -> catalog.get().define(definition, outcome -> reply.complete(() -> replyTo(outcome))));
+        return reply;
+    }
+
+    private static Reply replyTo(TableCatalog.Outcome outcome) {
+        return switch (outcome) {
+            case TableCatalog.Outcome.Done _ -> Reply.OK;
+            case TableCatalog.Outcome.Refused(String reason) -> Reply.error("ERR " + reason);
+            case TableCatalog.Outcome.Uncertain(String reason) -> Reply.error("UNCERTAIN " + reason);
+        };
+    }
+
+    /// Parses a table definition.
+    private interface Made {
+        Table table();
+    }
+
+    private static Table checked(Made made) {
+        try {
+            return made.table();
+        } catch (IllegalArgumentException wrong) {
+            throw new Refusal("ERR " + wrong.getMessage());
+        }
+    }
+
+    private static List<String> words(Execution execution) {
+        List<String> words = new ArrayList<>();
+        for (int place = 3; place < execution.count(); place++) words.add(text(execution, place));
+        return words;
+    }
+
+    private static String text(Execution execution, int place) {
+        return Errors.quoted(execution.argument(place));
+    }
+
+    // ---- Existing tables ----
+
+    private TableCatalog.Listed find(Execution execution) {
+        return find(text(execution, 2));
+    }
+
+    private TableCatalog.Listed find(String name) {
+        for (TableCatalog.Listed listed : catalog.get().tables())
+            if (listed.table().name().equals(name)) return listed;
+        throw new Refusal("ERR there is no table '" + name + "': TABLE LIST lists all tables");
+    }
+
+    private Reply list(Execution execution) {
+        List<Reply> lines = new ArrayList<>();
+        for (TableCatalog.Listed listed : catalog.get().tables()) {
+            String options = String.join(" ", TableOptions.of(listed.table()));
+            lines.add(Reply.bulk(listed.table().name() + " " + options + state(listed)));
+        }
+        return Reply.array(lines);
+    }
+
+    private static String state(TableCatalog.Listed listed) {
+        return listed.state() == TableCatalog.State.OPEN ? "" : " (" + TableOptions.word(listed.state()) + ")";
+    }
+
+    private Reply describe(Execution execution) {
+        TableCatalog.Listed listed = find(execution);
+        List<Reply> pairs = new ArrayList<>();
+        put(pairs, "name", listed.table().name());
+        put(pairs, "state", TableOptions.word(listed.state()));
+        for (String option : TableOptions.of(listed.table())) {
+            int equals = option.indexOf('=');
+            put(pairs, option.substring(0, equals), option.substring(equals + 1));
+        }
+        if (!listed.table().placement().isWhole()) put(pairs, "partition", "hash");
+        // The number is below n if there are fewer members or zones: EXPLAIN says which.
+        int replicas = catalog.get().setting().replicaCount(listed.table().placement());
+        put(pairs, "replicas", Integer.toString(replicas));
+        return new Reply.Pairs(pairs);
+    }
+
+    private static void put(List<Reply> pairs, String name, String value) {
+        pairs.add(Reply.bulk(name));
+        pairs.add(Reply.bulk(value));
+    }
+
+    private Reply explain(Execution execution) {
+        Table table = find(execution).table();
+        TableSetting setting = catalog.get().setting();
+        var reply = new Reply.Later();
+        execution.effect(() -> catalog.get()
+                .measure(table.name(), measured -> reply.complete(() -> explanation(table, setting, measured))));
+        return reply;
+    }
+
+    private Reply explanation(Table table, TableSetting setting, Measured measured) {
+        List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
+        List<String> names = catalog.get().tables().stream()
+                .map(listed -> listed.table().name())
+                .toList();
+        hints.about(prefix -> table.name().equals(names.contains(prefix) ? prefix : TableName.DEFAULT))
+                .ifPresent(lines::add);
+        return bulks(lines);
+    }
+
+    private static Reply bulks(List<String> lines) {
+        return Reply.bulks(lines.stream()
+                .map(line -> line.getBytes(StandardCharsets.UTF_8))
+                .toList());
+    }
+}

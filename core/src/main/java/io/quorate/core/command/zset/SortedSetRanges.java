@@ -1,0 +1,196 @@
+package io.quorate.core.command.zset;
+
+import static io.quorate.core.command.Command.Flag.DENYOOM;
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.READONLY;
+import static io.quorate.core.command.Command.Flag.WRITE;
+import static io.quorate.core.command.KeyRange.Use.ACCESS;
+import static io.quorate.core.command.KeyRange.Use.DELETE;
+import static io.quorate.core.command.KeyRange.Use.OW;
+import static io.quorate.core.command.KeyRange.Use.RO;
+import static io.quorate.core.command.KeyRange.Use.RW;
+import static io.quorate.core.command.KeyRange.Use.UPDATE;
+
+import io.quorate.core.collection.Filling;
+import io.quorate.core.collection.Ranking;
+import io.quorate.core.collection.Scored;
+import io.quorate.core.collection.Walk;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.element.Building;
+import io.quorate.core.command.zset.ScoreRange.By;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Ranges of a sorted set, by rank, by score or by name: returned, counted, stored and removed.
+public final class SortedSetRanges {
+    private static final String COST =
+            "O(log(N)+M) where N is the size of the sorted set and M that of what is returned";
+
+    private SortedSetRanges() {}
+
+    public static List<Command> commands(CommandLimits limits) {
+        List<Command> all = new ArrayList<>();
+        all.addAll(ranges(limits));
+        all.addAll(olderForms());
+        all.addAll(counted());
+        all.addAll(removed(limits));
+        return all;
+    }
+
+    private static List<Command> ranges(CommandLimits limits) {
+        return List.of(
+                reading("zrange", "1.2.0", COST, "Returns the members of a range.")
+                        .arity(-4)
+                        .syntax("key start stop [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]")
+                        .does(run -> RangeRequest.named("zrange", run).reply()),
+                SortedSets.named("zrangestore")
+                        .arity(-5)
+                        .flags(WRITE, DENYOOM)
+                        .keys(KeyRange.one(1, OW, UPDATE))
+                        .keys(KeyRange.one(2, RO, ACCESS))
+                        .since("6.2.0")
+                        .complexity("O(log(N)+M) where N is the size of the sorted set and M that of the range")
+                        .summary("Stores the members of a range as a new sorted set, and returns their number.")
+                        .syntax("dst src min max [BYSCORE | BYLEX] [REV] [LIMIT offset count]")
+                        .does(new Storing(limits)));
+    }
+
+    private static List<Command> olderForms() {
+        return List.of(
+                older(
+                                "zrevrange",
+                                "1.2.0",
+                                "`ZRANGE` with the `REV` argument",
+                                "the members of a range of ranks, the last one first")
+                        .syntax("key start stop [WITHSCORES]")
+                        .does(run -> RangeRequest.named("zrevrange", run).reply()),
+                older(
+                                "zrangebyscore",
+                                "1.0.5",
+                                "`ZRANGE` with the `BYSCORE` argument",
+                                "the members of a range of scores")
+                        .syntax("key min max [WITHSCORES] [LIMIT offset count]")
+                        .does(run -> RangeRequest.named("zrangebyscore", run).reply()),
+                older(
+                                "zrevrangebyscore",
+                                "2.2.0",
+                                "`ZRANGE` with the `REV` and `BYSCORE` arguments",
+                                "the members of a range of scores, the last one first")
+                        .syntax("key max min [WITHSCORES] [LIMIT offset count]")
+                        .does(run -> RangeRequest.named("zrevrangebyscore", run).reply()),
+                older("zrangebylex", "2.8.9", "`ZRANGE` with the `BYLEX` argument", "the members of a range of names")
+                        .syntax("key min max [LIMIT offset count]")
+                        .does(run -> RangeRequest.named("zrangebylex", run).reply()),
+                older(
+                                "zrevrangebylex",
+                                "2.8.9",
+                                "`ZRANGE` with the `REV` and `BYLEX` arguments",
+                                "the members of a range of names, the last one first")
+                        .syntax("key max min [LIMIT offset count]")
+                        .does(run -> RangeRequest.named("zrevrangebylex", run).reply()));
+    }
+
+    private static Command.Declaration reading(String name, String since, String complexity, String summary) {
+        return SortedSets.named(name)
+                .flags(READONLY)
+                .keys(KeyRange.one(1, RO, ACCESS))
+                .since(since)
+                .complexity(complexity)
+                .summary(summary);
+    }
+
+    private static Command.Declaration older(String name, String since, String replacedBy, String what) {
+        return reading(name, since, COST, "Returns " + what + ".").arity(-4).deprecated("6.2.0", replacedBy);
+    }
+
+    private static List<Command> counted() {
+        return List.of(
+                count("zcount", "2.0.0", "Counts the members in a range of scores.", By.SCORE),
+                count("zlexcount", "2.8.9", "Counts the members in a range of names.", By.NAME));
+    }
+
+    private static Command count(String name, String since, String summary, By by) {
+        return reading(name, since, "O(log(N)) where N is the size of the sorted set", summary)
+                .arity(4)
+                .flags(FAST)
+                .syntax("key min max")
+                .does(run -> {
+                    ScoreRange.Unresolved range = ScoreRange.of(run, by, 2, false);
+                    return Reply.integer(range.in(SortedSets.read(run, 1)).count());
+                });
+    }
+
+    private static List<Command> removed(CommandLimits limits) {
+        return List.of(
+                remove(limits, "zremrangebyrank", "2.0.0", "ranks", "key start stop", By.RANK),
+                remove(limits, "zremrangebyscore", "1.2.0", "scores", "key min max", By.SCORE),
+                remove(limits, "zremrangebylex", "2.8.9", "names", "key min max", By.NAME));
+    }
+
+    private static Command remove(CommandLimits limits, String name, String since, String what, String syntax, By by) {
+        return SortedSets.named(name)
+                .arity(4)
+                .flags(WRITE)
+                .keys(KeyRange.one(1, RW, DELETE))
+                .since(since)
+                .complexity("O(M*log(N)) where N is the size of the sorted set and M that of what is removed")
+                .summary("Removes the members of a range of " + what + " and returns how many there were.")
+                .syntax(syntax)
+                .does(new Removing(limits, by));
+    }
+
+    private record Removing(CommandLimits limits, By by) implements Command.Body {
+        @Override
+        public Reply execute(Execution execution) {
+            ScoreRange.Unresolved unresolved = ScoreRange.of(execution, by, 2, false);
+            Key key = execution.key(1);
+            Ranking ranking = SortedSets.toWrite(execution, key);
+            ScoreRange range = unresolved.in(ranking);
+            long count = range.count();
+            if (count == ranking.count()) {
+                execution.transaction().remove(key);
+            } else if (limits.makesAnew(execution, count, ranking.count() - count)) {
+                Walk<Scored> others =
+                        new RankWalk(key, 0, range.from()).then(new RankWalk(key, range.to(), ranking.count()));
+                Filling<Scored> kept = Filling.of(key, Ranking.SHAPE, others);
+                return Building.ofKept(execution, limits, this, kept, Reply.integer(count));
+            } else {
+                List<Scored> members = ranking.range(range.from(), range.to());
+                ranking.require(members.stream().map(Scored::member).toList());
+                for (Scored scored : members) ranking.remove(scored.member());
+                ranking.save();
+            }
+            return Reply.integer(count);
+        }
+    }
+
+    /// Replaces the value of a key by a new sorted set.
+    private record Storing(CommandLimits limits) implements Command.Body {
+        @Override
+        public Reply execute(Execution execution) {
+            ScoreRange range = RangeRequest.of(execution, 2, false).range();
+            Key source = execution.key(2);
+            var members = new RankWalk(source, range.from(), range.to());
+            Filling<Scored> filling = Filling.of(execution.key(1), Ranking.SHAPE, members);
+            return Building.inPlaceOf(execution, limits, this, List.of(source), filling);
+        }
+    }
+
+    /// The members of a sorted set from one rank to another.
+    private record RankWalk(Key key, long from, long to) implements Walk<Scored> {
+        @Override
+        public Portion<Scored> next(Transaction transaction, int countMax) {
+            if (from >= to) return new Portion<>(List.of(), null);
+            var ranking = new Ranking(transaction, key, transaction.head(key));
+            List<Scored> members = ranking.portion(from, to, countMax);
+            long next = from + members.size();
+            return new Portion<>(members, next < to ? new RankWalk(key, next, to) : null);
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/// Commands on sorted sets. Begin at [SortedSets].
+///
+/// May use `collection`, `command`, `command.element`, `command.number`, `store`.
+@NullMarked
+package io.quorate.core.command.zset;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package io.quorate.core.rpc;
+
+/// The kind byte of each [PeerService]'s messages in a frame.
+///
+/// The numbers are part of the protocol between nodes: none changes, and none is used again. A new service takes
+/// the next one; older nodes skip its messages. Kinds below 130 belong to replicas and to the control plane.
+public enum MessageKind {
+    /// Requests for other leaders, and their replies.
+    FORWARDING(130),
+    /// The rows of a cluster's backup.
+    BACKUP(131),
+    /// Messages to subscribers.
+    PUBLISHING(132),
+    /// Changed keys, for clients with caches of their own.
+    TRACKING(133),
+    /// Scripts and libraries of functions.
+    SCRIPTS(134),
+    /// The counts of keys.
+    KEY_COUNTS(135),
+    /// The setting of keyspace events.
+    EVENT_SETTING(136),
+    /// Commands for a client of another node.
+    CLIENTS(137),
+    /// Measurements of clocks.
+    CLOCKS(138);
+
+    /// The lowest code of a service.
+    public static final int FIRST_CODE = 130;
+
+    private final int code;
+
+    MessageKind(int code) {
+        this.code = code;
+    }
+
+    /// The byte that begins each message of this kind, from 130 to 255.
+    public int code() {
+        return code;
+    }
+}
