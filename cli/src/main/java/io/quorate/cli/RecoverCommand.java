@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Makes a stopped node the start of a new cluster, after most nodes of its cluster were lost for good.",
             "Prints what may be lost, voids all locks and raises their fencing tokens. It cannot be undone. After an"
-                    + " interruption, run it again. The steps are in docs/recovery.md."
+                    + " interruption, run it again. The steps are in docs/operate/recovery.md."
         },
         mixinStandardHelpOptions = true)
 final class RecoverCommand implements Callable<Integer> {

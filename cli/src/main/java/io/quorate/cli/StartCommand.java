@@ -98,7 +98,7 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "A setting; may be repeated. docs/configuration.md lists all of them.")
+            description = "A setting; may be repeated. docs/reference/configuration.md lists all of them.")
     private List<String> settings = List.of();
 
     @Option(

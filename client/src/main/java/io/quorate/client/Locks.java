@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Locks with leases and fencing tokens (docs/locks.md). Thread-safe. A lock is not reentrant, and its holder renews
-/// the lease itself.
+/// Locks with leases and fencing tokens (docs/guides/locks.md). Thread-safe. A lock is not reentrant, and its holder
+/// renews the lease itself.
 ///
 /// Each method repeats its request after a failure that may pass, until the time-out. It throws [QuorateException] if
 /// the request is refused, or its outcome stays uncertain. A lock that was taken then ends with its lease.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The meaning of replies to writes (docs/guarantees.md).
+/// The meaning of replies to writes (docs/guides/guarantees.md).
 final class Outcomes {
     /// Errors that mean *not applied*, and that may pass.
     private static final Set<String> TRANSIENT =

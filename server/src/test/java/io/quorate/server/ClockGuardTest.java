@@ -215,7 +215,7 @@ class ClockGuardTest {
         assertThat(ask(3, "NODE REWIND")).startsWith("-ERR nothing was done");
     }
 
-    /// Plays "The way back" of docs/clocks.md, in a cluster and on a single node.
+    /// Plays "The way back" of docs/operate/clocks.md, in a cluster and on a single node.
     @Test
     void aTimeThatAllClocksHavePushedAheadIsRewound() throws Exception {
         assertThat(ask(1, "TABLE CREATE device replication=quorum r=2 w=2 conflict=lww"))

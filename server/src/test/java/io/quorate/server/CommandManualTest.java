@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommandManualTest {
-    private static final Path COMMITTED = Path.of("../docs/commands.md");
+    private static final Path COMMITTED = Path.of("../docs/reference/commands.md");
     private static final Path GENERATED = Path.of("target/commands.md");
-    private static final Path DIFFERENCES = Path.of("../docs/differences.md");
+    private static final Path DIFFERENCES = Path.of("../docs/reference/differences.md");
 
     /// A row of the table of missing commands that begins with their names: `| streams | `XADD XREAD` ...`.
     private static final Pattern MISSING = Pattern.compile("\\| [^|]+ \\| `([A-Z_ ]+)`.*");
@@ -28,7 +28,8 @@ class CommandManualTest {
         }
         Files.writeString(GENERATED, generated);
         assertThat(Files.readString(COMMITTED))
-                .as("docs/commands.md; if the declarations are right: cp server/target/commands.md docs/commands.md")
+                .as(
+                        "docs/reference/commands.md; if the declarations are right: cp server/target/commands.md docs/reference/commands.md")
                 .isEqualTo(generated);
     }
 
@@ -46,7 +47,7 @@ class CommandManualTest {
             CommandTable commands = node.node().commands();
             assertThat(missing)
                     .allSatisfy(name -> assertThat(commands.find(name.getBytes(UTF_8)))
-                            .as("%s: take it out of docs/differences.md", name)
+                            .as("%s: take it out of docs/reference/differences.md", name)
                             .isNull());
         }
     }

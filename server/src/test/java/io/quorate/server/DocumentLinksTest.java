@@ -22,10 +22,10 @@ class DocumentLinksTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path README = ROOT.resolve("README.md");
 
-    /// A link to a file of the repository, with or without a heading of it: `](docs/clients.md#time-outs)`.
+    /// A link to a file of the repository, with or without a heading of it: `](docs/guides/clients.md#time-outs)`.
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
 
-    /// The path of a document in the sources: `docs/guarantees.md`.
+    /// The path of a document in the sources: `docs/guides/guarantees.md`.
     private static final Pattern MENTION = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
 
     /// A class of the code, perhaps with its package and a method, or a rule: `shard.Requests`, `PROMISE_IS_SYNCED`.

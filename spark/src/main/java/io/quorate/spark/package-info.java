@@ -1,4 +1,4 @@
-/// The connector for Apache Spark: the data source `quorate` (docs/spark.md).
+/// The connector for Apache Spark: the data source `quorate` (docs/guides/spark.md).
 ///
 /// Begin at [QuorateSource]. Rooms: `store` has the options and the keys that they name, `value` converts values,
 /// `read` scans, `write` appends and overwrites. [Lineage] and [Scanned] connect a write with the reads of its keys.

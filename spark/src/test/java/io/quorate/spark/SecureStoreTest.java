@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The connector over TLS, as a user with the rights that docs/spark.md names.
+/// The connector over TLS, as a user with the rights that docs/guides/spark.md names.
 @ExtendWith(Rig.Shared.class)
 class SecureStoreTest {
     private static final String PASSWORD = "marked-password";

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// A client library with its settings.
 ///
-/// @param isAdvised whether it is set as docs/clients.md advises
+/// @param isAdvised whether it is set as docs/guides/clients.md advises
 /// @param resends whether it repeats requests that may have been executed
 record Library(String name, Maker maker, boolean isCluster, boolean isAdvised, boolean resends) {
     /// Creates a client.

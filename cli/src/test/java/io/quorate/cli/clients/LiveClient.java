@@ -9,7 +9,7 @@ interface LiveClient extends AutoCloseable {
     /// The settings that an application chooses; all others are the library's defaults.
     ///
     /// @param isCluster whether it is the library's client for clusters
-    /// @param isAdvised whether it is set as docs/clients.md advises: requests that may have been
+    /// @param isAdvised whether it is set as docs/guides/clients.md advises: requests that may have been
     ///     executed are never repeated, and a dead node is soon abandoned
     /// @param ports ports on 127.0.0.1; a client for a single server takes the first one
     /// @param login empty for plain text and the default user

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks whether a library repeats a write that was executed, as docs/clients.md says for each library.
+/// Checks whether a library repeats a write that was executed, as docs/guides/clients.md says for each library.
 @Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class ResendingTest {

@@ -35,7 +35,7 @@ class SecureClientsTest {
     private static final int NODES = 3;
     private static final int NO_NODE = -1;
 
-    /// The rules that docs/clients.md names.
+    /// The rules that docs/guides/clients.md names.
     private static final String RULES =
             "+@read +@write +@connection +info +cluster|slots +cluster|nodes +cluster|shards +cluster|info";
 

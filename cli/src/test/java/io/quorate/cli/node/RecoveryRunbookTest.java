@@ -20,11 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plays the commands of "Recover from a survivor" in docs/recovery.md, with ports of loopback for its machines.
+/// Plays the commands of "Recover from a survivor" in docs/operate/recovery.md, with ports of loopback for its
+/// machines.
 @Tag("slow")
 @Timeout(900)
 class RecoveryRunbookTest {
-    private static final Path PAGE = Path.of("../docs/recovery.md");
+    private static final Path PAGE = Path.of("../docs/operate/recovery.md");
     private static final int KEYS = 100;
     private static final int REPLY_MILLIS = 120_000;
     private static final long LOOK_NANOS = 100_000_000;

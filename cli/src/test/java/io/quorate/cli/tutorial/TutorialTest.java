@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Runs the commands of docs/tutorial.md that need no Spark, and compares the output.
+/// Runs the commands of docs/start/tutorial.md that need no Spark, and compares the output.
 @Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class TutorialTest {
-    private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs", "tutorial.md");
+    private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs/start/tutorial.md");
 
     /// Longest wait for the expected output: tables and refusals change while nodes start and stop.
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -104,7 +104,7 @@ class TutorialTest {
 
     private static void compare(Step step, List<String> printed, Shown shown) {
         if (shown.matches(printed)) return;
-        throw new AssertionError("docs/tutorial.md, line " + step.line() + ": " + step.command() + " shows\n"
+        throw new AssertionError("docs/start/tutorial.md, line " + step.line() + ": " + step.command() + " shows\n"
                 + String.join("\n", shown.lines()) + "\nand here it printed\n" + String.join("\n", printed));
     }
 

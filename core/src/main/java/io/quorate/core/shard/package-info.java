@@ -12,7 +12,7 @@
 ///
 /// Holds: a reply leaves only when everything that its request has written and seen is as durable as asked;
 /// replies leave in the order of their requests; a write has one of three outcomes (applied, not applied,
-/// uncertain) and is never reported as another (docs/guarantees.md).
+/// uncertain) and is never reported as another (docs/guides/guarantees.md).
 @NullMarked
 package io.quorate.core.shard;
 

@@ -9,7 +9,7 @@ public enum RedisVersion {
     /// is compared in the same way.
     V7_0;
 
-    /// True if only the differences in `docs/differences.md` are left out.
+    /// True if only the differences in `docs/reference/differences.md` are left out.
     public boolean isFollowed() {
         return this == V7_4;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// with a difference is shortened and printed as lines for `redis-cli`.
 ///
 /// Not drawn or compared:
-/// - With Redis 7.0, all that has changed up to 7.4: see `docs/differences.md`.
+/// - With Redis 7.0, all that has changed up to 7.4: see `docs/reference/differences.md`.
 /// - Ranges of names have no meaning if scores differ, so they are only used on a set with one score.
 /// - `SORT` in Redis is misled by an earlier number that was out of range.
 /// - Unordered replies are compared as sets, and random ones by their size.

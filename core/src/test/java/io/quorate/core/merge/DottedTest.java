@@ -106,7 +106,7 @@ class DottedTest {
         assertThat(amount(more)).isEqualByComparingTo("1");
     }
 
-    /// Documented in docs/leaderless.md: a node is a new writer after each start.
+    /// Documented in docs/guides/leaderless.md: a node is a new writer after each start.
     @Test
     void eachStartThatIncrementsACounterAddsAFewBytes() {
         int day = 86_400;

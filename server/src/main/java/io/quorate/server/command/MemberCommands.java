@@ -16,7 +16,7 @@ import java.util.Optional;
 /// `NODE`: lists, adds, replaces and removes the nodes of the cluster, and rewinds their time.
 final class MemberCommands {
     private static final String ALONE =
-            "ERR this node does not belong to a cluster: start it with --join, see docs/operations.md";
+            "ERR this node does not belong to a cluster: start it with --join, see docs/operate/operations.md";
 
     private final Host host;
 

@@ -79,7 +79,7 @@ public final class Timekeeper {
         if (!isIgnoring) return Optional.empty();
         long millis = ignored.getAsLong();
         return Optional.of("this node does not follow its clock, which is " + Math.abs(millis) + " ms "
-                + (millis > 0 ? "ahead of" : "behind") + " the time that it keeps: see docs/clocks.md");
+                + (millis > 0 ? "ahead of" : "behind") + " the time that it keeps: see docs/operate/clocks.md");
     }
 
     private Optional<String> leadAlarm() {
@@ -92,7 +92,7 @@ public final class Timekeeper {
         if (!isAhead) return Optional.empty();
         return Optional.of("the time of " + lead.count() + (lead.count() == 1 ? " partition" : " partitions")
                 + " is up to " + lead.millis() / 1_000 + " s ahead of the clock and stands still, so keys expire at the"
-                + " wrong time: if the clock is right, send NODE REWIND to this node (docs/clocks.md)");
+                + " wrong time: if the clock is right, send NODE REWIND to this node (docs/operate/clocks.md)");
     }
 
     private PartitionTimes.Lead lead() {

@@ -16,7 +16,7 @@ public final class AbuseKeys {
     static final Bytes BYTES = new Bytes(0, 1L << 40);
 
     public static final Key<Long> ADDRESS_CONNECTIONS = live("limits.address-connections", COUNT, 0L, """
-        Most connections of clients from one address: see [limits](abuse.md#limits). 0: no limit.\
+        Most connections of clients from one address: see [limits](../operate/abuse.md#limits). 0: no limit.\
         """);
     public static final Key<Long> ADDRESS_REQUESTS = live("limits.address-requests", COUNT, 0L, """
         Most requests a second from one address. Further requests wait. 0: no limit.\
@@ -39,7 +39,8 @@ public final class AbuseKeys {
             new Time(Time.Unit.MS, Duration.ZERO, Duration.ofSeconds(30)),
             Duration.ofSeconds(2),
             """
-            Longest wait of a login after [failed logins](abuse.md#failed-logins) from its address. 0: no wait.\
+            Longest wait of a login after [failed logins](../operate/abuse.md#failed-logins) from its address. \
+            0: no wait.\
             """);
     public static final Key<Duration> LOGIN_TIMEOUT = live(
             "limits.login-timeout",
@@ -48,7 +49,8 @@ public final class AbuseKeys {
             "Time in which a client must log in, or it is disconnected. 0: no limit.");
 
     public static final Key<String> AUDIT_LOG = fixed("audit-log", new Text("a file"), "", """
-        File of the [audit log](abuse.md#the-audit-log): logins, refusals and administrative commands. Empty: none.\
+        File of the [audit log](../operate/abuse.md#the-audit-log): logins, refusals and administrative \
+        commands. Empty: none.\
         """);
     public static final Key<Long> AUDIT_LOG_BYTES =
             fixed("audit-log-bytes", new Bytes(64 << 10, 1L << 40), 64L << 20, """
@@ -58,7 +60,8 @@ public final class AbuseKeys {
             fixed("audit-log-files", new Count(1, 1_000), 4L, "Number of renamed audit logs that are kept.");
 
     public static final Key<Boolean> ADMIN_TRUSTS_LOOPBACK = live("admin-trusts-loopback", new Flag(), true, """
-        Whether the [admin port](abuse.md#the-admin-port) serves loopback without a login. Other addresses log in.\
+        Whether the [admin port](../operate/abuse.md#the-admin-port) serves loopback without a login. Other \
+        addresses log in.\
         """);
     public static final Key<String> ADMIN_OPEN_PATHS =
             live("admin-open-paths", new Checked("`/healthz`, `/readyz`, or both", AbuseKeys::openPaths), "", """

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Writes the key reference, `docs/configuration.md`, and a configuration file to start from.
+/// Writes the key reference, `docs/reference/configuration.md`, and a configuration file to start from.
 public final class Manual {
     private static final int FILE_COLUMNS = 100;
 
     private Manual() {}
 
-    /// The text of `docs/configuration.md`.
+    /// The text of `docs/reference/configuration.md`.
     public static String text() {
         var text = new StringBuilder("""
             # Configuration
@@ -18,7 +18,7 @@ public final class Manual {
             Generated from the declarations in the code: change those, not this page.
 
             A node reads `--config FILE` first. `--set key=value` and the options of `quorate start` override it.
-            [Operations](operations.md#configure) describes the file, and how a node divides its memory.
+            [Operations](../operate/operations.md#configure) describes the file, and how a node divides its memory.
 
             - *live*: `CONFIG SET` can change the key. The change lasts until the node stops, or for good if
               `CONFIG REWRITE` writes it to the file.

@@ -19,7 +19,8 @@ public final class PeerKeys {
 
     public static final Key<TlsPeers> TLS =
             new Key<>("tls-peers", new Choice<>(TlsPeers.class), TlsPeers.OFF, false, false, """
-                Mutual TLS [between nodes](secure-cluster.md). `accept`: TLS where it works, else plain text; it \
+                Mutual TLS [between nodes](../operate/secure-cluster.md). `accept`: TLS where it works, else \
+                plain text; it \
                 protects nothing, and is the step from `off` to `require` in a running cluster.\
                 """);
     public static final Key<String> SECRET = new Key<>("cluster-secret", new Text("a secret"), "", false, true, """

@@ -64,8 +64,8 @@ public final class Sources {
         Key<?> nearest = keys.stream()
                 .min(Comparator.comparingInt(key -> distance(name, key.name())))
                 .orElseThrow();
-        throw new ConfigurationException(
-                name + ": unknown key (the nearest key is " + nearest.name() + "; see docs/configuration.md)");
+        throw new ConfigurationException(name + ": unknown key (the nearest key is " + nearest.name()
+                + "; see docs/reference/configuration.md)");
     }
 
     /// The number of letters to change, insert or delete (Levenshtein 1966).

@@ -121,7 +121,7 @@ class SessionComparisonTest {
     }
 
     /// Without `BCAST`, whose messages come at no fixed place among the replies, and without `NOLOOP` and `OFF`,
-    /// which differ on purpose (docs/differences.md).
+    /// which differ on purpose (docs/reference/differences.md).
     private static List<String> ofTracking(SplittableRandom random) {
         String words = switch (random.nextInt(6)) {
             case 0, 1 -> "TRACKING ON" + oneOf(random, "", " OPTIN", " OPTOUT");

@@ -45,9 +45,9 @@ class ConfigurationTest {
                 "durability=maybe | durability: maybe (must be fsync or buffered; fsync by default)",
                 "proto-max-bulk-len=1 | proto-max-bulk-len: 1 (must be bytes from 1 MiB to 512 MiB; 64 MiB by default)",
                 "timeout=5 weeks | timeout: 5 weeks (must be a time from 0 s to 31536000 s; 0 s by default)",
-                "prot=1 | prot: unknown key (the nearest key is port; see docs/configuration.md)",
+                "prot=1 | prot: unknown key (the nearest key is port; see docs/reference/configuration.md)",
                 "limits.argument=1 | limits.argument: unknown key (the nearest key is limits.arguments; see"
-                        + " docs/configuration.md)",
+                        + " docs/reference/configuration.md)",
                 "maxmemory=1gb | maxmemory: 1gb (must be 0: data is on disk and never evicted; rows.cache-bytes sets"
                         + " the memory for it)",
                 "port | --set: port (must be key=value)",

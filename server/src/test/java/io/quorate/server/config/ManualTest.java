@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ManualTest {
-    private static final Path COMMITTED = Path.of("../docs/configuration.md");
+    private static final Path COMMITTED = Path.of("../docs/reference/configuration.md");
     private static final Path GENERATED = Path.of("target/configuration.md");
 
     @Test
     void theCommittedPageIsWhatTheDeclarationsSay() throws IOException {
         Files.writeString(GENERATED, Manual.text());
         assertThat(Files.readString(COMMITTED))
-                .as("if the declarations are right: cp server/target/configuration.md docs/configuration.md")
+                .as("if the declarations are right: cp server/target/configuration.md docs/reference/configuration.md")
                 .isEqualTo(Manual.text());
     }
 

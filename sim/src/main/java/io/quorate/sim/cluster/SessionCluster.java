@@ -100,7 +100,8 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
         Consumer<Optional<Reply>> then = reply -> {
             if (!reply.equals(Optional.of(Reply.OK))) return;
             run.count("a table is created while sessions run");
-            // A deposed leader that acknowledges alone may take the new table's keys for its own: docs/sessions.md.
+            // A deposed leader that acknowledges alone may take the new table's keys for its own:
+            // docs/guides/sessions.md.
             if (usual.ack() != Ack.LEADER) history.addKey(name + ":k");
         };
         creator.ask(name, CREATE_NANOS_MAX, then, "TABLE", "CREATE", name, "AS", "causal", "partition=one");

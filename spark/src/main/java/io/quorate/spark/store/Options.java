@@ -20,7 +20,7 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
-/// The options of one read or write (docs/spark.md). A null stands for an option that is not given.
+/// The options of one read or write (docs/guides/spark.md). A null stands for an option that is not given.
 ///
 /// @param ignoresCase true unless the session has set `spark.sql.caseSensitive`
 public record Options(

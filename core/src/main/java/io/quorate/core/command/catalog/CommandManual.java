@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Generates `docs/commands.md`, the manual's page about commands, from the declarations.
+/// Generates `docs/reference/commands.md`, the manual's page about commands, from the declarations.
 public final class CommandManual {
     /// The groups and their headings, in the order of the page; other groups follow by name.
     private static final Map<String, String> HEADINGS = headings();

@@ -12,10 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Plays the last section of docs/tutorial.md, and compares the output. The jobs run in this process, to start Spark
-/// only once. The module `cli` plays the other sections.
+/// Plays the last section of docs/start/tutorial.md, and compares the output. The jobs run in this process, to start
+/// Spark only once. The module `cli` plays the other sections.
 class TutorialTest {
-    private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs", "tutorial.md");
+    private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs/start/tutorial.md");
     private static final String SQL = "./quorate batch sql ";
 
     @RegisterExtension
