@@ -35,9 +35,16 @@ public final class RowMemory {
     /// As above, with the cache in given memory.
     public RowMemory(long cacheBytesMax, CacheBlocks blocks, long readBytesMax, long writeBytesMax) {
         cache = new RowCache(cacheBytesMax, blocks);
-        ranges = new RangeCache(Math.min(readBytesMax, COMMAND_BYTES_MAX) / READ_BYTES_PER_RANGE_BYTE);
+        ranges = new RangeCache(rangeBytesMax(readBytesMax));
         this.readBytesMax = readBytesMax;
         this.writeBytesMax = writeBytesMax;
+    }
+
+    /// Most heap for the cache of ranges, bytes.
+    ///
+    /// @param readBytesMax most bytes of rows that a command may read
+    public static long rangeBytesMax(long readBytesMax) {
+        return Math.min(readBytesMax, COMMAND_BYTES_MAX) / READ_BYTES_PER_RANGE_BYTE;
     }
 
     /// Most bytes of rows that a command may read. Its replies and the rows fetched for it are in memory at the

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.core.store.RowMemory;
 import io.quorate.server.config.Kind.Bytes;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.memory.SpareMemory;
@@ -93,13 +94,21 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                 "write-buffers",
                 2 * fitted.get(Keys.STORE_WRITE_BUFFER_BYTES),
                 "scripts",
-                fitted.get(Keys.SCRIPTS_MEMORY_BYTES));
+                fitted.get(Keys.SCRIPTS_MEMORY_BYTES),
+                "range-cache",
+                RowMemory.rangeBytesMax(readBytesMax()));
+    }
+
+    /// The sum of the shares that lie on the heap. The cache of ranges counts as on a node alone, where it is largest.
+    long wantedHeapBytes(Configuration fitted) {
+        return fitted.get(Keys.ROWS_BACKLOG_BYTES)
+                + fitted.get(Keys.CLIENTS_BYTES_MAX)
+                + 3 * fitted.get(Keys.PROTO_MAX_BULK_LEN)
+                + RowMemory.rangeBytesMax(readBytesMax());
     }
 
     private void warn(Configuration fitted) {
-        long onHeap = fitted.get(Keys.ROWS_BACKLOG_BYTES)
-                + fitted.get(Keys.CLIENTS_BYTES_MAX)
-                + 3 * fitted.get(Keys.PROTO_MAX_BULK_LEN);
+        long onHeap = wantedHeapBytes(fitted);
         if (onHeap > heapBytes) {
             NodeLog.warn(
                     "memory.heap-small",
@@ -108,7 +117,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                     "wanted",
                     onHeap,
                     "why",
-                    "rows.backlog-bytes, limits.clients-bytes and three values of proto-max-bulk-len",
+                    "rows.backlog-bytes, limits.clients-bytes, three values of proto-max-bulk-len and the range cache",
                     "effect",
                     "the node may run out of heap under load: lower them, or set a larger QUORATE_HEAP");
         }

@@ -21,7 +21,7 @@ class MemoryPlanTest {
         MemoryPlan plan = of(memoryMib);
         Configuration fitted = plan.fit(Configuration.defaults());
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
-        assertThat(fitted.get(Keys.CLIENTS_BYTES_MAX) + fitted.get(Keys.ROWS_BACKLOG_BYTES) + 3 * largest)
+        assertThat(plan.wantedHeapBytes(fitted))
                 .isLessThan(plan.heapBytes());
         assertThat(plan.spare(fitted).residentBytesMax()).isLessThanOrEqualTo(plan.memoryBytes() - 3 * largest);
         assertThat(plan.spare(fitted).cacheBytesMin()
@@ -39,6 +39,17 @@ class MemoryPlanTest {
         Configuration fitted = plan.fit(Configuration.defaults());
         assertThat(fitted.get(Keys.SCRIPTS_MEMORY_BYTES)).isEqualTo(scriptMib * MIB);
         assertThat(plan.spare(fitted).residentBytesMax()).isLessThanOrEqualTo((memoryMib - scriptMib) * MIB);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"320, 4", "2048, 16", "262144, 16"})
+    void theCacheOfRangesCountsTowardsTheHeap(long memoryMib, long rangeMib) {
+        Configuration given = Configuration.defaults()
+                .with(Keys.ROWS_BACKLOG_BYTES, 10 * MIB)
+                .with(Keys.CLIENTS_BYTES_MAX, 60 * MIB)
+                .with(Keys.PROTO_MAX_BULK_LEN, 10 * MIB);
+
+        assertThat(of(memoryMib).wantedHeapBytes(given)).isEqualTo((100 + rangeMib) * MIB);
     }
 
     @Test
