@@ -83,6 +83,11 @@ final class CountedCommands implements AutoCloseable {
         return store.deadRows();
     }
 
+    /// Number of scans that all commands have taken in the store.
+    long seeks() {
+        return store.seeks();
+    }
+
     private Reply piece(Command.Body body, byte[][] arguments) throws InterruptedException {
         var fetched = new Fetched(rows.appliedLsn());
         while (true) {

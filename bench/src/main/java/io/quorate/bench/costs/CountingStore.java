@@ -13,6 +13,7 @@ final class CountingStore implements OrderedStore {
     private final OrderedStore store;
     private long rowsRead;
     private long deadRows;
+    private long seeks;
 
     CountingStore(OrderedStore store) {
         this.store = store;
@@ -28,7 +29,13 @@ final class CountingStore implements OrderedStore {
         return deadRows;
     }
 
+    /// Number of scans so far.
+    long seeks() {
+        return seeks;
+    }
+
     private void count(Page page) {
+        seeks++;
         rowsRead += page.rows().size();
         deadRows += page.deadCount();
     }

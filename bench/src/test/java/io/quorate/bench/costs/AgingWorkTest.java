@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The workloads of `bench aging` on RocksDB, counted in rows. Nothing is compacted meanwhile, and nothing swept.
 @Tag("slow")
@@ -40,6 +41,26 @@ class AgingWorkTest {
             for (String[] request : run.counting()) {
                 assertThat(commands.run(List.of(request)).reply()).isEqualTo(Reply.integer(churn.size()));
             }
+        }
+    }
+
+    /// A seek costs more the fuller the write buffer is, and the more files there are.
+    @ParameterizedTest
+    @ValueSource(strings = {"top-500 list", "sorted set, ZPOPMIN", "sorted set, sliding window", "list, LPOP"})
+    void mostRoundsOfAQueueTakeNoSeek(String name) throws UnusableStoreException, InterruptedException {
+        Churn churn = Churn.ALL.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        try (var commands = new CountedCommands(folder)) {
+            Churn.Run run = churn.on("k");
+            rowsOf(commands, run.filling());
+            rowsOf(commands, run.rounds(WINDOW_ROUNDS));
+            long before = commands.seeks();
+
+            rowsOf(commands, run.rounds(AGING_ROUNDS));
+
+            assertThat(commands.seeks() - before).isLessThan(AGING_ROUNDS / 10);
         }
     }
 

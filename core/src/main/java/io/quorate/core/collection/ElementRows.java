@@ -112,6 +112,11 @@ final class ElementRows {
         }
     }
 
+    /// Announces a search for the front of a queue: see [Transaction#readAhead].
+    void readAhead(byte[] from, byte[] to) {
+        transaction.readAhead(key.element(generation, from), end(to));
+    }
+
     private RowKey end(byte[] to) {
         return to.length == 0 ? Key.elementsOf(key.buried(generation), true) : key.element(generation, to);
     }

@@ -110,13 +110,18 @@ final class RankIndex {
     /// Number of elements in front of a place.
     ///
     /// @param order the place; there need not be an element
-    long countBelow(byte[] order) {
+    /// @param total number of all elements
+    long countBelow(byte[] order, long total) {
         long count = 0;
-        for (Span group : spans(GROUPS, NO_BYTES, order)) count += group.count();
         Span group = containing(GROUPS, order);
+        if (group.count() < total) {
+            for (Span before : spans(GROUPS, NO_BYTES, order)) count += before.count();
+        }
         if (!group.beginsBefore(order)) return count;
-        for (Span bucket : spans(BUCKETS, group.first(), order)) count += bucket.count();
         Span bucket = containing(BUCKETS, order);
+        if (!Arrays.equals(bucket.first(), group.first())) {
+            for (Span before : spans(BUCKETS, group.first(), order)) count += before.count();
+        }
         if (!bucket.beginsBefore(order)) return count;
         // The bound keeps the search from skipping rows that were deleted behind the last element.
         int countMax = (int) bucket.count();
@@ -261,6 +266,7 @@ final class RankIndex {
         if (span.count() == 1) return NO_BYTES;
         if (!Arrays.equals(order, span.first())) return span.first();
         byte[] from = in(ELEMENTS, ElementRows.behind(order));
+        rows.readAhead(from, behindLevel(ELEMENTS));
         return out(rows.range(from, behindLevel(ELEMENTS), 1).getFirst().key());
     }
 

@@ -3,7 +3,6 @@ package io.quorate.core.collection;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -354,7 +353,7 @@ public final class Ranking implements Ranked {
     @Override
     public long countBelow(Bound bound) {
         byte[] order = bound.order();
-        if (few == null) return index().countBelow(order);
+        if (few == null) return index().countBelow(order, count());
         int below = 0;
         while (below < few.size() && Arrays.compareUnsigned(few.get(below).order(), order) < 0) below++;
         return below;
@@ -370,13 +369,15 @@ public final class Ranking implements Ranked {
         if (from >= to) return List.of();
         if (few != null) return List.copyOf(few.subList((int) from, (int) to));
         if (to - from == count()) transaction.requireReadable(head.bytes());
-        byte[] first = index().at(from);
+        byte[] first = ElementRows.join(RankIndex.ELEMENTS, index().at(from));
+        if (to - from == 1) {
+            transaction.countRead(first.length);
+            return List.of(scored(first));
+        }
         int wanted = (int) Math.min(Integer.MAX_VALUE, to - from);
         byte[] end = {(byte) (RankIndex.ELEMENTS[0] + 1)};
         List<Scored> found = new ArrayList<>();
-        for (Element element : rows().range(ElementRows.join(RankIndex.ELEMENTS, first), end, wanted)) {
-            found.add(scored(element));
-        }
+        for (Element element : rows().range(first, end, wanted)) found.add(scored(element.key()));
         return found;
     }
 
@@ -389,8 +390,7 @@ public final class Ranking implements Ranked {
         return range(from, Math.min(to, from + head.portion(countMax)));
     }
 
-    private static Scored scored(Element element) {
-        byte[] row = element.key();
+    private static Scored scored(byte[] row) {
         byte[] member = Arrays.copyOfRange(row, 1 + Scored.SCORE_BYTES, row.length);
         return new Scored(member, Scored.scoreOf(row, 1));
     }

@@ -69,6 +69,11 @@ final class CachedRanges {
         return ranges.isEmpty();
     }
 
+    /// True if a key lies in a range.
+    boolean has(RowKey key) {
+        return rangeOf(key) != null;
+    }
+
     /// The first live rows with `from <= key < to`, as far as one range has them. A row may have only the prefix of
     /// its value.
     ///

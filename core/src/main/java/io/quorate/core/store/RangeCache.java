@@ -36,6 +36,11 @@ final class RangeCache {
         return bytes + moreBytes <= bytesMax - bytesMax / 4;
     }
 
+    /// True if rows may be read ahead. They must leave room for ranges with dead rows, which save more.
+    boolean isMostlyFree() {
+        return bytes < bytesMax / 4;
+    }
+
     /// Counts a search for the next row that has taken a seek in the store.
     ///
     /// @param end the key at which the search has ended

@@ -233,6 +233,14 @@ abstract sealed class RowTransaction permits Transaction {
         return new Page(page.rows(), Optional.of(needed.to()));
     }
 
+    /// Announces a search for the front of a queue. The next rows of a busy queue are cached, so that its next
+    /// searches take no seek in the store. Never fetches.
+    ///
+    /// @param to the end of the queue, the same in each call
+    public final void readAhead(RowKey from, RowKey to) {
+        if (seesNewest() && !isOfOwnGeneration(from)) rows.readAhead(from, to);
+    }
+
     /// True if no record is newer than the state that the transaction sees.
     private boolean seesNewest() {
         return shownLsn >= rows.newestLsn();

@@ -20,6 +20,9 @@ public final class Rows {
     /// Most rows, live or deleted in the overlay, with which one read extends the cached ranges: some milliseconds.
     private static final int RANGE_ROWS_MAX = 1 << 15;
 
+    /// Rows that are read ahead in a queue. They cost about as much as the seeks that have shown it to be busy.
+    private static final int AHEAD_ROWS = 16 * RangeCache.SEARCHES_MIN;
+
     private final OrderedStore store;
     private final int partition;
     private final RowMemory memory;
@@ -173,6 +176,17 @@ public final class Rows {
         Iterator<Version> newer = overlay.range(covered.from(), covered.to());
         Page live = new PageMerge(covered, stored, this::overlayDeletesRangeWith, newer).merged();
         ranges.add(scan.from(), live.next().orElse(scan.to()), live.rows());
+    }
+
+    /// Caches the first rows with `from <= key < to`, if many searches up to `to` have missed the cache lately.
+    void readAhead(RowKey from, RowKey to) {
+        if (ranges.has(from)
+                || !memory.ranges().isMostlyFree()
+                || !memory.ranges().isOftenReached(to)) return;
+        var ahead = new Scan(from, ranges.endOfUncached(from, to), AHEAD_ROWS, Scan.ALL);
+        Scan needed = NewerRows.within(ahead, overlay.range(from, ahead.to())).scan();
+        Page stored = look(needed);
+        if (stored != null) cacheRange(needed, stored);
     }
 
     /// The version of a row after the record `lsn`; null if it is not in memory.

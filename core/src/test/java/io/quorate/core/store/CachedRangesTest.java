@@ -167,6 +167,24 @@ class CachedRangesTest {
     }
 
     @Test
+    void theFrontOfABusyQueueIsReadAhead() {
+        for (int i = 0; i < KEYS; i++) write(put(i));
+        apply();
+        store.isWarm = true;
+        for (int i = 0; i < RangeCache.SEARCHES_MIN; i++) {
+            assertThat(memory.ranges().bytes()).isZero();
+            rows.readAhead(key(i), key(KEYS));
+        }
+        write(delete(400));
+        store.isWarm = false;
+
+        List<Page.Row> found = run(transaction -> first(transaction, 400, KEYS, 1, _ -> {}));
+
+        assertThat(found).extracting(Page.Row::key).containsExactly(key(401));
+        assertThat(fetchCount).isZero();
+    }
+
+    @Test
     void aRangeWithoutTombstonesTakesNoMemory() {
         for (int i = 0; i < 500; i++) write(put(i));
         run(transaction -> first(transaction, 0, KEYS, 500, _ -> {}));
@@ -250,12 +268,14 @@ class CachedRangesTest {
         int from = random.nextInt(KEYS);
         int to = Math.min(KEYS, from + 1 + random.nextInt(KEYS / 2));
         int count = random.nextInt(10) == 0 ? 2_000 : Math.max(1, random.nextInt(-20, 40));
+        boolean readsAhead = from % 8 == 0;
         boolean isFiltered = random.nextInt(3) == 0;
         List<Page.Row> found = run(transaction -> {
             for (WriteSet.Change.OfRow change : own) {
                 if (change instanceof WriteSet.Change.Put put) transaction.putRow(put.key(), put.value());
                 else transaction.deleteRow(change.key());
             }
+            for (int i = 0; readsAhead && i < RangeCache.SEARCHES_MIN; i++) transaction.readAhead(key(from), key(to));
             return isFiltered ? even(transaction, from, to, count) : first(transaction, from, to, count, _ -> {});
         });
         List<Page.Row> expected = new ArrayList<>();

@@ -21,8 +21,7 @@ class MemoryPlanTest {
         MemoryPlan plan = of(memoryMib);
         Configuration fitted = plan.fit(Configuration.defaults());
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
-        assertThat(plan.wantedHeapBytes(fitted))
-                .isLessThan(plan.heapBytes());
+        assertThat(plan.wantedHeapBytes(fitted)).isLessThan(plan.heapBytes());
         assertThat(plan.spare(fitted).residentBytesMax()).isLessThanOrEqualTo(plan.memoryBytes() - 3 * largest);
         assertThat(plan.spare(fitted).cacheBytesMin()
                         + fitted.get(Keys.STORE_BLOCK_CACHE_BYTES)
