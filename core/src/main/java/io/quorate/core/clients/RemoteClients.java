@@ -4,15 +4,16 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.rpc.RequestId;
+import io.quorate.core.rpc.Timers;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,25 +35,12 @@ public final class RemoteClients implements PeerService {
     /// Longest wait for an answer: as long as for that of a forwarded request.
     private static final long WAIT_NANOS = 3_000_000_000L;
 
-    /// Names a request among those of its node.
-    private record Stamp(long start, long number) {
-        boolean isAfter(Stamp other) {
-            return start != other.start ? start > other.start : number > other.number;
-        }
-    }
-
-    private record Question(Set<NodeId> missing, Consumer<Reply> then) {}
-
-    private final ProcessId self;
-    private final ShardEnv env;
     private final Function<NodeId, String> names;
     private final BiConsumer<byte[][], Consumer<Reply>> here;
-    private final PeerChannel carriage;
-    private final Map<Long, Question> questions = new TreeMap<>();
+    private final PeerChannel channel;
+    private final PeerCalls<Reply> calls;
     /// The latest request of each other node.
-    private final Map<NodeId, Stamp> carriedOut = new TreeMap<>();
-
-    private long lastNumber;
+    private final Map<NodeId, RequestId> carriedOut = new TreeMap<>();
 
     /// @param names the names of nodes, for people
     /// @param here carries out a command on this node, and passes on its reply
@@ -60,15 +48,14 @@ public final class RemoteClients implements PeerService {
     ///     [io.quorate.core.node.Replicas#carry]
     public RemoteClients(
             ProcessId self,
-            ShardEnv env,
+            Timers env,
             Function<NodeId, String> names,
             BiConsumer<byte[][], Consumer<Reply>> here,
             Function<PeerService, PeerChannel> carry) {
-        this.self = self;
-        this.env = env;
+        calls = new PeerCalls<>(self.start(), env, WAIT_NANOS);
         this.names = names;
         this.here = here;
-        carriage = carry.apply(this);
+        channel = carry.apply(this);
     }
 
     /// Has other nodes carry out a command whose reply is 1 if it has found the client, and else 0.
@@ -76,26 +63,23 @@ public final class RemoteClients implements PeerService {
     /// @param nodes those that may have the client; at least one
     /// @param then receives the reply, or `-UNCERTAIN` if a node does not answer; never inside the call
     public void ask(Collection<NodeId> nodes, byte[][] request, Consumer<Reply> then) {
-        long number = ++lastNumber;
-        questions.put(number, new Question(new TreeSet<>(nodes), then));
-        for (NodeId node : nodes) {
-            carriage.send(node, sink -> {
-                sink.putByte(REQUEST);
-                sink.putVarint(self.start());
-                sink.putVarint(number);
-                sink.putVarint(request.length);
-                for (byte[] argument : request) sink.putSized(argument);
-            });
-        }
-        env.schedule(WAIT_NANOS, () -> giveUp(number));
+        var call = calls.call(
+                nodes,
+                (node, id) -> channel.send(node, sink -> {
+                    sink.putByte(REQUEST);
+                    id.encode(sink);
+                    sink.putVarint(request.length);
+                    for (byte[] argument : request) sink.putSized(argument);
+                }));
+        call.onEnd(silent -> then.accept(silent.isEmpty() ? Reply.ZERO : uncertainty(silent)));
+        call.onAnswer((_, reply) -> {
+            if (!reply.equals(Reply.ZERO)) call.onEnd(_ -> then.accept(reply)).end();
+        });
     }
 
-    private void giveUp(long number) {
-        Question question = questions.remove(number);
-        if (question == null) return;
-        String silent = question.missing().stream().map(names).collect(Collectors.joining(" or "));
-        question.then()
-                .accept(Reply.error("UNCERTAIN the client belongs to node " + silent + ", which does not answer"));
+    private Reply uncertainty(Set<NodeId> silent) {
+        String nodes = silent.stream().map(names).collect(Collectors.joining(" or "));
+        return Reply.error("UNCERTAIN the client belongs to node " + nodes + ", which does not answer");
     }
 
     @Override
@@ -106,39 +90,33 @@ public final class RemoteClients implements PeerService {
     @Override
     public void receive(NodeId from, ByteSource message) {
         switch (message.getByte()) {
-            case REQUEST -> onRequest(from, new Stamp(message.getVarint(), message.getVarint()), message);
-            case ANSWER -> onAnswer(from, new Stamp(message.getVarint(), message.getVarint()), message);
+            case REQUEST -> onRequest(from, RequestId.decode(message), message);
+            case ANSWER -> onAnswer(from, RequestId.decode(message), message);
             default -> {} // sent by a newer version
         }
     }
 
-    private void onRequest(NodeId from, Stamp stamp, ByteSource message) {
-        Stamp latest = carriedOut.get(from);
-        if (latest != null && !stamp.isAfter(latest)) return;
-        carriedOut.put(from, stamp);
+    private void onRequest(NodeId from, RequestId id, ByteSource message) {
+        RequestId latest = carriedOut.get(from);
+        if (latest != null && !id.isAfter(latest)) return;
+        carriedOut.put(from, id);
         byte[][] request = new byte[message.getCount(1)][];
         for (int i = 0; i < request.length; i++) request[i] = message.getSized();
-        here.accept(request, reply -> answer(from, stamp, reply));
+        here.accept(request, reply -> answer(from, id, reply));
     }
 
-    private void answer(NodeId to, Stamp stamp, Reply reply) {
-        carriage.send(to, sink -> {
+    private void answer(NodeId to, RequestId id, Reply reply) {
+        channel.send(to, sink -> {
             sink.putByte(ANSWER);
-            sink.putVarint(stamp.start());
-            sink.putVarint(stamp.number());
+            id.encode(sink);
             sink.putVarint(reply instanceof Reply.Int(long found) ? found : 0);
             sink.putText(reply instanceof Reply.Error(String text) ? text : "");
         });
     }
 
-    private void onAnswer(NodeId from, Stamp stamp, ByteSource message) {
-        Question question = questions.get(stamp.number());
-        if (stamp.start() != self.start() || question == null) return;
+    private void onAnswer(NodeId from, RequestId id, ByteSource message) {
         long found = message.getVarint();
         String error = message.getText();
-        question.missing().remove(from);
-        if (found == 0 && error.isEmpty() && !question.missing().isEmpty()) return;
-        questions.remove(stamp.number());
-        question.then().accept(error.isEmpty() ? Reply.integer(found) : Reply.error(error));
+        calls.answered(from, id, error.isEmpty() ? Reply.integer(found) : Reply.error(error));
     }
 }

@@ -3,7 +3,7 @@
 /// Begin at [ClientIds], which makes ids and finds their nodes. [RemoteClients] takes a command to such a node.
 ///
 /// Holds: clients of two nodes never have the same id; a command is carried out at most once on each node. Messages may
-/// be lost, repeated, late and out of order. May use `command`, `identity`, `rpc`, `shard`, `wire`. Used by
+/// be lost, repeated, late and out of order. May use `command`, `identity`, `rpc`, `wire`. Used by
 /// `server`.
 @NullMarked
 package io.quorate.core.clients;

@@ -7,8 +7,11 @@ import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
+import io.quorate.core.rpc.RequestId;
+import io.quorate.core.rpc.Timers;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -20,7 +23,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Collects the measurements that all nodes have of each other's clocks.
 ///
@@ -36,11 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// All methods are called on the node's thread.
 public final class ClockSurvey implements PeerService {
     /// The surroundings of a survey.
-    public interface Env {
-        long monotonicNanos();
-
-        void schedule(long delayNanos, Runnable task);
-
+    public interface Env extends Timers {
         /// The [FeatureLevel] of another node.
         int level(NodeId node);
     }
@@ -66,34 +64,19 @@ public final class ClockSurvey implements PeerService {
     /// Longest wait for answers.
     private static final long SURVEY_NANOS_MAX = 2 * MEASURE_NANOS_MAX;
 
-    private record Question(long start, long number, long arrivedNanos) {}
-
-    private static final class Survey {
-        final long number;
-        final long beganNanos;
-        final List<Consumer<ClockTable>> askers;
-        final SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers = new TreeMap<>();
-        long repeatNanos;
-
-        Survey(long number, long beganNanos, List<Consumer<ClockTable>> askers) {
-            this.number = number;
-            this.beganNanos = beganNanos;
-            this.askers = askers;
-            repeatNanos = beganNanos;
-        }
-    }
+    private record Question(RequestId id, long arrivedNanos) {}
 
     private final ProcessId self;
     private final Env env;
     private final Membership membership;
-    private final PeerChannel carriage;
+    private final PeerChannel channel;
 
     /// The newest open question of each node, including this one.
     private final SortedMap<NodeId, Question> questions = new TreeMap<>();
 
     private final List<Consumer<ClockTable>> nextAskers = new ArrayList<>();
-    private @Nullable Survey survey;
-    private long lastNumber;
+    private final PeerCalls<SortedMap<NodeId, ClockReading>> calls;
+    private boolean isSurveying;
     private boolean isLookScheduled;
 
     /// @param carry makes the sender of messages to other nodes, given their receiver:
@@ -102,7 +85,8 @@ public final class ClockSurvey implements PeerService {
         this.self = self;
         this.env = env;
         this.membership = membership;
-        carriage = carry.apply(this);
+        channel = carry.apply(this);
+        calls = new PeerCalls<>(self.start(), env, SURVEY_NANOS_MAX, REPEAT_NANOS);
     }
 
     /// Asks all nodes. This takes one or two heartbeat intervals, and some seconds if a node that is heard is slow.
@@ -128,21 +112,17 @@ public final class ClockSurvey implements PeerService {
     @Override
     public void receive(NodeId from, ByteSource message) {
         switch (message.getByte()) {
-            case QUESTION -> onQuestion(from, message.getVarint(), message.getVarint());
-            case ANSWER -> onAnswer(from, message.getVarint(), message.getVarint(), readings(message));
+            case QUESTION -> onQuestion(from, RequestId.decode(message));
+            case ANSWER -> calls.answered(from, RequestId.decode(message), readings(message));
             default -> {} // sent by a newer version
         }
     }
 
-    private void onQuestion(NodeId from, long start, long number) {
+    private void onQuestion(NodeId from, RequestId id) {
         Question open = questions.get(from);
-        if (open != null && open.start() == start && number <= open.number()) return;
-        questions.put(from, new Question(start, number, env.monotonicNanos()));
+        if (open != null && !id.isAfter(open.id())) return;
+        questions.put(from, new Question(id, env.monotonicNanos()));
         lookSoon();
-    }
-
-    private void onAnswer(NodeId from, long start, long number, SortedMap<NodeId, ClockReading> readings) {
-        if (survey != null && start == self.start() && number == survey.number) survey.answers.put(from, readings);
     }
 
     private void lookSoon() {
@@ -157,45 +137,56 @@ public final class ClockSurvey implements PeerService {
         new TreeMap<>(questions).forEach((asker, question) -> {
             if (isMeasured(question) || now - question.arrivedNanos() >= MEASURE_NANOS_MAX) answer(asker, question);
         });
-        if (survey == null && !nextAskers.isEmpty()) {
-            survey = new Survey(++lastNumber, now, List.copyOf(nextAskers));
-            nextAskers.clear();
-            onQuestion(self.node(), self.start(), lastNumber);
-        }
-        if (survey != null) pursue(survey, now);
-        if (survey != null || !questions.isEmpty() || !nextAskers.isEmpty()) lookSoon();
+        calls.endIf(call -> call.silent().stream().noneMatch(this::mayAnswer));
+        if (!isSurveying && !nextAskers.isEmpty()) begin(now);
+        if (isSurveying || !questions.isEmpty()) lookSoon();
     }
 
     // ---- Asking ----
 
-    private void pursue(Survey open, long now) {
-        List<NodeId> awaited = membership.verdicts().stream()
-                .filter(Verdict::isAlive)
-                .map(Verdict::node)
-                .filter(node -> !isOlder(node) && !open.answers.containsKey(node))
-                .toList();
-        boolean isOver = awaited.isEmpty() || now - open.beganNanos >= SURVEY_NANOS_MAX;
-        if (isOver && open.answers.containsKey(self.node())) {
-            end(open);
-        } else if (now - open.repeatNanos >= 0) {
-            open.repeatNanos = now + REPEAT_NANOS;
-            for (NodeId node : awaited) carriage.send(node, sink -> putHead(sink, QUESTION, self.start(), open.number));
-        }
+    private void begin(long nowNanos) {
+        List<Consumer<ClockTable>> askers = List.copyOf(nextAskers);
+        nextAskers.clear();
+        isSurveying = true;
+        SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers = new TreeMap<>();
+        calls.call(nodes(), this::sendQuestion)
+                .onAnswer((node, readings) -> answers.put(node, readings))
+                .onEnd(_ -> {
+                    isSurveying = false;
+                    answers.computeIfAbsent(
+                            self.node(), _ -> readingsAfter(nowNanos)); // this process may have been paused
+                    ClockTable table = tableOf(answers);
+                    askers.forEach(asker -> asker.accept(table));
+                });
     }
 
-    private void end(Survey ended) {
-        survey = null;
-        SortedSet<NodeId> nodes = new TreeSet<>(List.of(self.node()));
-        SortedSet<NodeId> older = new TreeSet<>();
-        for (Verdict verdict : membership.verdicts()) {
-            nodes.add(verdict.node());
-            if (verdict.isAlive() && isOlder(verdict.node())) older.add(verdict.node());
-        }
+    private void sendQuestion(NodeId to, RequestId id) {
+        if (to.equals(self.node())) onQuestion(to, id);
+        else if (mayAnswer(to)) channel.send(to, sink -> putHead(sink, QUESTION, id));
+    }
+
+    private ClockTable tableOf(SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
+        SortedSet<NodeId> nodes = nodes();
+        SortedSet<NodeId> older = new TreeSet<>(nodes);
+        older.removeIf(node -> !isAlive(node) || !isOlder(node));
         // Nodes may differ about the members for a moment.
-        ended.answers.keySet().retainAll(nodes);
-        ended.answers.values().forEach(readings -> readings.keySet().retainAll(nodes));
-        var table = new ClockTable(nodes, older, ended.answers);
-        ended.askers.forEach(asker -> asker.accept(table));
+        answers.keySet().retainAll(nodes);
+        answers.values().forEach(readings -> readings.keySet().retainAll(nodes));
+        return new ClockTable(nodes, older, answers);
+    }
+
+    private SortedSet<NodeId> nodes() {
+        SortedSet<NodeId> nodes = new TreeSet<>(List.of(self.node()));
+        for (Verdict verdict : membership.verdicts()) nodes.add(verdict.node());
+        return nodes;
+    }
+
+    private boolean mayAnswer(NodeId node) {
+        return node.equals(self.node()) || isAlive(node) && !isOlder(node);
+    }
+
+    private boolean isAlive(NodeId other) {
+        return membership.verdict(other).filter(Verdict::isAlive).isPresent();
     }
 
     private boolean isOlder(NodeId node) {
@@ -210,20 +201,25 @@ public final class ClockSurvey implements PeerService {
                 .allMatch(verdict -> membership.isClockReadAfter(verdict.node(), question.arrivedNanos()));
     }
 
-    private void answer(NodeId asker, Question question) {
-        questions.remove(asker);
+    private SortedMap<NodeId, ClockReading> readingsAfter(long nanos) {
         SortedMap<NodeId, ClockReading> readings = new TreeMap<>();
         for (Verdict verdict : membership.verdicts()) {
             NodeId node = verdict.node();
-            if (!membership.isClockReadAfter(node, question.arrivedNanos())) continue;
+            if (!membership.isClockReadAfter(node, nanos)) continue;
             reading(node).ifPresent(reading -> readings.put(node, reading));
         }
+        return readings;
+    }
+
+    private void answer(NodeId asker, Question question) {
+        questions.remove(asker);
+        SortedMap<NodeId, ClockReading> readings = readingsAfter(question.arrivedNanos());
         if (asker.equals(self.node())) {
-            onAnswer(asker, question.start(), question.number(), readings);
+            calls.answered(asker, question.id(), readings);
             return;
         }
-        carriage.send(asker, sink -> {
-            putHead(sink, ANSWER, question.start(), question.number());
+        channel.send(asker, sink -> {
+            putHead(sink, ANSWER, question.id());
             sink.putVarint(readings.size());
             readings.forEach((node, reading) -> put(sink, node, reading));
         });
@@ -231,10 +227,9 @@ public final class ClockSurvey implements PeerService {
 
     // ---- Encoding ----
 
-    private static void putHead(ByteSink sink, int kind, long start, long number) {
+    private static void putHead(ByteSink sink, int kind, RequestId id) {
         sink.putByte(kind);
-        sink.putVarint(start);
-        sink.putVarint(number);
+        id.encode(sink);
     }
 
     private static void put(ByteSink sink, NodeId node, ClockReading reading) {

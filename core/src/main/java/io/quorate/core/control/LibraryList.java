@@ -8,6 +8,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param version 0 until the first change; until then each node has the libraries in a file only. Later versions
 ///     continue those of the files, and so may leave gaps
 /// @param wishes the wishes of the newest changes, by the version that each has replaced
-public record LibraryList(long version, SortedMap<String, Code> byName, SortedMap<Long, Long> wishes) {
+public record LibraryList(long version, SortedMap<String, Code> byName, SortedMap<Long, Long> wishes)
+        implements EditHistory {
     /// A cluster whose log has no libraries yet.
     public static final LibraryList NONE =
             new LibraryList(0, Collections.emptySortedMap(), Collections.emptySortedMap());
@@ -56,6 +58,12 @@ public record LibraryList(long version, SortedMap<String, Code> byName, SortedMa
     /// True once the log has the libraries.
     public boolean isUsed() {
         return version > 0;
+    }
+
+    @Override
+    public OptionalLong wishAfter(long replaced) {
+        Long wish = wishes.get(replaced);
+        return wish == null ? OptionalLong.empty() : OptionalLong.of(wish);
     }
 
     /// Total size of the sources.

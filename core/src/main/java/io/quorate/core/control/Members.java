@@ -39,6 +39,18 @@ public record Members(SortedMap<NodeId, Member> byId) {
         return member != null && !member.is(REMOVED);
     }
 
+    /// All nodes but the removed ones.
+    public SortedSet<NodeId> present() {
+        SortedSet<NodeId> present = new TreeSet<>(byId.keySet());
+        present.removeIf(id -> !isPresent(id));
+        return present;
+    }
+
+    /// The name of a node, for people; its id if it never belonged to the cluster.
+    public String nameOf(NodeId id) {
+        return find(id).map(member -> member.description().name()).orElseGet(id::toString);
+    }
+
     /// The node, even if it was removed; empty if it never belonged to the cluster.
     public Optional<Member> find(NodeId id) {
         return Optional.ofNullable(byId.get(id));

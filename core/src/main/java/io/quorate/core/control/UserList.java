@@ -24,7 +24,8 @@ import java.util.TreeMap;
 ///     without users when it starts
 /// @param wishes those of the newest changes, the newest last
 public record UserList(
-        boolean isUsed, long version, boolean isKnownToAll, SortedMap<String, Entry> byName, List<Long> wishes) {
+        boolean isUsed, long version, boolean isKnownToAll, SortedMap<String, Entry> byName, List<Long> wishes)
+        implements EditHistory {
     /// A cluster that has never had users.
     public static final UserList NONE = new UserList(false, 0, false, Collections.emptySortedMap(), List.of());
 
@@ -65,9 +66,9 @@ public record UserList(
         return rules;
     }
 
-    /// The wish of the change that made a version; empty if there is no such version, or if it is too old.
-    public OptionalLong wishOf(long made) {
-        long index = wishes.size() - 1 - (version - made);
+    @Override
+    public OptionalLong wishAfter(long replaced) {
+        long index = wishes.size() - (version - replaced);
         return 0 <= index && index < wishes.size() ? OptionalLong.of(wishes.get((int) index)) : OptionalLong.empty();
     }
 

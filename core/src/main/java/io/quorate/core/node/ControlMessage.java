@@ -107,7 +107,7 @@ sealed interface ControlMessage extends Versioned {
     /// Asks a replica for the values that it has thrown away.
     ///
     /// @param start start of the asking process
-    /// @param number number of the survey
+    /// @param number counts the questions of that process
     /// @param from where the last part has ended; empty at the beginning
     record DiscardsAsked(long start, long number, PartitionId partition, Optional<RowKey> from)
             implements ControlMessage {

@@ -153,7 +153,8 @@ final class ControlPlane {
 
         @Override
         public boolean hearsAll() {
-            return present(system.metadata()).stream().allMatch(node -> node.equals(self.node()) || isHeard(node));
+            return system.metadata().members().present().stream()
+                    .allMatch(node -> node.equals(self.node()) || isHeard(node));
         }
 
         @Override
@@ -231,13 +232,10 @@ final class ControlPlane {
         tellDone();
         tables.tick();
         members.tick();
-        users.advance();
-        libraries.advance();
+        users.queue().advance();
+        libraries.queue().advance();
         marks.tick();
-        losses.tick();
-        discards.tick();
         lossInquiry.tick();
-        figures.tick();
         decide();
         env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
     }
@@ -346,7 +344,8 @@ final class ControlPlane {
             case ControlMessage.MarksAsked question -> marks.asked(from, question);
             case ControlMessage.MarksTold told -> {
                 marks.told(from, told);
-                if (system.leader().filter(from::equals).isPresent()) libraries.advance();
+                if (system.leader().filter(from::equals).isPresent())
+                    libraries.queue().advance();
             }
             case ControlMessage.LossesAsked question -> losses.asked(from, question);
             case ControlMessage.LossesTold told -> losses.told(from, told);
@@ -360,8 +359,8 @@ final class ControlPlane {
             case ControlMessage.MetadataKnown told -> {
                 reach.told(from, told);
                 tables.changed();
-                users.confirmed();
-                libraries.reached();
+                users.queue().reached();
+                libraries.queue().reached();
             }
             case ControlMessage.HandOver(PartitionId partition, long epoch, NodeId successor) -> {
                 HostedReplica hosted = replicas.replica(partition.code());
@@ -414,12 +413,9 @@ final class ControlPlane {
         reach.changed();
         tables.changed();
         members.changed();
-        users.advance();
+        users.queue().advance();
         libraries.changed();
-        if (!before.members().equals(after.members())) {
-            SortedSet<NodeId> members = present(after);
-            meet(members);
-        }
+        if (!before.members().equals(after.members())) meet(after.members().present());
         seat(before, after);
         if (before.index() > 0 && after.index() != before.index() + 1) doubtLearners(before, after);
         if (before.placements().equals(after.placements())) return;
@@ -499,14 +495,6 @@ final class ControlPlane {
             if (leaderless.hasEnded(id) && copy.isEnded()) gone.add(code);
         });
         gone.forEach(replicas::forget);
-    }
-
-    private static SortedSet<NodeId> present(Metadata metadata) {
-        SortedSet<NodeId> present = new TreeSet<>();
-        for (NodeId node : metadata.members().byId().keySet()) {
-            if (metadata.members().isPresent(node)) present.add(node);
-        }
-        return present;
     }
 
     private void meet(SortedSet<NodeId> members) {

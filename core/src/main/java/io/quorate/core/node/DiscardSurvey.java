@@ -1,6 +1,5 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Seat;
@@ -10,13 +9,18 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.merge.Latest;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Discard;
+import io.quorate.core.rpc.PeerCalls;
+import io.quorate.core.rpc.RequestId;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.table.DiscardedWrite;
 import io.quorate.core.table.TableCatalog.Discarded;
 import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -24,6 +28,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Collects the writes that last write wins has thrown away in a table, from all replicas.
 ///
@@ -32,31 +37,23 @@ final class DiscardSurvey {
     /// Time limit for each answer.
     private static final long PATIENCE_NANOS = 2_000_000_000;
 
-    /// A copy that is asked.
-    private record Source(PartitionId partition, NodeId node) {
-        static final Comparator<Source> ORDER =
-                Comparator.comparing(Source::partition).thenComparing(Source::node);
-    }
-
     private static final class Survey {
         final Consumer<Discarded> then;
-        final SortedSet<Source> awaited = new TreeSet<>(Source.ORDER);
+        final Set<PeerCalls<?>.Call> open = new LinkedHashSet<>();
+        final SortedSet<NodeId> silent = new TreeSet<>();
         final List<Discard> discards = new ArrayList<>();
         final SortedMap<PartitionId, Long> dropped = new TreeMap<>();
-        long untilNanos;
 
         Survey(Consumer<Discarded> then) {
             this.then = then;
         }
     }
 
-    private final ProcessId self;
     private final NodeEnv env;
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
     private final BiConsumer<NodeId, ControlMessage> messenger;
-    private final SortedMap<Long, Survey> surveys = new TreeMap<>();
-    private long lastNumber;
+    private final PeerCalls<ControlMessage.DiscardsTold> calls;
 
     DiscardSurvey(
             ProcessId self,
@@ -64,11 +61,11 @@ final class DiscardSurvey {
             Replicas replicas,
             Supplier<Metadata> metadata,
             BiConsumer<NodeId, ControlMessage> messenger) {
-        this.self = self;
         this.env = env;
         this.replicas = replicas;
         this.metadata = metadata;
         this.messenger = messenger;
+        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
     }
 
     // ---- Asking ----
@@ -76,66 +73,53 @@ final class DiscardSurvey {
     /// @param then called once, never from inside the call
     void begin(String table, Consumer<Discarded> then) {
         var survey = new Survey(then);
-        long number = ++lastNumber;
-        surveys.put(number, survey);
         metadata.get().leaderless().of(table).ifPresent(placement -> {
             for (int i = 0; i < placement.partitions().size(); i++) {
                 var partition = new PartitionId(placement.id(), i);
                 Seating seating = placement.partitions().get(i);
-                for (Seat seat : seating.current()) survey.awaited.add(new Source(partition, seat.node()));
-                for (Seat seat : seating.next()) survey.awaited.add(new Source(partition, seat.node()));
+                Stream.concat(seating.current().stream(), seating.next().stream())
+                        .map(Seat::node)
+                        .distinct()
+                        .forEach(node -> ask(survey, node, partition, Optional.empty()));
             }
         });
-        survey.untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
-        for (Source source : List.copyOf(survey.awaited)) {
-            messenger.accept(
-                    source.node(),
-                    new ControlMessage.DiscardsAsked(self.start(), number, source.partition(), Optional.empty()));
-        }
-        if (survey.awaited.isEmpty()) end(number, survey);
+        if (survey.open.isEmpty()) end(survey);
+    }
+
+    /// Asks one copy for its next part.
+    private void ask(Survey survey, NodeId node, PartitionId partition, Optional<RowKey> from) {
+        var call = calls.call(
+                List.of(node),
+                (_, id) -> messenger.accept(
+                        node, new ControlMessage.DiscardsAsked(id.start(), id.number(), partition, from)));
+        survey.open.add(call);
+        call.onAnswer((_, told) -> {
+            survey.discards.addAll(told.part().discards());
+            survey.dropped.merge(partition, told.part().droppedCount(), Math::max);
+            for (var other : survey.open) other.prolong(); // their answers may have queued behind this one
+            if (told.part().next().isPresent())
+                ask(survey, node, partition, told.part().next());
+        });
+        call.onEnd(silent -> {
+            survey.silent.addAll(silent);
+            survey.open.remove(call);
+            if (survey.open.isEmpty()) end(survey);
+        });
     }
 
     void told(NodeId from, ControlMessage.DiscardsTold told) {
-        Survey survey = told.start() == self.start() ? surveys.get(told.number()) : null;
-        var source = new Source(told.partition(), from);
-        if (survey == null || !survey.awaited.contains(source)) return;
-        survey.discards.addAll(told.part().discards());
-        survey.dropped.merge(told.partition(), told.part().droppedCount(), Math::max);
-        survey.untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
-        if (told.part().next().isPresent()) {
-            messenger.accept(
-                    from,
-                    new ControlMessage.DiscardsAsked(
-                            self.start(),
-                            told.number(),
-                            told.partition(),
-                            told.part().next()));
-            return;
-        }
-        survey.awaited.remove(source);
-        if (survey.awaited.isEmpty()) end(told.number(), survey);
+        calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
-    /// Ends surveys whose time is up.
-    void tick() {
-        new TreeMap<>(surveys).forEach((number, survey) -> {
-            if (env.monotonicNanos() > survey.untilNanos) end(number, survey);
-        });
-    }
-
-    private void end(long number, Survey survey) {
-        surveys.remove(number);
+    private void end(Survey survey) {
         List<DiscardedWrite> writes = Discard.merged(survey.discards).stream()
                 .map(this::write)
                 .sorted(Comparator.comparingLong(write -> write.lost().timeMillis()))
                 .toList();
         long droppedCount =
                 survey.dropped.values().stream().mapToLong(Long::longValue).sum();
-        List<String> unheard = survey.awaited.stream()
-                .map(Source::node)
-                .distinct()
-                .map(this::name)
-                .toList();
+        List<String> unheard =
+                survey.silent.stream().map(metadata.get().members()::nameOf).toList();
         env.schedule(0, () -> survey.then.accept(new Discarded(writes, droppedCount, unheard)));
     }
 
@@ -146,17 +130,8 @@ final class DiscardSurvey {
     private DiscardedWrite.Side side(Latest cell) {
         return new DiscardedWrite.Side(
                 cell.value(),
-                name(cell.stamp().writer().node()),
+                metadata.get().members().nameOf(cell.stamp().writer().node()),
                 HybridTime.millis(cell.origin().time()));
-    }
-
-    private String name(NodeId node) {
-        return metadata.get()
-                .members()
-                .find(node)
-                .map(Member::description)
-                .map(description -> description.name())
-                .orElseGet(node::toString);
     }
 
     // ---- Answering ----

@@ -8,13 +8,12 @@ import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Reign;
+import io.quorate.core.rpc.PeerCalls;
+import io.quorate.core.rpc.RequestId;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableFigures;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,21 +29,11 @@ final class FigureSurvey {
         void gathered(TableFigures figures, SortedSet<NodeId> unheard);
     }
 
-    private record Survey(
-            SortedSet<NodeId> awaited,
-            SortedSet<NodeId> unheard,
-            TableFigures figures,
-            long untilNanos,
-            Listener listener) {}
-
-    private final ProcessId self;
-    private final NodeEnv env;
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
     private final Predicate<NodeId> isAlive;
     private final BiConsumer<NodeId, ControlMessage> messenger;
-    private final SortedMap<Long, Survey> surveys = new TreeMap<>();
-    private long lastNumber;
+    private final PeerCalls<ControlMessage.FiguresTold> calls;
 
     FigureSurvey(
             ProcessId self,
@@ -53,48 +42,32 @@ final class FigureSurvey {
             Supplier<Metadata> metadata,
             Predicate<NodeId> isAlive,
             BiConsumer<NodeId, ControlMessage> messenger) {
-        this.self = self;
-        this.env = env;
         this.replicas = replicas;
         this.metadata = metadata;
         this.isAlive = isAlive;
         this.messenger = messenger;
+        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
     }
 
     // ---- Asking ----
 
     /// @param listener called once, never from inside the call
     void begin(String table, Listener listener) {
-        SortedSet<NodeId> awaited = new TreeSet<>();
-        SortedSet<NodeId> unheard = new TreeSet<>();
-        for (NodeId node : metadata.get().members().byId().keySet()) {
-            if (metadata.get().members().isPresent(node)) (isAlive.test(node) ? awaited : unheard).add(node);
-        }
-        long until = env.monotonicNanos() + PATIENCE_NANOS;
-        surveys.put(++lastNumber, new Survey(awaited, unheard, new TableFigures(), until, listener));
-        for (NodeId node : awaited) {
-            messenger.accept(node, new ControlMessage.FiguresAsked(self.start(), lastNumber, table));
-        }
+        SortedSet<NodeId> unheard = metadata.get().members().present();
+        var figures = new TableFigures();
+        calls.call(
+                        unheard.stream().filter(isAlive).toList(),
+                        (node, id) ->
+                                messenger.accept(node, new ControlMessage.FiguresAsked(id.start(), id.number(), table)))
+                .onAnswer((node, told) -> {
+                    unheard.remove(node);
+                    figures.add(told.figures());
+                })
+                .onEnd(_ -> listener.gathered(figures, unheard));
     }
 
     void told(NodeId from, ControlMessage.FiguresTold told) {
-        Survey survey = told.start() == self.start() ? surveys.get(told.number()) : null;
-        if (survey == null || !survey.awaited.remove(from)) return;
-        survey.figures.add(told.figures());
-        if (survey.awaited.isEmpty()) end(told.number(), survey);
-    }
-
-    /// Ends surveys whose time is up.
-    void tick() {
-        new TreeMap<>(surveys).forEach((number, survey) -> {
-            if (env.monotonicNanos() > survey.untilNanos) end(number, survey);
-        });
-    }
-
-    private void end(long number, Survey survey) {
-        surveys.remove(number);
-        survey.unheard.addAll(survey.awaited);
-        survey.listener.gathered(survey.figures, survey.unheard);
+        calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
     // ---- Answering ----

@@ -7,6 +7,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;
+import io.quorate.core.rpc.PeerCalls;
+import io.quorate.core.rpc.RequestId;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
@@ -23,7 +25,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,30 +39,11 @@ final class LossSurvey {
     /// Time limit for the slowest node.
     private static final long PATIENCE_NANOS = 2_000_000_000;
 
-    /// A survey under way.
-    private static final class Survey {
-        final SortedSet<NodeId> awaited;
-        final long untilNanos;
-        final Consumer<Lost> then;
-        /// Lost writes by position and key, so that copies on several nodes count as one write.
-        final SortedMap<LostWrite, LostWrite> writes = new TreeMap<>(LostWrite.BY_PLACE);
-
-        long unlistedCount;
-
-        Survey(SortedSet<NodeId> awaited, long untilNanos, Consumer<Lost> then) {
-            this.awaited = awaited;
-            this.untilNanos = untilNanos;
-            this.then = then;
-        }
-    }
-
-    private final ProcessId self;
     private final NodeEnv env;
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
     private final BiConsumer<NodeId, ControlMessage> messenger;
-    private final SortedMap<Long, Survey> surveys = new TreeMap<>();
-    private long lastNumber;
+    private final PeerCalls<ControlMessage.LossesTold> calls;
 
     LossSurvey(
             ProcessId self,
@@ -69,50 +51,40 @@ final class LossSurvey {
             Replicas replicas,
             Supplier<Metadata> metadata,
             BiConsumer<NodeId, ControlMessage> messenger) {
-        this.self = self;
         this.env = env;
         this.replicas = replicas;
         this.metadata = metadata;
         this.messenger = messenger;
+        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
     }
 
     // ---- Asking ----
 
     void begin(String table, Consumer<Lost> then) {
-        List<NodeId> nodes = metadata.get().members().byId().keySet().stream()
-                .filter(node -> metadata.get().members().isPresent(node))
-                .toList();
-        surveys.put(++lastNumber, new Survey(new TreeSet<>(nodes), env.monotonicNanos() + PATIENCE_NANOS, then));
-        for (NodeId node : nodes) {
-            messenger.accept(node, new ControlMessage.LossesAsked(self.start(), lastNumber, table));
-        }
+        List<ControlMessage.LossesTold> answers = new ArrayList<>();
+        calls.call(
+                        metadata.get().members().present(),
+                        (node, id) ->
+                                messenger.accept(node, new ControlMessage.LossesAsked(id.start(), id.number(), table)))
+                .onAnswer((_, told) -> answers.add(told))
+                .onEnd(silent -> env.schedule(0, () -> then.accept(merged(answers, silent))));
     }
 
     void told(NodeId from, ControlMessage.LossesTold told) {
-        Survey survey = told.start() == self.start() ? surveys.get(told.number()) : null;
-        if (survey == null || !survey.awaited.remove(from)) return;
-        survey.unlistedCount += told.unlistedCount();
-        for (LostWrite write : told.writes()) survey.writes.merge(write, write, LostWrite::and);
-        if (survey.awaited.isEmpty()) end(told.number(), survey);
+        calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
-    /// Ends surveys whose time is up.
-    void tick() {
-        new TreeMap<>(surveys).forEach((number, survey) -> {
-            if (env.monotonicNanos() > survey.untilNanos) end(number, survey);
-        });
-    }
-
-    private void end(long number, Survey survey) {
-        surveys.remove(number);
-        List<LostWrite> writes =
-                survey.writes.values().stream().sorted(LostWrite.BY_TIME).toList();
-        List<String> unheard = survey.awaited.stream()
-                .map(node -> metadata.get().members().find(node).orElseThrow())
-                .map(member -> member.description().name())
-                .toList();
-        var lost = new Lost(writes, survey.unlistedCount, unheard);
-        env.schedule(0, () -> survey.then.accept(lost));
+    private Lost merged(List<ControlMessage.LossesTold> answers, SortedSet<NodeId> silent) {
+        SortedMap<LostWrite, LostWrite> writes = new TreeMap<>(LostWrite.BY_PLACE);
+        long unlistedCount = 0;
+        for (ControlMessage.LossesTold told : answers) {
+            unlistedCount += told.unlistedCount();
+            for (LostWrite write : told.writes()) writes.merge(write, write, LostWrite::and);
+        }
+        return new Lost(
+                writes.values().stream().sorted(LostWrite.BY_TIME).toList(),
+                unlistedCount,
+                silent.stream().map(metadata.get().members()::nameOf).toList());
     }
 
     // ---- Answering ----

@@ -3,6 +3,8 @@ package io.quorate.core.node;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Reign;
+import io.quorate.core.rpc.PeerCalls;
+import io.quorate.core.rpc.RequestId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,31 +26,24 @@ final class Marks {
     /// Time after which an answer is no longer expected, and a new question is sent.
     private static final long PATIENCE_NANOS = 5_000_000_000L;
 
-    /// A question to a leader.
-    ///
-    /// @param ends offset that each partition had reached on this node
-    private record Asked(long number, long nanos, SortedMap<Integer, Long> ends) {}
-
     /// End of a log when the question arrived, and the round that confirms that its leader led then.
     private record End(Reign reign, long offset, long round) {}
 
     /// A question of another node that is not answered yet.
     private record Waiting(ControlMessage.MarksAsked question, SortedMap<Integer, End> ends, long sinceNanos) {}
 
-    private final ProcessId self;
     private final NodeEnv env;
     private final Replicas replicas;
     private final BiConsumer<NodeId, ControlMessage> messenger;
-    private final Map<NodeId, Asked> asked = new TreeMap<>();
     private final Map<NodeId, Waiting> waiting = new TreeMap<>();
-    private long lastNumber;
+    private final PeerCalls<ControlMessage.MarksTold> calls;
     private long askedNanos;
 
     Marks(ProcessId self, NodeEnv env, Replicas replicas, BiConsumer<NodeId, ControlMessage> messenger) {
-        this.self = self;
         this.env = env;
         this.replicas = replicas;
         this.messenger = messenger;
+        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
         askedNanos = env.monotonicNanos() - INTERVAL_NANOS;
     }
 
@@ -67,30 +62,31 @@ final class Marks {
                     .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new TreeMap<>())
                             .put(number, partition.appliedOffset()));
         });
-        asked.keySet().retainAll(byLeader.keySet());
+        calls.endIf(call -> !byLeader.keySet().containsAll(call.silent()));
         byLeader.forEach((leader, ends) -> {
-            Asked before = asked.get(leader);
-            if (before != null && now - before.nanos() < PATIENCE_NANOS) return;
-            asked.put(leader, new Asked(++lastNumber, now, ends));
-            messenger.accept(leader, new ControlMessage.MarksAsked(self.start(), lastNumber, sum(ends)));
+            if (calls.awaits(leader)) return;
+            calls.call(
+                            List.of(leader),
+                            (_, id) -> messenger.accept(
+                                    leader, new ControlMessage.MarksAsked(id.start(), id.number(), sum(ends))))
+                    .onAnswer((_, told) -> mark(told.isAsAsked() ? ends : told.ends(), now));
         });
     }
 
     /// Asks at the next tick, even if it is not time yet. A question that may still be answered is not repeated.
     void hurry() {
-        long now = env.monotonicNanos();
-        askedNanos = now - INTERVAL_NANOS;
-        asked.values().removeIf(question -> now - question.nanos() > 2 * INTERVAL_NANOS);
+        askedNanos = env.monotonicNanos() - INTERVAL_NANOS;
+        calls.endIf(call -> call.waitedNanos() > 2 * INTERVAL_NANOS);
     }
 
-    void told(NodeId leader, ControlMessage.MarksTold told) {
-        Asked question = asked.get(leader);
-        if (question == null || told.start() != self.start() || told.number() != question.number()) return;
-        asked.remove(leader);
-        SortedMap<Integer, Long> ends = told.isAsAsked() ? question.ends() : told.ends();
+    void told(NodeId from, ControlMessage.MarksTold told) {
+        calls.answered(from, new RequestId(told.start(), told.number()), told);
+    }
+
+    private void mark(SortedMap<Integer, Long> ends, long asOfNanos) {
         ends.forEach((number, end) -> {
             HostedReplica partition = replicas.replica(number);
-            if (partition != null) partition.marked(end, question.nanos());
+            if (partition != null) partition.marked(end, asOfNanos);
         });
     }
 

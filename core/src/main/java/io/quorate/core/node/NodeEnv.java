@@ -3,19 +3,12 @@ package io.quorate.core.node;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rpc.Timers;
 
 /// A node's access to the world around it. No call blocks.
-public interface NodeEnv {
-    /// Monotonic time in nanoseconds from an arbitrary start. It may stop while the process is stopped.
-    long monotonicNanos();
-
+public interface NodeEnv extends Timers {
     /// The wall clock, microseconds since 1970. It may jump either way.
     long wallMicros();
-
-    /// Runs a task on the node's thread, after a delay and never from inside the call.
-    ///
-    /// @param delayNanos 0 for the end of the current turn
-    void schedule(long delayNanos, Runnable task);
 
     /// Runs a task that repeats itself by a call of this method. Such tasks run together, perhaps a little early, so
     /// that an idle node seldom wakes up.

@@ -185,11 +185,7 @@ final class TableRequests implements TableCatalog {
     }
 
     private String nameOf(NodeId node) {
-        return metadata.get()
-                .members()
-                .find(node)
-                .map(member -> member.description().name())
-                .orElseGet(node::toString);
+        return metadata.get().members().nameOf(node);
     }
 
     @Override

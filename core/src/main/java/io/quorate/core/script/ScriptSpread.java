@@ -5,8 +5,10 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.LibraryRequests;
 import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
+import io.quorate.core.rpc.RequestId;
 import io.quorate.core.shard.LongScript;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.wire.ByteSink;
@@ -14,10 +16,8 @@ import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,28 +57,26 @@ public final class ScriptSpread implements PeerService {
     /// Interval at which the version of the libraries is sent.
     private static final long ANNOUNCE_NANOS = 1_000_000_000;
 
-    /// An order to the other nodes that some of them have not taken yet.
-    private record Order(
-            Consumer<ByteSink> message, Set<NodeId> missing, long sinceNanos, Reply reply, Reply.Later answer) {}
+    /// The start number in all request ids: these messages carry none.
+    private static final long NO_START = 0;
 
     private final ScriptCache cache;
     private final Runnable forgetAll;
     private final Supplier<Libraries> libraries;
     private final Supplier<LongScript> longScript;
-    private final Map<Long, Order> orders = new TreeMap<>();
-    /// Answers to [#kill] that wait for other nodes, each with the best answer so far.
-    private final Map<Long, Reply> kills = new TreeMap<>();
 
     /// Nodes that did not take the last order in time. Clients do not wait for them.
     private final Set<NodeId> silent = new TreeSet<>();
 
-    private @Nullable PeerChannel carriage;
+    private @Nullable PeerChannel channel;
     private @Nullable ShardEnv env;
     private @Nullable ClusterLibraries clusterLibraries;
     private Supplier<? extends Collection<NodeId>> others = List::of;
-    private long lastOrder;
+    private @Nullable PeerCalls<Reply> orders;
+    /// Kills are sent once: a repetition might end the next script as well.
+    private @Nullable PeerCalls<Reply> kills;
+
     private long askedNanos;
-    private boolean isTicking;
     private boolean isAnnouncing;
 
     /// @param forgetAll forgets all scripts of this node
@@ -103,7 +101,9 @@ public final class ScriptSpread implements PeerService {
             Function<PeerService, PeerChannel> carry) {
         env = surroundings;
         others = nodes;
-        carriage = carry.apply(this);
+        channel = carry.apply(this);
+        orders = new PeerCalls<>(NO_START, surroundings, WAIT_NANOS, REPEAT_NANOS);
+        kills = new PeerCalls<>(NO_START, surroundings, WAIT_NANOS);
         askedNanos = surroundings.monotonicNanos() - ASK_NANOS;
         surroundings.schedule(ASK_NANOS, this::askFirst);
         beginAnnouncing();
@@ -167,12 +167,7 @@ public final class ScriptSpread implements PeerService {
 
     private void orderMajority(Consumer<ByteSink> body, int kind, Consumer<Boolean> then) {
         if (!isMinority(silent)) silent.clear(); // the order needs some of them, and they may be back
-        if (order(body, kind, Reply.OK, true) instanceof Reply.Later later) {
-            Set<NodeId> missing = Objects.requireNonNull(orders.get(lastOrder)).missing();
-            later.whenComplete(() -> then.accept(isMinority(missing)));
-        } else {
-            then.accept(true);
-        }
+        order(orders, body, kind, _ -> {}, missing -> then.accept(isMinority(missing)));
     }
 
     private boolean isMinority(Set<NodeId> nodes) {
@@ -184,10 +179,23 @@ public final class ScriptSpread implements PeerService {
     /// @param isForFunctions as for [LongScript#kill]
     Reply kill(boolean isForFunctions, boolean mayWait) {
         Reply here = longScript.get().kill(isForFunctions);
-        boolean hasOthers = env != null && !others.get().isEmpty();
-        if (!LongScript.isNotBusy(here) || !mayWait || !hasOthers) return here;
-        kills.put(lastOrder + 1, here);
-        return order(sink -> sink.putByte(isForFunctions ? 1 : 0), KILL, here, true);
+        if (!LongScript.isNotBusy(here) || !mayWait) return here;
+        var answer = new Reply.Later();
+        List<Reply> refusals = new ArrayList<>();
+        order(
+                kills,
+                sink -> sink.putByte(isForFunctions ? 1 : 0),
+                KILL,
+                outcome -> {
+                    if (outcome.equals(Reply.OK)) complete(answer, outcome);
+                    else if (!LongScript.isNotBusy(outcome)) refusals.add(outcome);
+                },
+                _ -> complete(answer, refusals.isEmpty() ? here : refusals.getFirst()));
+        return answer.isComplete() ? here : answer;
+    }
+
+    private static void complete(Reply.Later answer, Reply reply) {
+        if (!answer.isComplete()) answer.complete(reply);
     }
 
     private static void putLibraries(ByteSink sink, long version, byte[] dump) {
@@ -196,54 +204,50 @@ public final class ScriptSpread implements PeerService {
     }
 
     private Reply order(Consumer<ByteSink> body, int kind, Reply reply, boolean mayWait) {
-        if (env == null || others.get().isEmpty()) return reply;
-        long number = ++lastOrder;
-        Consumer<ByteSink> message = sink -> {
+        var answer = new Reply.Later();
+        order(orders, body, kind, _ -> {}, _ -> answer.complete(reply));
+        return mayWait && !answer.isComplete() ? answer : reply;
+    }
+
+    /// Sends an order to all other nodes.
+    ///
+    /// @param each receives the answer of each node
+    /// @param then receives the nodes that are missing, once none of them is waited for; perhaps inside the call
+    private void order(
+            @Nullable PeerCalls<Reply> calls,
+            Consumer<ByteSink> body,
+            int kind,
+            Consumer<Reply> each,
+            Consumer<Set<NodeId>> then) {
+        if (calls == null) {
+            then.accept(new TreeSet<>());
+            return;
+        }
+        var call = calls.call(others.get(), (node, id) -> send(node, kind, id.number(), body));
+        var over = new Reply.Later();
+        over.whenComplete(() -> then.accept(call.silent()));
+        call.onAnswer((_, outcome) -> {
+            each.accept(outcome);
+            if (silent.containsAll(call.silent())) complete(over, Reply.OK);
+        });
+        call.onEnd(missing -> {
+            silent.addAll(missing);
+            complete(over, Reply.OK);
+        });
+        if (silent.containsAll(call.silent())) complete(over, Reply.OK);
+    }
+
+    /// @param number of the order; 0 for a message that wants no answer
+    private void send(NodeId to, int kind, long number, Consumer<ByteSink> body) {
+        send(to, sink -> {
             sink.putByte(kind);
             sink.putVarint(number);
             body.accept(sink);
-        };
-        var answer = new Reply.Later();
-        var order = new Order(message, new TreeSet<>(others.get()), env.monotonicNanos(), reply, answer);
-        orders.put(number, order);
-        for (NodeId node : order.missing()) send(node, message);
-        boolean isWaiting = mayWait && !silent.containsAll(order.missing());
-        if (!isWaiting) answer.complete(reply);
-        if (!isTicking) env.schedule(REPEAT_NANOS, this::tick);
-        isTicking = true;
-        return isWaiting ? answer : reply;
+        });
     }
 
     private void send(NodeId to, Consumer<ByteSink> message) {
-        if (carriage != null) carriage.send(to, message);
-    }
-
-    private void tick() {
-        if (env == null) return;
-        isTicking = !orders.isEmpty();
-        if (!isTicking) return;
-        env.schedule(REPEAT_NANOS, this::tick);
-        long now = env.monotonicNanos();
-        for (Map.Entry<Long, Order> each : List.copyOf(orders.entrySet())) {
-            Order order = each.getValue();
-            if (now - order.sinceNanos() < WAIT_NANOS) {
-                if (kills.containsKey(each.getKey())) continue; // it might end the next script as well
-                for (NodeId node : order.missing()) send(node, order.message());
-            } else {
-                silent.addAll(order.missing());
-                end(each.getKey(), order);
-            }
-        }
-    }
-
-    private void end(long number, Order order) {
-        orders.remove(number);
-        answer(number, order);
-        kills.remove(number);
-    }
-
-    private void answer(long number, Order order) {
-        if (!order.answer().isComplete()) order.answer().complete(kills.getOrDefault(number, order.reply()));
+        if (channel != null) channel.send(to, message);
     }
 
     /// Asks the other nodes for their scripts, though not often.
@@ -267,21 +271,13 @@ public final class ScriptSpread implements PeerService {
     }
 
     private void sendVersion(NodeId to) {
-        send(to, sink -> {
-            sink.putByte(VERSION);
-            sink.putVarint(0);
-            sink.putVarint(libraries.get().version());
-        });
+        send(to, VERSION, 0, sink -> sink.putVarint(libraries.get().version()));
     }
 
     private void sendLibraries(NodeId to) {
         Libraries mine = libraries.get();
         if (mine.areInLog()) return;
-        send(to, sink -> {
-            sink.putByte(LIBRARIES);
-            sink.putVarint(0);
-            putLibraries(sink, mine.version(), mine.dump());
-        });
+        send(to, LIBRARIES, 0, sink -> putLibraries(sink, mine.version(), mine.dump()));
     }
 
     // ---- What other nodes say ----
@@ -305,33 +301,14 @@ public final class ScriptSpread implements PeerService {
                 forgetAll.run();
                 take(from, number);
             }
-            case TAKEN -> {
-                long number = message.getVarint();
-                Order order = orders.get(number);
-                if (order == null) return;
-                taken(from, number, order);
-            }
+            case TAKEN -> answered(orders, from, message.getVarint(), "");
             case KILL -> {
                 long number = message.getVarint();
                 Reply outcome = longScript.get().kill(message.getByte() == 1);
                 String refusal = outcome instanceof Reply.Error(String why) ? why : "";
-                send(from, sink -> {
-                    sink.putByte(KILLED);
-                    sink.putVarint(number);
-                    sink.putText(refusal);
-                });
+                send(from, KILLED, number, sink -> sink.putText(refusal));
             }
-            case KILLED -> {
-                long number = message.getVarint();
-                String refusal = message.getText();
-                Order order = orders.get(number);
-                if (order == null) return;
-                Reply outcome = refusal.isEmpty() ? Reply.OK : Reply.error(refusal);
-                boolean isBetter = LongScript.isNotBusy(kills.getOrDefault(number, order.reply()));
-                if (isBetter || refusal.isEmpty()) kills.put(number, outcome);
-                if (refusal.isEmpty()) answer(number, order);
-                taken(from, number, order);
-            }
+            case KILLED -> answered(kills, from, message.getVarint(), message.getText());
             case LIBRARIES -> {
                 long number = message.getVarint();
                 long version = message.getVarint();
@@ -349,21 +326,16 @@ public final class ScriptSpread implements PeerService {
             case WANTED -> {
                 if (libraries.get().version() > 0) sendLibraries(from);
                 for (Script script : new ArrayList<>(cache.loaded())) {
-                    send(from, sink -> {
-                        sink.putByte(SCRIPT);
-                        sink.putVarint(0);
-                        sink.putBytes(script.source());
-                    });
+                    send(from, SCRIPT, 0, sink -> sink.putBytes(script.source()));
                 }
             }
             default -> {} // sent by a newer version
         }
     }
 
-    private void taken(NodeId by, long number, Order order) {
-        order.missing().remove(by);
-        if (silent.containsAll(order.missing())) answer(number, order);
-        if (order.missing().isEmpty()) end(number, order);
+    private static void answered(@Nullable PeerCalls<Reply> calls, NodeId from, long number, String refusal) {
+        Reply outcome = refusal.isEmpty() ? Reply.OK : Reply.error(refusal);
+        if (calls != null) calls.answered(from, new RequestId(NO_START, number), outcome);
     }
 
     private void add(byte[] source) {
@@ -376,10 +348,6 @@ public final class ScriptSpread implements PeerService {
     }
 
     private void take(NodeId from, long number) {
-        if (number == 0) return;
-        send(from, sink -> {
-            sink.putByte(TAKEN);
-            sink.putVarint(number);
-        });
+        if (number != 0) send(from, TAKEN, number, _ -> {});
     }
 }

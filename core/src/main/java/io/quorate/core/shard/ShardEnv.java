@@ -1,13 +1,11 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.rpc.Timers;
 import io.quorate.core.store.CacheBlocks;
 
 /// The services that a shard needs from outside: clocks, random numbers, timers and event reports. No call
 /// waits.
-public interface ShardEnv {
-    /// Monotonic time in nanoseconds from an arbitrary start.
-    long monotonicNanos();
-
+public interface ShardEnv extends Timers {
     /// The node's time, milliseconds since 1970. It may jump either way.
     long wallMillis();
 
@@ -18,11 +16,6 @@ public interface ShardEnv {
 
     /// A random number, uniform over all 64-bit numbers.
     long random();
-
-    /// Runs a task on the shard's thread, after a delay and never from inside the call.
-    ///
-    /// @param delayNanos 0 for the end of the current turn
-    void schedule(long delayNanos, Runnable task);
 
     /// Runs a task that repeats itself by a call of this method. Such tasks run together, perhaps a little early, so
     /// that an idle node seldom wakes up.

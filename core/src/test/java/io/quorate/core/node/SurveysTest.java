@@ -71,19 +71,14 @@ class SurveysTest {
         losses.begin("default", lost::add);
         tellLosses(SELF.node(), 1, 1);
         tellLosses(THREE, 1, 1, write(7, true, 20));
-        hand.advance(Duration.ofSeconds(2));
-        losses.tick();
-        hand.advance(Duration.ofMillis(1));
+        hand.advance(Duration.ofMillis(1_999));
         assertThat(lost).isEmpty();
-        losses.tick();
-        assertThat(lost).as("never from inside a call").isEmpty();
-        hand.advance(Duration.ZERO);
+        hand.advance(Duration.ofMillis(1));
         assertThat(lost).singleElement().satisfies(all -> {
             assertThat(all.writes()).hasSize(1);
             assertThat(all.unheard()).containsExactly("n2");
         });
-        losses.tick();
-        hand.advance(Duration.ZERO);
+        hand.advance(Duration.ofSeconds(5));
         assertThat(lost).hasSize(1);
     }
 
@@ -119,12 +114,9 @@ class SurveysTest {
     void aNodeThatDoesNotTellItsFiguresIsNamed() {
         measure();
         figures.told(SELF.node(), new ControlMessage.FiguresTold(1, 1, oneWrite()));
-        hand.advance(Duration.ofSeconds(1));
-        figures.tick();
+        hand.advance(Duration.ofMillis(999));
         assertThat(gathered).isEmpty();
         hand.advance(Duration.ofMillis(1));
-        figures.tick();
-        figures.tick();
         assertThat(gathered).containsExactly("1 writes without [" + TWO + ", " + THREE + "]");
     }
 
