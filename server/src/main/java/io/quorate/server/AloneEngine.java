@@ -1,20 +1,20 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
-import io.quorate.core.publish.Exchange;
+import io.quorate.core.command.Command;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.script.ScriptSpread;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.OwnTables;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableCatalog;
-import io.quorate.core.tracking.Tracking;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
-import io.quorate.server.command.WholeCluster;
 import io.quorate.storage.OriginFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -28,9 +28,11 @@ final class AloneEngine implements Engine {
     AloneEngine(Storage storage, Division division, ShardTerms terms) {
         this.storage = storage;
         tables = new OwnTables(division, terms.observer()::allowsKeptRows);
+        List<Command> commands = new ArrayList<>(terms.commands());
+        commands.addAll(terms.services().commands());
         shard = new Shard(
                 terms.env(),
-                terms.commands(),
+                commands,
                 storage.store(),
                 storage::log,
                 terms.config(),
@@ -38,6 +40,7 @@ final class AloneEngine implements Engine {
                 terms.observer(),
                 tables,
                 OriginFile.read(storage.folder()));
+        terms.services().serve(shard);
     }
 
     @Override
@@ -61,7 +64,7 @@ final class AloneEngine implements Engine {
     }
 
     @Override
-    public Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
+    public Optional<WholeCluster> wholeCluster() {
         return Optional.empty();
     }
 

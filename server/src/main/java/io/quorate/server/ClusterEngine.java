@@ -2,16 +2,13 @@ package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.publish.Exchange;
-import io.quorate.core.script.ScriptSpread;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
-import io.quorate.core.tracking.Tracking;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
-import io.quorate.server.command.WholeCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,10 +46,8 @@ record ClusterEngine(ClusterNode node) implements Engine {
     }
 
     @Override
-    public Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
-        WholeCluster whole = node.connect(exchange, tracking, scripts);
-        scripts.commitLibraries(node.node().libraries());
-        return Optional.of(whole);
+    public Optional<WholeCluster> wholeCluster() {
+        return Optional.of(node.runtime().wholeCluster());
     }
 
     @Override

@@ -1,15 +1,12 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
-import io.quorate.core.publish.Exchange;
-import io.quorate.core.script.ScriptSpread;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
-import io.quorate.core.tracking.Tracking;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
-import io.quorate.server.command.WholeCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,10 +30,8 @@ interface Engine {
     /// The tables of the node or its cluster.
     TableCatalog tables();
 
-    /// Takes published messages to the other nodes, too. Called once, before [#start].
-    ///
-    /// @return the cluster as one server; empty for a single node
-    Optional<WholeCluster> connect(Exchange exchange, Tracking tracking, ScriptSpread scripts);
+    /// The cluster as one server; empty for a single node.
+    Optional<WholeCluster> wholeCluster();
 
     /// Replays the commit log, then serves.
     void start(Runnable whenServing);

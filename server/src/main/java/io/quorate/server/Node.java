@@ -257,15 +257,17 @@ public final class Node {
                         data.store(),
                         data::log,
                         data.recovered().records(),
+                        users.join(settled, data.folder()),
                         this::fail),
                 new ClusterNode.ShardTerms(
                         terms.env(),
                         terms.commands(),
+                        terms.services(),
                         terms.config()
                                 .withReadBytesMax(MemoryPlan.ofThisProcess().clusterReadBytesMax()),
                         configuration.get(Keys.MAX_CLOCK_SKEW),
                         terms.observer()));
-        node.onMetadata(users.join(node.node(), settled, terms.env(), data.folder()));
+        users.follow(node.runtime().users());
         ports.serve(node, settled);
         facts.alsoWarn(node::clockAlarm);
         return node;

@@ -1,28 +1,23 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
+import io.quorate.core.acl.Accounts;
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
-import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Secrets;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.command.table.TableCommands;
-import io.quorate.core.script.FunctionCommands;
+import io.quorate.core.runtime.NodeServices;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.script.Libraries;
-import io.quorate.core.script.ScriptCache;
-import io.quorate.core.script.ScriptCommands;
 import io.quorate.core.script.ScriptPromises;
-import io.quorate.core.script.ScriptSpread;
-import io.quorate.core.script.Surroundings;
 import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Event;
-import io.quorate.core.shard.LongScript;
-import io.quorate.core.shard.Rights;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.store.OrderedStore;
@@ -37,7 +32,6 @@ import io.quorate.server.command.NodeCommands;
 import io.quorate.server.command.StoreCheckpoints;
 import io.quorate.server.command.Timekeeper;
 import io.quorate.server.command.Topology;
-import io.quorate.server.command.WholeCluster;
 import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Durability;
@@ -91,7 +85,6 @@ final class ShardHost implements Figures {
     private final Clients clients;
     private final EventLoopEnv env;
     private final Engine engine;
-    private final Optional<WholeCluster> wholeCluster;
     private final StoreCheckpoints checkpoints;
     private final Backups backups;
     private final SideThread sideThread;
@@ -105,11 +98,7 @@ final class ShardHost implements Figures {
     private final LateInterpreter interpreter;
     private final LongScripts longScripts;
     private final NativeBlocks cacheBlocks;
-    private final Surroundings surroundings = new ScriptSurroundings();
-    private final ScriptCache scriptCache = new ScriptCache();
-    private final ScriptSpread scriptSpread =
-            new ScriptSpread(scriptCache, this::forgetScripts, this::libraries, surroundings::longScript);
-    private final ScriptCommands scripts;
+    private final NodeServices services;
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
     private boolean isDiskFull;
@@ -146,7 +135,6 @@ final class ShardHost implements Figures {
                 MemoryPlan.ofThisProcess().readBytesMax());
         interpreter = new LateInterpreter(storage.folder(), scriptBounds);
         longScripts = new LongScripts(this::inTurn, scriptBounds);
-        scripts = new ScriptCommands(surroundings, interpreter, scriptCache, scriptSpread);
         LibraryFile libraryFile = new LibraryFile(storage.folder());
         libraries = new Libraries(interpreter, libraryFile::write);
         libraryFile.readInto(libraries);
@@ -160,7 +148,9 @@ final class ShardHost implements Figures {
                 loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
         checkpoints = new StoreCheckpoints(facts.startedMillis());
         clients = new Clients(loop, configuration, users, facts.guard(), new Traffic(), this::bug);
-        clients.pause().letThrough(new ScriptPromises(scriptCache, this::libraries)::isWithoutWrites);
+        services = new NodeServices(
+                new ServiceHost(users), interpreter, libraries, clients.exchange(), clients.tracking());
+        clients.pause().letThrough(new ScriptPromises(services.scriptCache(), () -> libraries)::isWithoutWrites);
         slowNanos = slowNanos(configuration);
         slowTurns = new SlowTurns(loop, nanos -> latency.took(LatencyMonitor.Event.TURN, nanos));
         storage.disk().observe(nanos -> latency.took(LatencyMonitor.Event.SYNC, nanos));
@@ -170,15 +160,12 @@ final class ShardHost implements Figures {
         SteadyClock time = clock.steady(configuration.get(Keys.MAX_CLOCK_SKEW));
         env = new EventLoopEnv(loop, time, this::happened, this::bug, longScripts, cacheBlocks);
         timekeeper = new Timekeeper(this, env, time, storage::rewindsTime);
-        engine = maker.make(new ShardTerms(env, commands(configuration), shardConfig(configuration), new Observed()));
+        engine = maker.make(
+                new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
         shard().rights().listen(denials);
-        shard().rights().follow(users::accounts);
         users.onChange(() -> Revocations.apply(clients, shard().rights()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
         shard().bulkPace().limitTo(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
-        wholeCluster = engine.connect(clients.exchange(), clients.tracking(), scriptSpread);
-        engine.shard().listen((writeSet, writer) -> clients.tracking().wrote(writeSet, trackerOf(writer)));
-        clients.exchange().announce(engine.shard().keyEvents());
     }
 
     private List<Command> commands(Configuration configuration) {
@@ -188,62 +175,39 @@ final class ShardHost implements Figures {
         all.add(Lateness.command(limits));
         all.addAll(NodeCommands.all(this));
         all.addAll(new TableCommands(this::tables, clients.keyByKey()::hint).commands());
-        all.addAll(scripts.commands());
-        all.addAll(new FunctionCommands(surroundings, interpreter, libraries, scriptSpread).commands());
         return all;
-    }
-
-    private static @Nullable Tracker trackerOf(@Nullable Connection writer) {
-        return writer != null && writer.client() instanceof ClientConnection client
-                ? client.nearCache().tracker()
-                : null;
-    }
-
-    private Libraries libraries() {
-        return libraries;
     }
 
     private void inTurn(Runnable task) {
         env.schedule(0, task);
     }
 
-    private void forgetScripts() {
-        scripts.forgetAll();
-    }
+    private final class ServiceHost implements NodeServices.Host {
+        private final Users users;
 
-    private final class ScriptSurroundings implements Surroundings {
-        @Override
-        public CommandTable commands() {
-            return shard().commands();
+        ServiceHost(Users users) {
+            this.users = users;
         }
 
         @Override
-        public Rights rights() {
-            return shard().rights();
+        public Accounts accounts() {
+            return users.accounts();
         }
 
         @Override
-        public boolean isIn(int partition, byte[] key) {
-            return shard().isIn(partition, key);
+        public @Nullable Tracker trackerOf(@Nullable Connection writer) {
+            return writer != null && writer.client() instanceof ClientConnection client
+                    ? client.nearCache().tracker()
+                    : null;
         }
 
         @Override
-        public boolean isWhole(int partition) {
-            return shard().isWhole(partition);
-        }
-
-        @Override
-        public LongScript longScript() {
-            return shard().longScript();
-        }
-
-        @Override
-        public boolean isShown() {
+        public boolean isMonitored() {
             return clients.monitors().areThere();
         }
 
         @Override
-        public void show(int database, byte[][] arguments) {
+        public void monitor(int database, byte[][] arguments) {
             clients.monitors().show(database, "lua", arguments);
         }
     }
@@ -418,7 +382,7 @@ final class ShardHost implements Figures {
 
     @Override
     public Optional<WholeCluster> wholeCluster() {
-        return wholeCluster;
+        return engine.wholeCluster();
     }
 
     @Override
@@ -433,7 +397,7 @@ final class ShardHost implements Figures {
 
     @Override
     public int scriptCount() {
-        return scriptCache.count();
+        return services.scriptCache().count();
     }
 
     @Override
@@ -515,8 +479,8 @@ final class ShardHost implements Figures {
 
     @Override
     public void backUp(Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
-        scriptSpread.catchUp(() -> {
-            if (libraries.save()) engine.backUp(backups, folder, gaps, then);
+        services.saveLibraries(areSaved -> {
+            if (areSaved) engine.backUp(backups, folder, gaps, then);
             else then.accept(new OrderedStore.Outcome.Failed("the newest functions cannot be written to the disk"));
         });
     }

@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.server.net.EventLoopEnv;
@@ -8,6 +9,7 @@ import java.util.List;
 
 /// The settings of a node's shard, with and without a cluster.
 ///
-/// @param commands all but the transaction commands, which the shard has itself
+/// @param commands all but those of the shard itself and of the services
 /// @param observer notified of each command that ran
-record ShardTerms(EventLoopEnv env, List<Command> commands, ShardConfig config, Shard.Observer observer) {}
+record ShardTerms(
+        EventLoopEnv env, List<Command> commands, NodeServices services, ShardConfig config, Shard.Observer observer) {}

@@ -3,7 +3,6 @@ package io.quorate.server.cluster;
 import io.quorate.core.backup.ClusterBackup;
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.backup.RowSink;
-import io.quorate.core.clocks.ClockSurvey;
 import io.quorate.core.clocks.ClockTable;
 import io.quorate.core.command.Command;
 import io.quorate.core.commitlog.CommitLog;
@@ -18,43 +17,30 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Standing;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
-import io.quorate.core.log.LogLimits;
-import io.quorate.core.log.Replica;
-import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.membership.PeerClocks;
-import io.quorate.core.node.HostedReplica;
-import io.quorate.core.node.LeaderlessCopy;
-import io.quorate.core.node.LeaderlessPorts;
 import io.quorate.core.node.MemberRequests;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.NodeConfig;
 import io.quorate.core.node.NodeSetup;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.publish.Exchange;
-import io.quorate.core.route.MetadataLeaders;
 import io.quorate.core.route.RouteConfig;
-import io.quorate.core.route.RouteEvent;
-import io.quorate.core.route.Router;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.script.ScriptSpread;
-import io.quorate.core.shard.ClusterShard;
-import io.quorate.core.shard.ReplicatedPartition;
+import io.quorate.core.runtime.NodeHooks;
+import io.quorate.core.runtime.NodePorts;
+import io.quorate.core.runtime.NodeRuntime;
+import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.ShardEnv;
-import io.quorate.core.shard.SlotRange;
-import io.quorate.core.shard.TableMap;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
-import io.quorate.core.tracking.Tracking;
+import io.quorate.core.users.ClusterUsers;
 import io.quorate.server.command.Membership;
-import io.quorate.server.command.WholeCluster;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.peer.PeerBridge;
 import io.quorate.server.peer.PeerLink;
@@ -63,12 +49,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -76,7 +59,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A node of a cluster: the protocols, the shard above them, and the connections between the nodes, on one thread.
+/// A node of a cluster: the [NodeRuntime] on real connections to the other nodes, on one thread.
 public final class ClusterNode implements PeerListener, Membership {
     /// The resources of a cluster's node.
     ///
@@ -86,6 +69,7 @@ public final class ClusterNode implements PeerListener, Membership {
     /// @param store the node's rows
     /// @param log creates the commit log with a listener
     /// @param records records in the commit log that must be replayed
+    /// @param users keeps the node's copy of the users
     /// @param failed called once, with the reason, when the node cannot continue
     public record Parts(
             Standing standing,
@@ -94,11 +78,17 @@ public final class ClusterNode implements PeerListener, Membership {
             OrderedStore store,
             Function<CommitLog.Listener, CommitLog> log,
             Iterator<LogRecord> records,
+            ClusterUsers.Host users,
             Consumer<String> failed) {}
 
     /// The settings of the node's shard.
     public record ShardTerms(
-            ShardEnv env, List<Command> commands, ShardConfig config, Duration clockSkewMax, Shard.Observer observer) {}
+            ShardEnv env,
+            List<Command> commands,
+            NodeServices services,
+            ShardConfig config,
+            Duration clockSkewMax,
+            Shard.Observer observer) {}
 
     /// Between two rounds of recycling the commit log holds at most this fraction of the heap. Up to one and a half
     /// times as much is in memory, where small entries take two to three times their size: less than half of the
@@ -112,64 +102,31 @@ public final class ClusterNode implements PeerListener, Membership {
     private final Standing.Belonging belonging;
     private final ShardEnv env;
     private final Node node;
-    private final TableMap map;
-    private final ClusterShard shard;
-    private final ClusterBackup backup;
+    private final NodeRuntime runtime;
     private final ClockWatch clockWatch;
     private @Nullable Runnable whenServing;
-    private Consumer<Metadata> follower = _ -> {};
     private boolean isRemoved;
     private final Readiness readiness = new Readiness();
-    /// The other members of the cluster.
-    private List<NodeId> others = List.of();
-    private @Nullable Tracking tracking;
-    private @Nullable ClockSurvey clockSurvey;
 
     public ClusterNode(Parts parts, ShardTerms terms) {
         this.parts = parts;
         belonging = parts.standing().cluster().orElseThrow();
         env = terms.env();
-        List<CommitLog> made = new ArrayList<>(1);
-        node = new Node(
-                new NodeSetup(parts.newcomer(), belonging.founding(), belonging.contacts(), config(terms)),
-                new NodeEnv(),
-                this::host,
-                listener -> {
-                    made.add(parts.log().apply(listener));
-                    return made.getFirst();
-                },
-                parts.store(),
-                new SplittableRandom(env.random()),
-                Rules.ALL);
-        node.onLeaderless(this::hostLeaderless);
-        var router = new Router(
-                parts.standing().process(),
-                new RouteEnv(),
-                new MetadataLeaders(node::metadata, self(), node),
-                RouteConfig.DEFAULT,
-                Rules.ALL,
-                node.replicas()::carry);
-        map = new TableMap(node::metadata, node::propose);
-        shard = new ClusterShard(
-                env,
-                terms.commands(),
-                parts.store(),
-                made.getFirst(),
-                terms.config(),
-                Rules.ALL,
-                terms.observer(),
-                map,
-                new PartitionEvents(),
-                router);
-        router.serve(shard.shard());
-        backup = new ClusterBackup(
-                parts.standing().process(),
-                env,
-                node.replicas(),
-                parts.store(),
-                LogLimits.DEFAULT.chunkBytesMax(),
-                new KnownMetadata(self(), node, map));
-        clockWatch = new ClockWatch(node, map::nameOf, terms.clockSkewMax());
+        var setup = new NodeSetup(parts.newcomer(), belonging.founding(), belonging.contacts(), config(terms));
+        runtime = new NodeRuntime(
+                new NodeRuntime.Settings(
+                        setup,
+                        Partitioning.DEFAULT,
+                        RouteConfig.DEFAULT,
+                        terms.config(),
+                        terms.commands(),
+                        terms.observer(),
+                        Rules.ALL),
+                new NodePorts(new NodeEnv(), env, parts.store(), parts.log(), parts.users()),
+                terms.services(),
+                new PartitionEvents());
+        node = runtime.node();
+        clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax());
     }
 
     /// The default configuration, but with the operator's limit for the commit log, as far as the heap allows.
@@ -193,45 +150,14 @@ public final class ClusterNode implements PeerListener, Membership {
                 usual.quorum().withSkewMax(terms.clockSkewMax()));
     }
 
-    private HostedReplica host(ReplicaPorts ports) {
-        return shard.host(
-                ports.partition(),
-                slotsOf(ports.partition()),
-                (listener, snapshots) -> new Replica(ports, listener, snapshots, LogLimits.DEFAULT, Rules.ALL));
-    }
-
-    private LeaderlessCopy hostLeaderless(LeaderlessPorts ports) {
-        return shard.host(slotsOf(ports.partition()), ports);
-    }
-
-    /// The slots of a partition. The partitioning is fixed for the whole cluster, and known before the partition is
-    /// hosted here.
-    private SlotRange slotsOf(int code) {
-        PartitionId id = PartitionId.of(code);
-        Partitioning partitioning = id.among(Partitioning.DEFAULT);
-        return new SlotRange(partitioning.firstSlot(id.number()), partitioning.slotCount());
-    }
-
     /// The cluster's tables.
     public TableCatalog tables() {
         return node.tables();
     }
 
-    /// Takes published messages to the other nodes, too. Called once, before [#start].
-    public WholeCluster connect(Exchange exchange, Tracking tracking, ScriptSpread scripts) {
-        exchange.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
-        tracking.join(parts.standing().process(), env, () -> others, node.replicas()::carry);
-        this.tracking = tracking;
-        scripts.join(env, () -> others, node.replicas()::carry);
-        var whole = new OneServer(parts.standing().process(), env, node, shard, map, exchange);
-        clockSurvey =
-                new ClockSurvey(parts.standing().process(), new SurveyEnv(), node.membership(), node.replicas()::carry);
-        return whole;
-    }
-
-    /// Passes on each new metadata, before other nodes are told that this node has it. Called once, before [#start].
-    public void onMetadata(Consumer<Metadata> listener) {
-        follower = listener;
+    /// The protocols, the shard and the services.
+    public NodeRuntime runtime() {
+        return runtime;
     }
 
     /// Replays the commit log, then takes part in the cluster.
@@ -240,8 +166,7 @@ public final class ClusterNode implements PeerListener, Membership {
     public void start(Runnable whenServing) {
         this.whenServing = whenServing;
         belonging.founding().ifPresent(formed -> connect(formed.founders()));
-        node.recover(parts.records());
-        shard.start();
+        runtime.start(parts.records());
         beat();
         known(node.metadata());
     }
@@ -265,17 +190,12 @@ public final class ClusterNode implements PeerListener, Membership {
 
     /// This node's newest measurement of another node's clock; empty if there is none.
     Optional<ClockReading> clockOf(NodeId other) {
-        return Optional.ofNullable(clockSurvey).flatMap(survey -> survey.reading(other));
+        return runtime.clocks().reading(other);
     }
 
     @Override
     public PeerClocks peerClocks() {
-        PeerClocks clocks = node.membership().peerClocks();
-        // The only voter serves without the others, which are spares. So it must not wait for their clocks.
-        boolean isAlone = clocks.nodeCount() > 0
-                && clocks.heard().isEmpty()
-                && node.voters().equals(List.of(self()));
-        return isAlone ? PeerClocks.NONE : clocks;
+        return runtime.peerClocks();
     }
 
     @Override
@@ -285,12 +205,12 @@ public final class ClusterNode implements PeerListener, Membership {
 
     @Override
     public void compareClocks(Consumer<ClockTable> then) {
-        Objects.requireNonNull(clockSurvey).ask(then);
+        runtime.clocks().ask(then);
     }
 
     @Override
     public String nameOf(NodeId other) {
-        return map.nameOf(other);
+        return runtime.nameOf(other);
     }
 
     /// Hands leadership over to other nodes that are ready, so that clients do not notice the stop.
@@ -303,7 +223,7 @@ public final class ClusterNode implements PeerListener, Membership {
 
     /// Backs up the rows of the whole cluster: see [ClusterBackup#make].
     public void backUp(RowSink sink, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
-        backup.make(sink, gaps, then);
+        runtime.backup().make(sink, gaps, then);
     }
 
     @Override
@@ -318,7 +238,7 @@ public final class ClusterNode implements PeerListener, Membership {
 
     /// The node's shard, which serves the clients.
     public Shard shard() {
-        return shard.shard();
+        return runtime.shard();
     }
 
     /// The node's protocols and its view of the cluster.
@@ -355,7 +275,6 @@ public final class ClusterNode implements PeerListener, Membership {
     /// Applies changed metadata: addresses, members, and whether clients can be served.
     private void known(Metadata metadata) {
         if (metadata.index() == 0) return;
-        follower.accept(metadata);
         SortedMap<NodeId, Endpoint> addresses = new TreeMap<>();
         SortedSet<NodeId> removed = new TreeSet<>();
         for (Member member : metadata.members().byId().values()) {
@@ -365,11 +284,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 Addresses.of(member.description()).ifPresent(its -> addresses.put(member.id(), its.peer()));
             }
         }
-        others = metadata.members().byId().keySet().stream()
-                .filter(id -> !id.equals(self()) && !removed.contains(id))
-                .toList();
         parts.network().peers(addresses);
-        if (tracking != null) tracking.ledBy(leaders(metadata));
         parts.network().removed(removed);
         parts.network().require(metadata.level());
         if (removed.contains(self())) removed();
@@ -377,13 +292,6 @@ public final class ClusterNode implements PeerListener, Membership {
         Runnable waiting = whenServing;
         whenServing = null;
         if (waiting != null) waiting.run();
-    }
-
-    private static Set<NodeId> leaders(Metadata metadata) {
-        Set<NodeId> leaders = new TreeSet<>();
-        metadata.placements()
-                .forEach((_, partition) -> partition.leader().ifPresent(leader -> leaders.add(leader.node())));
-        return leaders;
     }
 
     /// True if every partition of `default` has been given a leader. A new cluster serves no clients before.
@@ -464,11 +372,6 @@ public final class ClusterNode implements PeerListener, Membership {
         }
 
         @Override
-        public void roomChanged() {
-            shard.roomChanged();
-        }
-
-        @Override
         public void changed(Metadata metadata) {
             known(metadata);
             if (metadata.index() > 0) parts.network().seeds(List.of());
@@ -480,52 +383,9 @@ public final class ClusterNode implements PeerListener, Membership {
         }
     }
 
-    private final class SurveyEnv implements ClockSurvey.Env {
-        @Override
-        public long monotonicNanos() {
-            return env.monotonicNanos();
-        }
-
-        @Override
-        public void schedule(long delayNanos, Runnable task) {
-            env.schedule(delayNanos, task);
-        }
-
-        @Override
-        public int level(NodeId other) {
-            return node.metadata()
-                    .members()
-                    .find(other)
-                    .map(member -> member.description().level())
-                    .orElse(FeatureLevel.FIRST);
-        }
-    }
-
-    private final class RouteEnv implements Router.Env {
-        @Override
-        public long monotonicNanos() {
-            return env.monotonicNanos();
-        }
-
-        @Override
-        public void schedule(long delayNanos, Runnable task) {
-            env.schedule(delayNanos, task);
-        }
-
-        @Override
-        public void happened(RouteEvent event) {
-            // Clients are told the outcome of their own requests.
-        }
-    }
-
-    private final class PartitionEvents implements ReplicatedPartition.Surroundings {
+    private final class PartitionEvents implements NodeHooks {
         /// Partitions led since the last log line, so that a failover is one line.
         private final List<String> led = new ArrayList<>();
-
-        @Override
-        public void touch(int partition) {
-            node.replicas().touch(partition);
-        }
 
         @Override
         public void serving(int partition, Assignment assignment) {

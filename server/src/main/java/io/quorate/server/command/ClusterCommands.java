@@ -8,6 +8,7 @@ import static io.quorate.core.command.Command.Flag.STALE;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.KeyWalk;

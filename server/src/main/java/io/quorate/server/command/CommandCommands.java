@@ -8,6 +8,7 @@ import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;

@@ -1,6 +1,7 @@
 package io.quorate.server.command;
 
 import io.quorate.core.backup.Gaps;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;

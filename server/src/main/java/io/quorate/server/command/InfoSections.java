@@ -2,6 +2,7 @@ package io.quorate.server.command;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.publish.Kind;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.KeyCounts;
 import io.quorate.core.shard.KeyspaceCounts;
 import io.quorate.core.store.RowKey;

@@ -27,7 +27,6 @@ public final class NodeCommands {
         all.addAll(new ClusterCommands(host).commands());
         all.add(new MemberCommands(host).command());
         all.add(new ClocksCommand(host).command());
-        all.add(new BulkCommands(host).command());
         return all;
     }
 }

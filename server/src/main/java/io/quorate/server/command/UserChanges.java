@@ -4,6 +4,7 @@ import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.users.ClusterUsers;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.UserKeys;
@@ -70,8 +71,8 @@ final class UserChanges {
         host.users().change(edit, outcome -> {
             client.state().changesUsers(false);
             Reply answer = switch (outcome) {
-                case Users.Outcome.Done(Accounts before) -> reply.apply(before);
-                case Users.Outcome.Failed(Reply error) -> error;
+                case ClusterUsers.Outcome.Done(Accounts before) -> reply.apply(before);
+                case ClusterUsers.Outcome.Failed(Reply error) -> error;
             };
             then.accept(client.isAuthenticated() ? answer : new Reply.Closing(answer));
         });

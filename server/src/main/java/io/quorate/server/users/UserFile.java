@@ -9,6 +9,7 @@ import io.quorate.core.acl.RuleException;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.UserList;
 import io.quorate.core.identity.User;
+import io.quorate.core.users.StoredUsers;
 import io.quorate.server.config.AclKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;

@@ -5,11 +5,12 @@ import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Standing;
 import io.quorate.core.control.UserList;
-import io.quorate.core.node.Node;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.users.ClusterUsers;
+import io.quorate.core.users.ClusterUsers.Outcome;
+import io.quorate.core.users.StoredUsers;
+import io.quorate.core.users.UserEvent;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Keys;
@@ -31,13 +32,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// On the shard's thread, except where a method says otherwise.
 public final class Users {
-    /// Outcome of a change.
-    public sealed interface Outcome {
-        /// @param before the users to which the change was applied
-        record Done(Accounts before) implements Outcome {}
-
-        record Failed(Reply error) implements Outcome {}
-    }
 
     /// The configuration with which the node has started.
     private final Configuration configuration;
@@ -169,12 +163,11 @@ public final class Users {
     /// Takes the users from a cluster from now on.
     ///
     /// @param folder the data folder
-    /// @return to be called with each new metadata, before other nodes are told that this node has it
-    public Consumer<Metadata> join(Node node, Standing standing, ShardEnv env, Path folder) {
+    /// @return the port for the node's [ClusterUsers], which are then passed to [#follow]
+    public ClusterUsers.Host join(Standing standing, Path folder) {
         Standing.Belonging belonging = standing.cluster().orElseThrow();
         present = present.changedTo(Accounts.OPEN.with(UserFile.plainDefault(configuration)));
-        var joined = new ClusterUsers(node, env, new UsersMark(folder), () -> present, this::become);
-        cluster = joined;
+        var joined = new ClusterHost(new UsersMark(folder));
         mayFound = belonging
                 .founding()
                 .filter(formed -> Founding.takesUsersOf(formed, standing.node()))
@@ -183,11 +176,12 @@ public final class Users {
         isKnown = !joined.hadUsers()
                 && !keepsOthersOut()
                 && belonging.founding().filter(formed -> !formed.bringsUsers()).isPresent();
-        return metadata -> {
-            if (metadata.users().isUsed() && !joined.isReady()) isKnown = false;
-            joined.follow(metadata.users());
-            if (metadata.users().version() > 0 && file != null) file.delete();
-        };
+        return joined;
+    }
+
+    /// Makes all changes through a cluster from now on.
+    public void follow(ClusterUsers joined) {
+        cluster = joined;
     }
 
     /// Runs a task once clients may log in: at once, unless the cluster's users are still to be learned.
@@ -339,5 +333,56 @@ public final class Users {
         present = next;
         if (!removed.isEmpty()) removalListeners.forEach(listener -> listener.accept(removed));
         changeListeners.forEach(Runnable::run);
+    }
+
+    private final class ClusterHost implements ClusterUsers.Host {
+        private final UsersMark mark;
+
+        ClusterHost(UsersMark mark) {
+            this.mark = mark;
+        }
+
+        @Override
+        public boolean hadUsers() {
+            return mark.isSet();
+        }
+
+        @Override
+        public void markUsers(UserList users) {
+            if (cluster == null || !cluster.isReady()) isKnown = false;
+            mark.set();
+            if (users.version() > 0 && file != null) file.delete();
+        }
+
+        @Override
+        public StoredUsers present() {
+            return present;
+        }
+
+        @Override
+        public void become(StoredUsers next, Set<String> removed) {
+            Users.this.become(next, removed);
+        }
+
+        @Override
+        public void report(UserEvent event) {
+            switch (event) {
+                case UserEvent.Founded(int count) -> NodeLog.info("users.founded", "count", count);
+                case UserEvent.Unconfirmed(List<String> nodes) -> NodeLog.warn("users.changed", "not-yet-at", nodes);
+                case UserEvent.Recovered(String user) ->
+                    NodeLog.warn("users.recovered", "user", user, "advice", "remove recover-user from the settings");
+                case UserEvent.NotRecovered(String user, Reply error) ->
+                    NodeLog.warn("users.not-recovered", "user", user, "why", error, "effect", "the node tries again");
+                case UserEvent.Unreadable(String user, String why) ->
+                    NodeLog.error(
+                            "users.unreadable",
+                            "user",
+                            user,
+                            "why",
+                            why,
+                            "effect",
+                            "the user may do nothing at this node: upgrade the node");
+            }
+        }
     }
 }

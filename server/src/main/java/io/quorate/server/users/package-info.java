@@ -1,9 +1,8 @@
 /// Where a node's users come from: its settings, its `aclfile`, or its cluster.
 ///
-/// Begin at [Users], which has the present users. [UserFile] reads and writes their lines, and [ClusterUsers] follows
-/// the cluster's metadata. May use `config`, `core`, `log` and `storage`. Used by `net`, `command` and the node. Holds:
-/// a node of
-/// a cluster lets nobody in before it knows the cluster's users; no message and no file has a password.
+/// Begin at [Users], which has the present users. [UserFile] reads and writes their lines.
+/// May use `config`, `core`, `log` and `storage`. Used by `net`, `command` and the node. Holds:
+/// a node of a cluster lets nobody in before it knows the cluster's users; no message and no file has a password.
 @NullMarked
 package io.quorate.server.users;
 

@@ -1,4 +1,4 @@
-package io.quorate.server.command;
+package io.quorate.core.runtime;
 
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
 import static io.quorate.core.command.Command.Flag.NO_MULTI;
@@ -11,15 +11,23 @@ import io.quorate.core.bulk.Selection;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.control.Addresses;
+import io.quorate.core.control.Description;
+import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.node.Node;
+import io.quorate.core.shard.Shard;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// `BULK`: reads a table partition by partition.
 final class BulkCommands {
@@ -35,10 +43,28 @@ final class BulkCommands {
             Return the newest offset of the partition at its leader, and its number of keys.\
         """;
 
-    private final Host host;
+    private record Cluster(NodeId self, Node node) {
+        boolean suspects(NodeId other) {
+            return !other.equals(self)
+                    && node.membership()
+                            .verdict(other)
+                            .filter(verdict -> !verdict.isAlive())
+                            .isPresent();
+        }
+    }
 
-    BulkCommands(Host host) {
-        this.host = host;
+    private final Supplier<Shard> shard;
+
+    /// Null on a single node.
+    private @Nullable Cluster cluster;
+
+    BulkCommands(Supplier<Shard> shard) {
+        this.shard = shard;
+    }
+
+    /// Has plans name the copies in a cluster.
+    void join(NodeId self, Node node) {
+        cluster = new Cluster(self, node);
     }
 
     Command command() {
@@ -96,14 +122,13 @@ final class BulkCommands {
     }
 
     private Reply read(Execution execution) {
-        return HeadPages.read(
-                execution, host.shard().knownTables(), host.shard().bulkPace());
+        return HeadPages.read(execution, shard.get().knownTables(), shard.get().bulkPace());
     }
 
     private Reply pace(Execution execution) {
         long rows = execution.integer(2);
         if (rows < 0 || rows > Integer.MAX_VALUE) throw new Refusal(Errors.NOT_AN_INTEGER);
-        return Reply.integer(host.shard().bulkPace().afterPage((int) rows));
+        return Reply.integer(shard.get().bulkPace().afterPage((int) rows));
     }
 
     private Reply planAlone(Execution execution) {
@@ -112,26 +137,31 @@ final class BulkCommands {
     }
 
     private Planning planning(byte[][] arguments) {
-        Optional<Topology> topology = host.topology();
-        if (topology.isPresent() && topology.get().metadata().members().level() < FeatureLevel.BULK_READS) {
+        if (cluster != null && cluster.node().metadata().members().level() < FeatureLevel.BULK_READS) {
             throw new Refusal("TRYAGAIN the cluster has no bulk reads until all its nodes run this version");
         }
-        return new Planning(
-                arguments,
-                host.shard().knownTables(),
-                partition -> topology.map(its -> copies(its, partition)).orElse(List.of()));
+        return new Planning(arguments, shard.get().knownTables(), this::copies);
     }
 
     /// The nodes that have a partition and that this node hears, the leader first.
-    private static List<Planning.Copy> copies(Topology topology, int partition) {
-        return nodes(topology.metadata(), PartitionId.of(partition))
-                .flatMap(node -> topology.place(node).stream())
-                .filter(place -> !topology.suspects(place))
-                .map(place -> new Planning.Copy(
-                        place.addresses().plain().toString(),
-                        place.member().description().zone(),
-                        place.addresses().tls().map(Object::toString).orElse("")))
+    private List<Planning.Copy> copies(int partition) {
+        Cluster known = cluster;
+        if (known == null) return List.of();
+        Metadata metadata = known.node().metadata();
+        return nodes(metadata, PartitionId.of(partition))
+                .filter(node -> !known.suspects(node))
+                .flatMap(node -> metadata.members().find(node).stream())
+                .filter(member -> !member.is(Member.State.REMOVED))
+                .flatMap(member -> copyOn(member.description()).stream())
                 .toList();
+    }
+
+    private static Optional<Planning.Copy> copyOn(Description node) {
+        return Addresses.of(node)
+                .map(addresses -> new Planning.Copy(
+                        addresses.plain().toString(),
+                        node.zone(),
+                        addresses.tls().map(Object::toString).orElse("")));
     }
 
     private static Stream<NodeId> nodes(Metadata metadata, PartitionId id) {

@@ -1,4 +1,4 @@
-package io.quorate.server.users;
+package io.quorate.core.users;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -6,11 +6,11 @@ import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.acl.RuleException;
 import io.quorate.core.identity.User;
-import io.quorate.server.log.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 /// differ.
 ///
 /// @param rulesByName each character of the rules is one byte
-record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
-    static StoredUsers of(Accounts accounts) {
+public record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
+    public static StoredUsers of(Accounts accounts) {
         return new StoredUsers(Accounts.OPEN, new TreeMap<>()).changedTo(accounts);
     }
 
     @SuppressWarnings("ReferenceEquality") // an account that has not changed is the same object
-    StoredUsers changedTo(Accounts next) {
+    public StoredUsers changedTo(Accounts next) {
         SortedMap<String, String> rules = new TreeMap<>();
         for (Account account : next.all()) {
             boolean isSame = accounts.find(account.name()).orElse(null) == account;
@@ -35,15 +35,15 @@ record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
         return new StoredUsers(next, rules);
     }
 
-    StoredUsers changedTo(SortedMap<String, String> next) {
+    StoredUsers changedTo(SortedMap<String, String> next, Consumer<UserEvent> events) {
         List<Account> all = new ArrayList<>();
         next.forEach((name, rules) -> all.add(accounts.find(name)
                 .filter(_ -> rules.equals(rulesByName.get(name)))
-                .orElseGet(() -> restored(name, rules))));
+                .orElseGet(() -> restored(name, rules, events))));
         return new StoredUsers(Accounts.of(all), next);
     }
 
-    StoredUsers withIds(ToLongFunction<String> idByName) {
+    public StoredUsers withIds(ToLongFunction<String> idByName) {
         List<Account> all = accounts.all().stream()
                 .map(account ->
                         account.withId(account.user().equals(User.DEFAULT) ? 0 : idByName.applyAsLong(account.name())))
@@ -51,13 +51,13 @@ record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
         return new StoredUsers(Accounts.of(all), rulesByName);
     }
 
-    static String textOf(Account account) {
+    public static String textOf(Account account) {
         return account.rules().stream()
                 .map(rule -> new String(rule, ISO_8859_1))
                 .collect(Collectors.joining(" "));
     }
 
-    private static Account restored(String name, String rules) {
+    private static Account restored(String name, String rules, Consumer<UserEvent> events) {
         try {
             return Account.restore(
                     name,
@@ -65,14 +65,7 @@ record StoredUsers(Accounts accounts, SortedMap<String, String> rulesByName) {
                             .map(rule -> rule.getBytes(ISO_8859_1))
                             .toList());
         } catch (RuleException newer) {
-            NodeLog.error(
-                    "users.unreadable",
-                    "user",
-                    name,
-                    "why",
-                    newer.reason(),
-                    "effect",
-                    "the user may do nothing at this node: upgrade the node");
+            events.accept(new UserEvent.Unreadable(name, newer.reason()));
             return Account.named(name, false);
         }
     }

@@ -1,4 +1,4 @@
-package io.quorate.server.users;
+package io.quorate.core.users;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
@@ -8,21 +8,42 @@ import io.quorate.core.control.UserList;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.UserRequests;
 import io.quorate.core.shard.ShardEnv;
-import io.quorate.server.log.NodeLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the users in a cluster's metadata, and has the control plane change them. On the shard's thread.
-final class ClusterUsers {
+public final class ClusterUsers {
+    /// The keeper of a node's copy of the users.
+    public interface Host {
+        /// True if an earlier process of this node has called [#markUsers].
+        boolean hadUsers();
+
+        /// Notes on the disk that the cluster has users. Called with each metadata that shows so.
+        void markUsers(UserList users);
+
+        StoredUsers present();
+
+        /// Takes the new users, and the names of the removed ones.
+        void become(StoredUsers next, Set<String> removed);
+
+        default void report(UserEvent event) {}
+    }
+
+    /// Outcome of a change.
+    public sealed interface Outcome {
+        /// @param before the users to which the change was applied
+        record Done(Accounts before) implements Outcome {}
+
+        record Failed(Reply error) implements Outcome {}
+    }
+
     /// Interval at which a starting node looks whether it knows the users.
     private static final long LOOK_NANOS = 20_000_000;
 
@@ -31,45 +52,30 @@ final class ClusterUsers {
 
     private final Node node;
     private final ShardEnv env;
-    private final UsersMark mark;
+    private final Host host;
     private final boolean hadUsers;
-    private final Supplier<StoredUsers> present;
-    private final BiConsumer<StoredUsers, Set<String>> become;
     private UserList followed = UserList.NONE;
     private boolean isReady;
 
-    /// @param become receives the new users, and the names of the removed ones
-    ClusterUsers(
-            Node node,
-            ShardEnv env,
-            UsersMark mark,
-            Supplier<StoredUsers> present,
-            BiConsumer<StoredUsers, Set<String>> become) {
+    public ClusterUsers(Node node, ShardEnv env, Host host) {
         this.node = node;
         this.env = env;
-        this.mark = mark;
-        this.present = present;
-        this.become = become;
-        hadUsers = mark.isSet();
+        this.host = host;
+        hadUsers = host.hadUsers();
     }
 
-    /// True if an earlier process of this node has seen users.
-    boolean hadUsers() {
-        return hadUsers;
-    }
-
-    boolean hasUsers() {
+    public boolean hasUsers() {
         return followed.isUsed();
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         return isReady;
     }
 
     /// Takes the users of the newest metadata.
-    void follow(UserList users) {
+    public void follow(UserList users) {
         if (!users.isUsed()) return;
-        mark.set();
+        host.markUsers(users);
         UserList before = followed;
         followed = users;
         if (users.version() == before.version()) return;
@@ -78,11 +84,11 @@ final class ClusterUsers {
             UserList.Entry now = users.byName().get(name);
             if (now == null || now.since() != former.since()) removed.add(name);
         });
-        become.accept(read(users), removed);
+        host.become(read(users), removed);
     }
 
     private StoredUsers read(UserList users) {
-        return ListedUsers.read(present.get(), users);
+        return ListedUsers.read(host.present(), users, host::report);
     }
 
     private SortedMap<String, String> textOf(UserList before, StoredUsers next, ToLongFunction<Account> newId) {
@@ -95,7 +101,7 @@ final class ClusterUsers {
     ///
     /// @param declared the node's own users, for a new cluster that waits for them
     /// @param recovered a user to set in the cluster first
-    void whenReady(Optional<Accounts> declared, Optional<Account> recovered, Runnable then) {
+    public void whenReady(Optional<Accounts> declared, Optional<Account> recovered, Runnable then) {
         Runnable again = () -> whenReady(declared, recovered, then);
         if (followed.isUsed() && followed.version() == 0 && declared.isPresent()) {
             found(declared.get(), again);
@@ -116,7 +122,7 @@ final class ClusterUsers {
                 : new UserRequests.Plan.Refuse("the cluster has users");
         node.users().ask(first, outcome -> {
             if (outcome instanceof UserRequests.Outcome.Made) {
-                NodeLog.info("users.founded", "count", declared.all().size());
+                host.report(new UserEvent.Founded(declared.all().size()));
             }
             env.schedule(LOOK_NANOS, then);
         });
@@ -124,12 +130,11 @@ final class ClusterUsers {
 
     private void recover(Account user, Runnable done, Runnable again) {
         change(accounts -> accounts.with(user), outcome -> {
-            if (outcome instanceof Users.Outcome.Failed(Reply error)) {
-                NodeLog.warn(
-                        "users.not-recovered", "user", user.name(), "why", error, "effect", "the node tries again");
+            if (outcome instanceof Outcome.Failed(Reply error)) {
+                host.report(new UserEvent.NotRecovered(user.name(), error));
                 env.schedule(RETRY_NANOS, again);
             } else {
-                NodeLog.warn("users.recovered", "user", user.name(), "advice", "remove recover-user from the settings");
+                host.report(new UserEvent.Recovered(user.name()));
                 done.run();
             }
         });
@@ -138,7 +143,7 @@ final class ClusterUsers {
     // ---- Changes ----
 
     /// @param then receives the outcome later, never from inside the call
-    void change(UnaryOperator<Accounts> edit, Consumer<Users.Outcome> then) {
+    public void change(UnaryOperator<Accounts> edit, Consumer<Outcome> then) {
         var attempts = new Attempts(edit);
         node.users().ask(attempts, outcome -> then.accept(attempts.outcome(outcome)));
     }
@@ -156,7 +161,7 @@ final class ClusterUsers {
         @Override
         public UserRequests.Plan plan(UserList users) {
             // The metadata may be newer than what was followed. Without users, this node's `default` is the first.
-            StoredUsers base = users.version() == 0 ? present.get() : read(users);
+            StoredUsers base = users.version() == 0 ? host.present() : read(users);
             before = base.accounts();
             try {
                 StoredUsers next = base.changedTo(edit.apply(before));
@@ -168,16 +173,16 @@ final class ClusterUsers {
             }
         }
 
-        Users.Outcome outcome(UserRequests.Outcome outcome) {
+        Outcome outcome(UserRequests.Outcome outcome) {
             return switch (outcome) {
                 case UserRequests.Outcome.Made(List<String> unaware) -> {
-                    if (!unaware.isEmpty()) NodeLog.warn("users.changed", "not-yet-at", unaware);
-                    yield new Users.Outcome.Done(before);
+                    if (!unaware.isEmpty()) host.report(new UserEvent.Unconfirmed(unaware));
+                    yield new Outcome.Done(before);
                 }
                 case UserRequests.Outcome.Refused(String reason) ->
-                    new Users.Outcome.Failed(refusal == null ? Reply.error("ERR " + reason) : refusal);
+                    new Outcome.Failed(refusal == null ? Reply.error("ERR " + reason) : refusal);
                 case UserRequests.Outcome.Uncertain(String reason) ->
-                    new Users.Outcome.Failed(Reply.error("UNCERTAIN " + reason));
+                    new Outcome.Failed(Reply.error("UNCERTAIN " + reason));
             };
         }
     }

@@ -1,4 +1,4 @@
-package io.quorate.server.cluster;
+package io.quorate.core.runtime;
 
 import io.quorate.core.backup.KnownCluster;
 import io.quorate.core.command.Layout;

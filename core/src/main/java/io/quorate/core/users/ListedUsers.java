@@ -1,4 +1,4 @@
-package io.quorate.server.users;
+package io.quorate.core.users;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.control.UserList;
@@ -6,6 +6,7 @@ import io.quorate.core.identity.FeatureLevel;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /// The rules and the [ids][Account#id] of the users in a cluster's metadata.
@@ -18,10 +19,10 @@ final class ListedUsers {
     private ListedUsers() {}
 
     /// @param former users whose accounts are used again where nothing has changed
-    static StoredUsers read(StoredUsers former, UserList list) {
+    static StoredUsers read(StoredUsers former, UserList list, Consumer<UserEvent> events) {
         SortedMap<String, String> rules = list.rules();
         rules.replaceAll((_, text) -> text.substring(idWord(text).length()));
-        return former.changedTo(rules).withIds(name -> {
+        return former.changedTo(rules, events).withIds(name -> {
             UserList.Entry entry = Objects.requireNonNull(list.byName().get(name));
             String word = idWord(entry.rules());
             return word.isEmpty()

@@ -1,4 +1,4 @@
-package io.quorate.server.cluster;
+package io.quorate.core.runtime;
 
 import io.quorate.core.census.KeyCensus;
 import io.quorate.core.clients.ClientIds;
@@ -17,7 +17,6 @@ import io.quorate.core.shard.CopyCounts;
 import io.quorate.core.shard.KeyCounts;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.shard.SlotMap;
-import io.quorate.server.command.WholeCluster;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,22 @@
+package io.quorate.core.runtime;
+
+import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.node.NodeEnv;
+import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.store.OrderedStore;
+import io.quorate.core.users.ClusterUsers;
+import java.util.function.Function;
+
+/// The world around a cluster's node: real in the server, simulated in the simulator.
+///
+/// @param nodeEnv the network, and the clocks and timers of the protocols
+/// @param shardEnv the node's time, and the timers and random numbers of the shard and the services
+/// @param store the node's rows
+/// @param log creates the commit log, which reports to the given listener
+/// @param users keeps the node's copy of the users
+public record NodePorts(
+        NodeEnv nodeEnv,
+        ShardEnv shardEnv,
+        OrderedStore store,
+        Function<CommitLog.Listener, CommitLog> log,
+        ClusterUsers.Host users) {}

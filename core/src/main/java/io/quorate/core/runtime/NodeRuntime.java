@@ -1,0 +1,330 @@
+package io.quorate.core.runtime;
+
+import io.quorate.core.backup.ClusterBackup;
+import io.quorate.core.clocks.ClockSurvey;
+import io.quorate.core.command.Command;
+import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.commitlog.LogRecord;
+import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Assignment;
+import io.quorate.core.log.LogLimits;
+import io.quorate.core.log.ReplicaPorts;
+import io.quorate.core.membership.PeerClocks;
+import io.quorate.core.node.HostedReplica;
+import io.quorate.core.node.LeaderlessCopy;
+import io.quorate.core.node.LeaderlessPorts;
+import io.quorate.core.node.Node;
+import io.quorate.core.node.NodeEnv;
+import io.quorate.core.node.NodeSetup;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.MetadataLeaders;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.route.RouteEvent;
+import io.quorate.core.route.Router;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.ClusterShard;
+import io.quorate.core.shard.ReplicatedPartition;
+import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.ShardConfig;
+import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.SlotMap;
+import io.quorate.core.shard.SlotRange;
+import io.quorate.core.shard.TableMap;
+import io.quorate.core.users.ClusterUsers;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+
+/// A whole node of a cluster: control plane, replicas, router, shard and services.
+///
+/// All methods are called on one thread, and none blocks.
+public final class NodeRuntime {
+    /// The settings of a node.
+    ///
+    /// @param partitioning the same on all nodes. A partition may be hosted before the metadata is known
+    /// @param commands all but those of the shard itself and of the [NodeServices]
+    /// @param observer notified of each command that ran
+    public record Settings(
+            NodeSetup setup,
+            Partitioning partitioning,
+            RouteConfig route,
+            ShardConfig shard,
+            List<Command> commands,
+            Shard.Observer observer,
+            Rules rules) {}
+
+    private final Settings settings;
+    private final ProcessId self;
+    private final ShardEnv env;
+    private final NodeServices services;
+    private final NodeHooks hooks;
+    private final Node node;
+    private final SlotMap map;
+    private final ClusterShard shard;
+    private final ClusterBackup backup;
+    private final ClusterUsers users;
+    private final WholeCluster wholeCluster;
+    private final ClockSurvey clocks;
+
+    /// The other members of the cluster.
+    private List<NodeId> peers = List.of();
+
+    /// A node that has yet to read its commit log: see [#start].
+    public NodeRuntime(Settings settings, NodePorts ports, NodeServices services, NodeHooks hooks) {
+        this.settings = settings;
+        this.services = services;
+        this.hooks = hooks;
+        self = settings.setup().newcomer().process();
+        env = ports.shardEnv();
+        Rules rules = settings.rules();
+
+        // Control plane and replicas.
+        List<CommitLog> log = new ArrayList<>(1);
+        node = new Node(
+                settings.setup(),
+                new ProtocolEnv(ports.nodeEnv()),
+                this::host,
+                listener -> {
+                    log.add(ports.log().apply(listener));
+                    return log.getFirst();
+                },
+                ports.store(),
+                new SplittableRandom(env.random()),
+                rules);
+        node.onLeaderless(this::hostLeaderless);
+
+        // The request path.
+        NodeHooks.Routing routing = hooks.routing(new NodeHooks.Routing(
+                new TableMap(node::metadata, node::propose),
+                new MetadataLeaders(node::metadata, self.node(), node),
+                () -> peers));
+        map = routing.map();
+        var callbacks = new Callbacks();
+        var router = new Router(self, callbacks, routing.leaders(), settings.route(), rules, node.replicas()::carry);
+        List<Command> commands = new ArrayList<>(settings.commands());
+        commands.addAll(services.commands());
+        shard = new ClusterShard(
+                env,
+                commands,
+                ports.store(),
+                log.getFirst(),
+                settings.shard(),
+                rules,
+                settings.observer(),
+                map,
+                callbacks,
+                router);
+        router.serve(shard.shard());
+
+        // Services.
+        backup = new ClusterBackup(
+                self,
+                env,
+                node.replicas(),
+                ports.store(),
+                logLimits().chunkBytesMax(),
+                new KnownMetadata(self.node(), node, map));
+        users = new ClusterUsers(node, env, ports.users());
+        services.join(self, env, node, routing.peers());
+        wholeCluster = new OneServer(self, env, node, shard, map, services.exchange());
+        clocks = new ClockSurvey(self, callbacks, node.membership(), node.replicas()::carry);
+        services.serve(shard.shard());
+    }
+
+    /// Replays the commit log, then takes part in the cluster.
+    ///
+    /// @param records the records of the commit log, in order
+    public void start(Iterator<LogRecord> records) {
+        node.recover(records);
+        shard.start();
+        follow(node.metadata());
+    }
+
+    // ---- The parts ----
+
+    /// The protocols, which take the frames of other nodes, and their view of the cluster.
+    public Node node() {
+        return node;
+    }
+
+    /// The shard, which serves the clients.
+    public Shard shard() {
+        return shard.shard();
+    }
+
+    public ClusterBackup backup() {
+        return backup;
+    }
+
+    public ClusterUsers users() {
+        return users;
+    }
+
+    public WholeCluster wholeCluster() {
+        return wholeCluster;
+    }
+
+    public ClockSurvey clocks() {
+        return clocks;
+    }
+
+    /// The clocks with which this node compares its own.
+    public PeerClocks peerClocks() {
+        PeerClocks clocks = node.membership().peerClocks();
+        // The only voter serves without the others, which are spares. So it must not wait for their clocks.
+        boolean isAlone = clocks.nodeCount() > 0
+                && clocks.heard().isEmpty()
+                && node.voters().equals(List.of(self.node()));
+        return isAlone ? PeerClocks.NONE : clocks;
+    }
+
+    /// The name of a node, for people.
+    public String nameOf(NodeId other) {
+        return map.nameOf(other);
+    }
+
+    // ---- Partitions ----
+
+    private HostedReplica host(ReplicaPorts ports) {
+        return shard.host(
+                ports.partition(),
+                slotsOf(ports.partition()),
+                (listener, snapshots) -> hooks.replica(ports, listener, snapshots, logLimits(), settings.rules()));
+    }
+
+    private LeaderlessCopy hostLeaderless(LeaderlessPorts ports) {
+        return shard.host(slotsOf(ports.partition()), ports);
+    }
+
+    private SlotRange slotsOf(int code) {
+        PartitionId id = PartitionId.of(code);
+        Partitioning partitioning = id.among(settings.partitioning());
+        return new SlotRange(partitioning.firstSlot(id.number()), partitioning.slotCount());
+    }
+
+    private LogLimits logLimits() {
+        return settings.setup().config().logLimits();
+    }
+
+    // ---- Metadata ----
+
+    /// Passes new metadata to the services, before other nodes are told that this node has it.
+    private void follow(Metadata metadata) {
+        if (metadata.index() == 0) return;
+        users.follow(metadata.users());
+        peers = metadata.members().byId().values().stream()
+                .filter(member ->
+                        !member.is(Member.State.REMOVED) && !member.id().equals(self.node()))
+                .map(Member::id)
+                .toList();
+        services.tracking().ledBy(leaders(metadata));
+    }
+
+    private static Set<NodeId> leaders(Metadata metadata) {
+        Set<NodeId> leaders = new TreeSet<>();
+        metadata.placements()
+                .forEach((_, partition) -> partition.leader().ifPresent(leader -> leaders.add(leader.node())));
+        return leaders;
+    }
+
+    // ---- Callbacks ----
+
+    /// The owner's environment, with the events that shard and services must hear first.
+    private final class ProtocolEnv implements NodeEnv {
+        private final NodeEnv outer;
+
+        ProtocolEnv(NodeEnv outer) {
+            this.outer = outer;
+        }
+
+        @Override
+        public void roomChanged() {
+            shard.roomChanged();
+        }
+
+        @Override
+        public void changed(Metadata metadata) {
+            follow(metadata);
+            outer.changed(metadata);
+        }
+
+        @Override
+        public long monotonicNanos() {
+            return outer.monotonicNanos();
+        }
+
+        @Override
+        public long wallMicros() {
+            return outer.wallMicros();
+        }
+
+        @Override
+        public void schedule(long delayNanos, Runnable task) {
+            outer.schedule(delayNanos, task);
+        }
+
+        @Override
+        public void scheduleTick(long periodNanos, Runnable task) {
+            outer.scheduleTick(periodNanos, task);
+        }
+
+        @Override
+        public void send(NodeId to, byte[] frame, boolean isUrgent) {
+            outer.send(to, frame, isUrgent);
+        }
+
+        @Override
+        public int level(NodeId peer) {
+            return outer.level(peer);
+        }
+
+        @Override
+        public void failed(String why) {
+            outer.failed(why);
+        }
+    }
+
+    private final class Callbacks implements Router.Env, ClockSurvey.Env, ReplicatedPartition.Surroundings {
+        @Override
+        public long monotonicNanos() {
+            return env.monotonicNanos();
+        }
+
+        @Override
+        public void schedule(long delayNanos, Runnable task) {
+            env.schedule(delayNanos, task);
+        }
+
+        @Override
+        public int level(NodeId other) {
+            return node.metadata()
+                    .members()
+                    .find(other)
+                    .map(member -> member.description().level())
+                    .orElse(FeatureLevel.FIRST);
+        }
+
+        @Override
+        public void happened(RouteEvent event) {
+            hooks.routed(event);
+        }
+
+        @Override
+        public void touch(int partition) {
+            node.replicas().touch(partition);
+        }
+
+        @Override
+        public void serving(int partition, Assignment assignment) {
+            hooks.serving(partition, assignment);
+        }
+    }
+}

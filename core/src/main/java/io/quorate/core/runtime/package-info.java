@@ -1,0 +1,12 @@
+/// The assembly of a node, the same for the server and the simulator.
+///
+/// Begin at [NodeRuntime], which builds a cluster's node from its ports. [NodeServices] has the parts that a single
+/// node has, too. Used by `server` and `sim`.
+///
+/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `commitlog`, `control`, `identity`,
+/// `log`, `membership`, `node`, `partition`, `publish`, `route`, `rule`, `script`, `shard`, `store`, `table`,
+/// `tracking`, `users`.
+@NullMarked
+package io.quorate.core.runtime;
+
+import org.jspecify.annotations.NullMarked;
