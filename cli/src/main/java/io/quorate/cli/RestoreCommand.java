@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.storage.Backup;
+import io.quorate.storage.BackupManifest;
 import io.quorate.storage.Restore;
 import io.quorate.storage.UnusableStoreException;
 import java.nio.file.Path;
@@ -39,8 +40,8 @@ final class RestoreCommand implements Callable<Integer> {
                 .getOut()
                 .printf(
                         Locale.ROOT,
-                        "restored %,d keys, %,d bytes, of %s into %s%n",
-                        Backup.keyCount(backup, manifest),
+                        "restored %s keys, %,d bytes, of %s into %s%n",
+                        keyCount(manifest),
                         manifest.bytes(),
                         manifest.made(),
                         data);
@@ -48,5 +49,14 @@ final class RestoreCommand implements Callable<Integer> {
             spec.commandLine().getOut().println("the backup is partial, it has left out " + gap);
         }
         return 0;
+    }
+
+    /// The data folder is complete even if the keys of leaderless tables cannot be counted.
+    private String keyCount(BackupManifest manifest) {
+        try {
+            return String.format(Locale.ROOT, "%,d", Backup.keyCount(backup, manifest));
+        } catch (UnusableStoreException _) {
+            return String.format(Locale.ROOT, "at least %,d", manifest.applied().keyCount());
+        }
     }
 }

@@ -157,8 +157,7 @@ final class Backups implements AutoCloseable {
         }
     }
 
-    private static OrderedStore.Outcome made(Path folder, BackupManifest made, long began)
-            throws UnusableStoreException {
+    static OrderedStore.Outcome made(Path folder, BackupManifest made, long began) {
         for (String gap : made.leftOut()) NodeLog.warn("backup.left-out", "folder", folder, "what", gap);
         NodeLog.info(
                 "backup.made",
@@ -167,12 +166,22 @@ final class Backups implements AutoCloseable {
                 "lsn",
                 made.applied().lsn(),
                 "keys",
-                Backup.keyCount(folder, made),
+                keyCount(folder, made),
                 "bytes",
                 made.bytes(),
                 "millis",
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
         return DONE;
+    }
+
+    /// The count is only for the log: the backup is complete without it.
+    private static String keyCount(Path folder, BackupManifest made) {
+        try {
+            return Long.toString(Backup.keyCount(folder, made));
+        } catch (UnusableStoreException failure) {
+            NodeLog.warn("backup.not-counted", "folder", folder, "why", String.valueOf(failure.getMessage()));
+            return "unknown";
+        }
     }
 
     private void write(Work work, Consumer<OrderedStore.Outcome> then) {
