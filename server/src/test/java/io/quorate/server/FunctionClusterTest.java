@@ -35,7 +35,7 @@ class FunctionClusterTest {
 
     @BeforeEach
     void start() throws StartException {
-        cluster = QuorateCluster.start(NODES, folder);
+        cluster = QuorateCluster.start(NODES, folder, _ -> List.of("proto-max-bulk-len=" + (20 << 20)));
     }
 
     @AfterEach
@@ -150,14 +150,15 @@ class FunctionClusterTest {
     }
 
     @Test
-    void aLargeLibraryReachesANewNodeAndTheLimitIsNamed() throws Exception {
+    void largeLibrariesReachANewNodeAndTheLimitIsNamed() throws Exception {
         String comment = "--" + "x".repeat(9 << 20);
         assertThat(ask(1, "FUNCTION", "LOAD", library("large") + comment)).isEqualTo("large");
-        assertThat(ask(2, "FUNCTION", "LOAD", library("more") + comment))
+        assertThat(ask(2, "FUNCTION", "LOAD", library("more") + comment)).isEqualTo("more");
+        assertThat(ask(0, "FUNCTION", "LOAD", library("excess") + comment))
                 .asString()
-                .contains("must be at most 16777216");
+                .contains("must be at most 20971520");
         int added = cluster.join();
-        awaitFunction(added, "large");
-        assertThat(names(added)).containsExactly("large");
+        awaitFunction(added, "more");
+        assertThat(names(added)).containsExactly("large", "more");
     }
 }

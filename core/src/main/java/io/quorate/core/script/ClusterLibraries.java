@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// While a node may run a release without libraries in the log, a change spreads as that release expects.
 final class ClusterLibraries {
-    /// Largest size of all sources. They are part of the metadata, which each node keeps in memory and stores whole.
-    static final int BYTES_MAX = 16 << 20;
-
     /// Pause before a node tries again to add its libraries.
     private static final long RETRY_NANOS = 1_000_000_000;
 
@@ -128,9 +125,11 @@ final class ClusterLibraries {
                 draft.discard();
             }
             long bytes = bytesOf(draft.sources());
-            if (bytes > BYTES_MAX && bytes > bytesOf(before)) {
+            if (bytes > libraries.clusterBytesMax() && bytes > bytesOf(before)) {
                 reply = Reply.error("ERR the libraries would have " + bytes + " bytes of code (must be at most "
-                        + BYTES_MAX + " in a cluster): delete one, or keep large data in keys");
+                        + libraries.clusterBytesMax()
+                        + " in a cluster, which follows proto-max-bulk-len up to 128 MiB):"
+                        + " delete one, or keep large data in keys");
                 return null;
             }
             if (!draft.isChanged() && !isAhead(list)) return null;
