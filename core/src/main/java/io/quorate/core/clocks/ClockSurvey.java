@@ -172,7 +172,8 @@ public final class ClockSurvey implements PeerService {
         // Nodes may differ about the members for a moment.
         answers.keySet().retainAll(nodes);
         answers.values().forEach(readings -> readings.keySet().retainAll(nodes));
-        return new ClockTable(nodes, older, answers);
+        return new ClockTable(
+                nodes, new TreeSet<>(nodes.stream().filter(membership::isSpare).toList()), older, answers);
     }
 
     private SortedSet<NodeId> nodes() {

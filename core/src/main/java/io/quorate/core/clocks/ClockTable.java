@@ -14,10 +14,14 @@ import java.util.SortedSet;
 /// if it differs from those of a majority.
 ///
 /// @param nodes all nodes of the cluster
+/// @param spares nodes whose clocks do not count in a majority
 /// @param older nodes of a release that does not report its measurements
 /// @param answers the measurements of each node that has answered, by the measured node
 public record ClockTable(
-        SortedSet<NodeId> nodes, SortedSet<NodeId> older, SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
+        SortedSet<NodeId> nodes,
+        SortedSet<NodeId> spares,
+        SortedSet<NodeId> older,
+        SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
     /// True if a node has not answered, although it may know the question.
     public boolean isSilent(NodeId node) {
         return !answers.containsKey(node) && !older.contains(node);
@@ -38,8 +42,11 @@ public record ClockTable(
     /// @param allowedMicros how far two clocks may differ
     public OptionalLong wrongByMicros(NodeId node, long allowedMicros) {
         List<Long> leads = new ArrayList<>();
-        for (NodeId other : nodes) leadMicros(node, other, allowedMicros).ifPresent(leads::add);
-        return Membership.agreedSkewMicros(leads, nodes.size());
+        List<NodeId> voters = nodes.stream()
+                .filter(other -> other.equals(node) || !spares.contains(other))
+                .toList();
+        for (NodeId other : voters) leadMicros(node, other, allowedMicros).ifPresent(leads::add);
+        return Membership.agreedSkewMicros(leads, voters.size());
     }
 
     /// How far a node's clock is ahead of another's, in microseconds, negative if it is behind; empty unless one of the

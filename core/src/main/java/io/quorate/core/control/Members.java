@@ -46,6 +46,13 @@ public record Members(SortedMap<NodeId, Member> byId) {
         return present;
     }
 
+    /// The nodes that wait for a share of the data.
+    public SortedSet<NodeId> spares() {
+        SortedSet<NodeId> spares = new TreeSet<>();
+        for (Member member : byId.values()) if (member.is(SPARE)) spares.add(member.id());
+        return spares;
+    }
+
     /// The name of a node, for people; its id if it never belonged to the cluster.
     public String nameOf(NodeId id) {
         return find(id).map(member -> member.description().name()).orElseGet(id::toString);

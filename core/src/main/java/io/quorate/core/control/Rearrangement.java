@@ -62,7 +62,7 @@ public sealed interface Rearrangement {
                 case Add(String node) -> add(metadata, named(metadata, node));
                 case Replace(String node, String by) ->
                     replace(metadata, named(metadata, node), named(metadata, by), isAlive);
-                case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis));
+                case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis), isAlive);
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
                 case GiveUp(String node, Optional<String> by) ->
                     giveUp(metadata, named(metadata, node), by.map(name -> named(metadata, name)), isAlive);
@@ -72,13 +72,22 @@ public sealed interface Rearrangement {
         }
     }
 
-    private static Answer rewind(Metadata metadata, Change.TimeRewound change) {
+    private static Answer rewind(Metadata metadata, Change.TimeRewound change, Predicate<NodeId> isAlive) {
         if (change.isMadeIn(metadata.tables().times())) return new Answer.Begun(Rewind.DONE);
         int level = change.levelNeeded();
         if (metadata.members().level() < level) {
             throw new RefusedException("nothing was done: a node runs an older release. Upgrade all nodes first");
         }
-        return new Answer.Make(metadata.level() < level ? new Change.Raised(level) : change, Rewind.DONE);
+        if (level <= metadata.level()) return new Answer.Make(change, Rewind.DONE);
+        List<String> silent = metadata.members().present().stream()
+                .filter(isAlive.negate())
+                .map(metadata.members()::nameOf)
+                .toList();
+        if (!silent.isEmpty()) {
+            throw new RefusedException("nothing was done: the first rewind after an upgrade needs all nodes, so"
+                    + " start or remove " + String.join(", ", silent));
+        }
+        return new Answer.Make(new Change.Raised(level), Rewind.DONE);
     }
 
     /// The newest node with this name: a removed node's name may be used again.

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The failure detector of one process: its view of which nodes are alive.
 ///
@@ -44,6 +45,7 @@ public final class Membership {
 
     private long lastRound;
     private boolean knowsMembers;
+    private SortedSet<NodeId> spares = new TreeSet<>();
 
     /// A process that knows no members yet: see [#setMembers].
     ///
@@ -77,6 +79,19 @@ public final class Membership {
             if (!member.equals(self)) peers.computeIfAbsent(member, id -> new Peer(id, config, now));
         }
         version++;
+    }
+
+    /// Names the members whose clocks do not count in a majority: spares, of which any number may be down.
+    public void setSpares(SortedSet<NodeId> nodes) {
+        spares = new TreeSet<>(nodes);
+    }
+
+    public boolean isSpare(NodeId node) {
+        return spares.contains(node);
+    }
+
+    private List<Peer> clockVoters() {
+        return peers.values().stream().filter(peer -> !isSpare(peer.id())).toList();
     }
 
     /// Sends heartbeats and judges silent peers, as time requires.
@@ -166,12 +181,13 @@ public final class Membership {
                 .flatMap(peer -> peer.clockHistory().reading());
     }
 
-    /// The wall clocks of the peers that were heard lately.
+    /// The wall clocks of the peers that were heard lately, without those of spares.
     public PeerClocks peerClocks() {
         long since = env.monotonicNanos() - CLOCK_AGE_NANOS_MAX;
         List<PeerClocks.Span> heard = new ArrayList<>();
-        for (Peer peer : peers.values()) peer.wallClockSince(since).ifPresent(heard::add);
-        return new PeerClocks(knowsMembers ? peers.size() + 1 : 0, heard);
+        List<Peer> voters = clockVoters();
+        for (Peer peer : voters) peer.wallClockSince(since).ifPresent(heard::add);
+        return new PeerClocks(knowsMembers ? voters.size() + 1 : 0, heard);
     }
 
     /// True if both clocks of the newest measurement of a peer were read after a moment of our monotonic clock.
@@ -187,13 +203,14 @@ public final class Membership {
     public OptionalLong skewMicros(long allowedMicros) {
         long now = env.monotonicNanos();
         List<Long> leads = new ArrayList<>();
-        for (Peer peer : peers.values()) {
+        List<Peer> voters = clockVoters();
+        for (Peer peer : voters) {
             if (peer.clockOffset().isEmpty()) continue;
             ClockOffset offset = peer.clockOffset().get();
             long off = -offset.offsetMicros();
             if (Math.abs(off) - offset.errorMicros(now) > allowedMicros) leads.add(off);
         }
-        return agreedSkewMicros(leads, peers.size() + 1);
+        return agreedSkewMicros(leads, voters.size() + 1);
     }
 
     /// The median of the differences on whose direction a majority of the nodes agree; empty if there is no majority.

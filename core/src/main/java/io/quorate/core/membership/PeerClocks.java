@@ -5,7 +5,7 @@ import java.util.List;
 /// The wall clocks of the other nodes, measured against this node's monotonic clock. So a jump of this node's wall
 /// clock changes none of them.
 ///
-/// @param nodeCount number of all nodes, including this one; 0 while the members are unknown
+/// @param nodeCount number of all nodes but other spares, including this one; 0 while the members are unknown
 /// @param heard one span for each node that was heard lately
 public record PeerClocks(int nodeCount, List<Span> heard) {
     /// The peers of a single node.

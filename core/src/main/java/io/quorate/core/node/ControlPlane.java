@@ -499,6 +499,7 @@ final class ControlPlane {
 
     private void meet(SortedSet<NodeId> members) {
         membership.setMembers(members);
+        membership.setSpares(system.metadata().members().spares());
         system.setLearners(List.copyOf(members));
     }
 

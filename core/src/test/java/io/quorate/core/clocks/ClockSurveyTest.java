@@ -8,6 +8,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.ClockReading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,6 +108,16 @@ class ClockSurveyTest {
             assertThat(table.wrongByMicros(N1, ALLOWED_MICROS)).isEmpty();
             assertThat(table.wrongByMicros(N3, ALLOWED_MICROS)).isEmpty();
         }
+    }
+
+    @Test
+    void aDeadSpareDoesNotHideAWrongClock() {
+        var four = new ClockedNodes(4);
+        for (var node : four.all) node.membership.setSpares(new TreeSet<>(List.of(new NodeId(4))));
+        four.node(4).isDown = true;
+        four.node(2).aheadMicros = TEN_MINUTES_MICROS;
+        assertThat(four.ask(1).wrongByMicros(N2, ALLOWED_MICROS)).isPresent();
+        assertThat(four.node(2).membership.skewMicros(ALLOWED_MICROS)).isPresent();
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -278,6 +279,12 @@ final class NodeCluster {
             Machine target = machines.get(to.value());
             if (target == null || cut.contains(new Link(self.value(), to.value()))) return;
             tasks.add(new Task(nowNanos + FRAME_NANOS, ++taskCount, target, () -> target.node.receive(self, frame)));
+        }
+
+        @Override
+        public int level(NodeId other) {
+            Machine its = machines.get(other.value());
+            return its != null && its.isUp ? FeatureLevel.NEWEST : FeatureLevel.FIRST;
         }
 
         @Override

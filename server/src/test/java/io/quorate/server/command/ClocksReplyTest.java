@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ClocksReplyTest {
-    private final ClockTable table = new ClockTable(new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+    private final ClockTable table = new ClockTable(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
 
     /// Adds nodes that have all measured each other.
     private void measure(long... aheadMillis) {
