@@ -25,7 +25,8 @@ public final class Cells {
         // The names of a result may repeat, or contain dots.
         String[] names =
                 IntStream.range(0, fields.length).mapToObj(i -> "c" + i).toArray(String[]::new);
-        return rows.toDF(names)
+        return InputForms.asText(rows)
+                .toDF(names)
                 .select(IntStream.range(0, fields.length)
                         .mapToObj(i -> asText(col(names[i]), fields[i].dataType()))
                         .toArray(Column[]::new));

@@ -1,9 +1,9 @@
 package io.quorate.jobs.files;
 
 import io.quorate.jobs.files.ColumnType.Kind;
+import io.quorate.spark.value.Numerals;
 import java.math.BigDecimal;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,15 +20,14 @@ final class ColumnSurvey {
     /// Texts that a user may take for numbers or dates: 12 %, $5, (3.50), 01/02/2024.
     private static final Pattern ALMOST_TYPED = Pattern.compile("[-+(]?\\p{Sc}?\\h?\\d[\\d.,/:\\h-]*[%)\\p{Sc}]?");
 
-    /// Numbers that may be versions or sections, where 1.1 and 1.10 differ.
-    private static final Pattern SECTION = Pattern.compile("\\d{1,2}\\.[1-9]0?");
-    /// Fractions that no version has: -2.5, 0.05 and 100.00. Beside them, 1.1 and 1.10 are one amount.
-    private static final Pattern AMOUNT = Pattern.compile("-.*|\\d+\\.0\\d+");
     /// The form in which a spreadsheet saves a whole number of 12 digits or more, such as an identifier.
     private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+1[1-9]");
 
     /// Fractions that are too long for a section or a version: 0.125 and 250.00.
     private static final Pattern MEASURE = Pattern.compile("-?(\\d+[.,]\\d{3,}|\\d{3,}[.,]\\d\\d)");
+
+    /// Fractions with two places, as prices have them.
+    private static final Pattern PRICE = Pattern.compile(".*[.,]\\d\\d");
 
     private static final int DATE_CHARS = 10;
 
@@ -45,17 +44,18 @@ final class ColumnSurvey {
     private @Nullable Example obstacle;
 
     private @Nullable Example shortened;
-    private @Nullable Example twin;
-    /// The values that match [#SECTION]: 2,000 at most.
-    private final Set<String> sections = new HashSet<>();
+
+    private final Numerals numerals = new Numerals();
+
+    /// The line of the first fraction that ends in a zero; 0 if there is none.
+    private long zeroAtEndLine;
 
     private final boolean isMarkGiven;
     private boolean hasTypedValue;
     private boolean hasBothMarks;
     private boolean hasMeasure;
-    private boolean hasAmount;
+    private boolean hasPrice;
     private boolean hasBareInteger;
-    private boolean hasZeroAtEnd;
 
     /// @param given the only decimal mark to try, if the user named one
     ColumnSurvey(@Nullable DecimalMark given) {
@@ -133,18 +133,15 @@ final class ColumnSurvey {
         hasBothMarks |= hasPoint && hasComma;
         hasMeasure =
                 hasMeasure || (hasPoint || hasComma) && MEASURE.matcher(number).matches();
-        hasAmount = hasAmount || hasPoint && AMOUNT.matcher(number).matches();
+        hasPrice = hasPrice || (hasPoint || hasComma) && PRICE.matcher(number).matches();
         hasBareInteger |= !hasPoint && !hasComma && !number.equals("0");
-        hasZeroAtEnd |= hasPoint && number.endsWith("0");
+        if (zeroAtEndLine == 0 && hasPoint && number.endsWith("0")) zeroAtEndLine = line;
         if (shortened == null
                 && number.contains("E+")
                 && SHORTENED.matcher(number).matches()) {
             shortened = new Example(line, number);
         }
-        if (twin == null && hasPoint && SECTION.matcher(number).matches() && sections.add(number)) {
-            String brief = number.substring(0, number.indexOf('.') + 2);
-            if (sections.contains(brief) && sections.contains(brief + "0")) twin = new Example(line, brief);
-        }
+        numerals.add(number);
     }
 
     /// The type of the column if its numbers have this mark.
@@ -182,12 +179,25 @@ final class ColumnSurvey {
 
     /// True for 1.250 beside 800. A program that writes fractions gives 1.25, or 800.000.
     boolean looksGrouped() {
-        return hasZeroAtEnd && hasBareInteger;
+        return zeroAtEndLine > 0 && hasBareInteger;
     }
 
-    /// A value such as 1.1, if the column also has 1.10, and may consist of versions or sections.
-    Optional<Example> twin() {
-        return Optional.ofNullable(hasAmount || hasMeasure || hasBothMarks ? null : twin);
+    /// True for 1.250, and for 1.255 beside 800.
+    boolean mayBeGrouped() {
+        return zeroAtEndLine > 0 || hasBareInteger;
+    }
+
+    /// True if the column's mark is certain, and a value is unlike the list 1,2 and the section 1.2.
+    boolean showsFractions() {
+        return (hasMeasure || hasPrice) && onlyMark().isPresent();
+    }
+
+    Numerals numerals() {
+        return numerals;
+    }
+
+    long zeroAtEndLine() {
+        return zeroAtEndLine;
     }
 
     /// A remark, if the column's type may surprise the user.

@@ -6,6 +6,7 @@ import io.quorate.jobs.files.CsvDialect.Quotes;
 import io.quorate.jobs.files.CsvRows.Row;
 import io.quorate.jobs.files.CsvRows.Start;
 import io.quorate.jobs.run.Refusal;
+import io.quorate.spark.value.Numerals;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ import java.util.stream.IntStream;
 ///
 /// @param types the type of each column
 /// @param marks the decimal mark of each column
+/// @param numerals the numbers of each column as they are written
+/// @param hasQuotedNumbers true for one column that only its quotes make text. Some programs quote every cell, and
+///     their file then looks like a marked export.
 /// @param starts rows at which a task can begin to read, in order; empty if the file has no data
 /// @param notes remarks on the way in which the file is read
 record CsvFile(
@@ -25,13 +29,21 @@ record CsvFile(
         CsvLayout layout,
         List<ColumnType> types,
         List<DecimalMark> marks,
+        List<Numerals> numerals,
+        boolean hasQuotedNumbers,
         List<Start> starts,
         List<String> notes)
         implements Serializable {
     /// A pass over all rows, with one rule for quotes.
     ///
     /// @param backslashLine see [RowChecks#backslashLine]
-    private record Pass(CsvLayout layout, List<ColumnSurvey> columns, List<Start> starts, long backslashLine) {}
+    /// @param hasOnlyNumbers true for a marked export of one column whose cells, quoted or not, are numbers
+    private record Pass(
+            CsvLayout layout,
+            List<ColumnSurvey> columns,
+            List<Start> starts,
+            long backslashLine,
+            boolean hasOnlyNumbers) {}
 
     /// Reads a whole file, and finds its layout and its types.
     ///
@@ -86,11 +98,14 @@ record CsvFile(
             List<ColumnSurvey> columns = layout.names().stream()
                     .map(name -> new ColumnSurvey(options.decimal))
                     .toList();
+            var unquoted = new ColumnSurvey(null);
             List<Start> starts = new ArrayList<>();
             try (var rows = layout.rows(file, file.openText(encoding), layout.start(), options.lastLineOrMax())) {
                 var checks = new RowChecks(file, layout, options, layout.hasHeader() ? rows.next() : null);
                 for (Row row = rows.next(); row != null; row = rows.next()) {
                     checks.see(row);
+                    if (isExport && columns.size() == 1)
+                        unquoted.see(row.cells().get(0), row.line());
                     for (int i = 0; i < columns.size(); i++) {
                         String cell = row.cells().get(i);
                         if (isExport)
@@ -105,7 +120,9 @@ record CsvFile(
                     }
                 }
                 checks.end();
-                return new Pass(layout, columns, starts, checks.backslashLine());
+                boolean hasOnlyNumbers = unquoted.type(unquoted.onlyMark().orElse(DecimalMark.POINT))
+                        .isNumber();
+                return new Pass(layout, columns, starts, checks.backslashLine(), hasOnlyNumbers);
             }
         }
     }
@@ -129,20 +146,37 @@ record CsvFile(
             }
             DecimalMark mark = mark(column, typed, layout, file);
             ColumnType type = column.type(mark);
-            if (options.decimal == null && type.isNumber()) refuseTwins(column, name, file);
+            if (options.decimal == null && type.isNumber() && mark == DecimalMark.POINT) {
+                column.numerals().twins().ifPresent(two -> {
+                    throw file.refusal(column.zeroAtEndLine(), twinsRefusal(name, two));
+                });
+            }
+            column.ambiguity()
+                    .filter(example ->
+                            mark == DecimalMark.COMMA || example.value().contains(","))
+                    .ifPresent(example -> notes.add(file.name() + ": column " + name + " has "
+                            + mark.parse(example.value()) + " for " + InputFile.quote(example.value())
+                            + ", by the decimal mark of other columns: see --decimal"));
             marks.add(mark);
             types.add(type);
             column.remark(type).ifPresent(remark -> notes.add(file.name() + ": column " + name + " " + remark));
         }
         describe(layout, marks.contains(DecimalMark.COMMA)).ifPresent(how -> notes.add(0, file.name() + ": " + how));
-        return new CsvFile(file, layout, types, marks, pass.starts(), notes);
+        List<Numerals> numerals =
+                pass.columns().stream().map(ColumnSurvey::numerals).toList();
+        boolean hasQuotedNumbers =
+                pass.hasOnlyNumbers() && !typed.isEmpty() && !types.get(0).isNumber();
+        return new CsvFile(file, layout, types, marks, numerals, hasQuotedNumbers, pass.starts(), notes);
     }
 
     /// The decimal mark of a column. Another column alone does not decide it: 1.1 may number a section.
     private static DecimalMark mark(ColumnSurvey column, List<ColumnSurvey> all, CsvLayout layout, InputFile file) {
         Optional<Example> ambiguity = column.ambiguity();
         if (ambiguity.isEmpty()) return column.onlyMark().orElse(DecimalMark.POINT);
-        if (layout.dialect().isExport()) return DecimalMark.POINT;
+        // One quoted name is no certain mark of an export.
+        if (layout.dialect().isExport() && (layout.names().size() > 1 || !column.looksGrouped())) {
+            return DecimalMark.POINT;
+        }
         Example example = ambiguity.get();
         char separator = layout.dialect().separator();
         boolean hasCommas = separator == ',' && layout.names().size() > 1;
@@ -151,7 +185,11 @@ record CsvFile(
                 .distinct()
                 .toList();
         if (shown.size() == 1 && all.stream().anyMatch(ColumnSurvey::showsBothMarks)) return shown.get(0);
-        if (shown.equals(List.of(DecimalMark.COMMA)) && separator == ';') return DecimalMark.COMMA;
+        boolean showsFractions = all.stream().anyMatch(ColumnSurvey::showsFractions);
+        if (shown.equals(List.of(DecimalMark.COMMA)) && separator == ';') {
+            boolean isComma = example.value().contains(",") || showsFractions && column.mayBeGrouped();
+            if (isComma) return DecimalMark.COMMA;
+        }
         boolean isNeutral = separator != ',' && separator != ';';
         if (isNeutral
                 && shown.size() == 1
@@ -160,7 +198,7 @@ record CsvFile(
             return shown.get(0);
         }
         if (hasCommas && !shown.contains(DecimalMark.COMMA)) {
-            boolean isPoint = example.value().contains(".") ? !column.looksGrouped() : !shown.isEmpty();
+            boolean isPoint = example.value().contains(".") ? !column.looksGrouped() : showsFractions;
             if (isPoint) return DecimalMark.POINT;
         }
         throw file.refusal(
@@ -169,14 +207,14 @@ record CsvFile(
                         + " --decimal point or --decimal comma");
     }
 
-    private static void refuseTwins(ColumnSurvey column, String name, InputFile file) {
-        column.twin().ifPresent(twin -> {
-            String value = twin.value();
-            throw file.refusal(
-                    twin.line(),
-                    "column " + name + " has " + value + " and " + value + "0, which are one number: keep them apart"
-                            + " with --text " + name + ", or read numbers with --decimal point");
-        });
+    /// The refusal of two values such as 1.1 and 1.10.
+    static String twinsRefusal(String column, String twins) {
+        return "column " + column + " has " + twins + ", which are one number" + advice(column);
+    }
+
+    /// The options that decide between text and numbers.
+    static String advice(String column) {
+        return ": keep the text with --text " + column + ", or read numbers with --decimal point";
     }
 
     /// The ways in which a file differs from plain CSV.

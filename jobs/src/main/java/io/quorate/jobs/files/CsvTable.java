@@ -2,6 +2,8 @@ package io.quorate.jobs.files;
 
 import io.quorate.jobs.files.CsvRows.Start;
 import io.quorate.jobs.run.Run;
+import io.quorate.spark.store.Names;
+import io.quorate.spark.value.Numerals;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Serializable;
@@ -14,6 +16,10 @@ import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DecimalType;
+import org.apache.spark.sql.types.Metadata;
+import org.apache.spark.sql.types.MetadataBuilder;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +75,11 @@ final class CsvTable {
 
         List<String> names = surveyed.get(0).layout().names();
         var schema = new StructType();
-        for (int i = 0; i < names.size(); i++)
-            schema = schema.add(names.get(i), types.get(i).inSpark());
+        for (int i = 0; i < names.size(); i++) {
+            DataType type = types.get(i).inSpark();
+            Metadata marks = options.decimal == null ? guesses(surveyed, i, type) : Metadata.empty();
+            schema = schema.add(names.get(i), type, true, marks);
+        }
         // Each task decodes the text before its piece, so a file has no more pieces than there are cores for it.
         int piecesMax = Math.max(1, run.context().defaultParallelism() / files.size());
         List<Piece> pieces = new ArrayList<>();
@@ -92,6 +101,30 @@ final class CsvTable {
             pieces.add(new Piece(csv, types, starts.get(i * starts.size() / count), last));
         }
         return pieces;
+    }
+
+    /// The marks of a column whose type is in doubt.
+    private static Metadata guesses(List<CsvFile> surveyed, int column, DataType type) {
+        String name = surveyed.get(0).layout().names().get(column);
+        var marks = new MetadataBuilder();
+        var numerals = new Numerals();
+        for (CsvFile csv : surveyed) {
+            numerals.add(csv.numerals().get(column));
+            if (!csv.hasQuotedNumbers()) continue;
+            marks.putString(
+                    DataFiles.QUOTED_NUMBERS,
+                    csv.file().name() + ": the quoted values of its only column may be text or numbers"
+                            + CsvFile.advice(name) + " or comma");
+        }
+        if (!(type instanceof DecimalType)) return marks.build();
+        numerals.twins().ifPresent(two -> {
+            throw surveyed.get(0).file().refusal("with the other files, " + CsvFile.twinsRefusal(name, two));
+        });
+        numerals.versions()
+                .map(two -> "column " + name + " has " + two + ", which may be versions" + CsvFile.advice(name))
+                .ifPresent(refusal -> marks.putString(Names.VERSIONS, refusal));
+        numerals.padded().ifPresent(texts -> marks.putStringArray(Names.PADDED, texts.toArray(String[]::new)));
+        return marks.build();
     }
 
     private static List<ColumnType> commonTypes(List<CsvFile> surveyed, Run run) {

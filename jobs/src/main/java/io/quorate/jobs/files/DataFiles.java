@@ -28,6 +28,10 @@ import org.apache.spark.util.SerializableConfiguration;
 
 /// The input files of a run. A name is that of a file, of a folder of files, or a pattern such as `logs/*.csv`.
 public final class DataFiles {
+    /// The entry in the metadata of a column of text that may be meant as numbers: the refusal of a query that depends
+    /// on the difference.
+    public static final String QUOTED_NUMBERS = "quorate.quoted-numbers";
+
     private static final String COMPRESSED = "(\\.(gz|bz2|xz|zst|lz4))?";
     private static final Pattern CSV_NAME = Pattern.compile(".*\\.(csv|tsv)" + COMPRESSED);
     private static final Pattern JSON_NAME = Pattern.compile(".*\\.(json|jsonl|ndjson)" + COMPRESSED);
@@ -63,7 +67,7 @@ public final class DataFiles {
         Path path = Locations.of(name);
         Path base = system(path).exists(path) ? path : Locations.base(path);
         FolderColumns folders = FolderColumns.of(base, files, options);
-        if (format == Format.PARQUET) return parquet(name, base, files, folders);
+        if (format == Format.PARQUET) return InputForms.unmarked(parquet(name, base, files, folders));
         for (InputFile file : files) {
             if (format(file) != format)
                 throw file.refusal("is no " + format + ", as " + files.get(0).name() + " is");

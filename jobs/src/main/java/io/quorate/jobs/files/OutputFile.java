@@ -90,6 +90,7 @@ public final class OutputFile {
             if (!isCsv) throw new Refusal(cause + ": rename one with AS");
             run.note(cause + ", so batch sql cannot read the file: rename one with AS");
         }
+        if (!isCsv) Arrays.stream(rows.schema().fields()).forEach(InputForms::refuseVersions);
         Figures before = run.figures();
         var scratch = new Path(path.getParent(), ".quorate-" + UUID.randomUUID());
         try {
@@ -100,7 +101,7 @@ public final class OutputFile {
             } else if (isCsv) {
                 writeCsv(rows, system, parts, result, run);
             } else {
-                json(rows).write().text(parts.toString());
+                json(InputForms.forJson(rows)).write().text(parts.toString());
                 join(system, parts, "", result);
             }
             long bytes = 0;

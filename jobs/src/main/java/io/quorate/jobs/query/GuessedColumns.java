@@ -1,5 +1,7 @@
 package io.quorate.jobs.query;
 
+import io.quorate.jobs.files.DataFiles;
+import io.quorate.jobs.run.Refusal;
 import io.quorate.spark.store.Names;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,7 +12,14 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.catalyst.expressions.Alias;
 import org.apache.spark.sql.catalyst.expressions.Attribute;
+import org.apache.spark.sql.catalyst.expressions.CreateNamedStruct;
+import org.apache.spark.sql.catalyst.expressions.EqualTo;
 import org.apache.spark.sql.catalyst.expressions.Expression;
+import org.apache.spark.sql.catalyst.expressions.In;
+import org.apache.spark.sql.catalyst.expressions.IsNotNull;
+import org.apache.spark.sql.catalyst.expressions.IsNull;
+import org.apache.spark.sql.catalyst.expressions.TypeOf;
+import org.apache.spark.sql.catalyst.expressions.aggregate.Count;
 import org.apache.spark.sql.catalyst.plans.logical.Aggregate;
 import org.apache.spark.sql.catalyst.plans.logical.Filter;
 import org.apache.spark.sql.catalyst.plans.logical.GlobalLimit;
@@ -41,7 +50,21 @@ final class GuessedColumns {
             SubqueryAlias.class,
             View.class);
 
+    /// Expressions that neither order their operands nor compute with them.
+    private static final List<Class<?>> NEUTRAL = List.of(
+            Alias.class,
+            Count.class,
+            CreateNamedStruct.class,
+            EqualTo.class,
+            In.class,
+            IsNotNull.class,
+            IsNull.class,
+            TypeOf.class);
+
     private final List<StructField> result;
+
+    /// The operands of all other expressions.
+    private final List<Attribute> operands = new ArrayList<>();
     /// The columns that the query compares or computes with.
     private final List<Attribute> used = new ArrayList<>();
 
@@ -61,6 +84,15 @@ final class GuessedColumns {
         return names;
     }
 
+    /// Refuses a query whose result depends on a guess between text and numbers.
+    void refuseDoubtfulUse() {
+        for (Attribute column : operands) {
+            if (column.metadata().contains(DataFiles.QUOTED_NUMBERS)) {
+                throw new Refusal(column.metadata().getString(DataFiles.QUOTED_NUMBERS));
+            }
+        }
+    }
+
     /// @param isStored whether the result goes to a table, where `1.0` in place of `1` is a change, too
     List<String> notes(boolean isStored) {
         Stream<String> texts = used.stream()
@@ -73,6 +105,7 @@ final class GuessedColumns {
                         column.metadata().contains(Names.CHANGES_FORMS) && column.dataType() instanceof DecimalType)
                 .map(column -> new StructField(column.name(), column.dataType(), true, column.metadata()));
         Stream<String> forms = Stream.concat(changingForms(), compared)
+                .filter(column -> !column.metadata().contains(Names.TWINS)) // the scan refuses these
                 .filter(column -> isStored || column.dataType() instanceof DecimalType)
                 .map(column -> "column '" + column.name() + "' has numbers in several forms, and is read as "
                         + column.dataType().simpleString() + ": --option text-columns="
@@ -84,10 +117,18 @@ final class GuessedColumns {
         return result.stream().filter(column -> column.metadata().contains(Names.CHANGES_FORMS));
     }
 
+    private void addOperands(Expression expression) {
+        for (Expression child : CollectionConverters.asJava(expression.children())) {
+            if (child instanceof Attribute column && !NEUTRAL.contains(expression.getClass())) operands.add(column);
+            addOperands(child);
+        }
+    }
+
     private void visit(LogicalPlan step) {
         List<LogicalPlan> inputs = CollectionConverters.asJava(step.children());
         if (!inputs.isEmpty()) {
             for (Expression expression : CollectionConverters.asJava(step.expressions())) {
+                addOperands(expression);
                 Expression value = expression instanceof Alias alias ? alias.child() : expression;
                 if (step instanceof Project && value instanceof Attribute) continue;
                 used.addAll(CollectionConverters.asJava(value.references().toSeq()));

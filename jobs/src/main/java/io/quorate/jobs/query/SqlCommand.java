@@ -4,6 +4,7 @@ import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.lit;
 
 import io.quorate.jobs.files.Cells;
+import io.quorate.jobs.files.InputForms;
 import io.quorate.jobs.files.OutputFile;
 import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
@@ -104,7 +105,9 @@ public final class SqlCommand implements Callable<Integer> {
                     ? Query.rows(query, run.spark(), sources)
                     : Query.rowsToStore(query, run.spark(), sources);
             sources.refuseUnusedOptions();
-            new GuessedColumns(rows).notes(into != null).forEach(note -> run.note(TextTable.printable(note)));
+            var guessed = new GuessedColumns(rows);
+            guessed.refuseDoubtfulUse();
+            guessed.notes(into != null).forEach(note -> run.note(TextTable.printable(note)));
             if (file != null) run.report(file.write(rows, run).line());
             else if (into != null) run.report(store(rows, into, Objects.requireNonNull(keyColumn)));
             else run.report(show(rows, run));
@@ -133,7 +136,8 @@ public final class SqlCommand implements Callable<Integer> {
         Map<String, String> options = new HashMap<>(inputs.store.forConnector());
         if (ttl != null) options.put("ttl", ttl);
         if (ttlColumn != null) options.put("ttl-column", ttlColumn);
-        rows.observe(observed, count(lit(1)).as("rows"))
+        InputForms.asText(rows)
+                .observe(observed, count(lit(1)).as("rows"))
                 .write()
                 .format("quorate")
                 .options(options)

@@ -90,6 +90,11 @@ class TextFilesTest {
                 arguments("Pos;Artikel;Menge\n1.1;Schraube;1.250\n1.2;Mutter;800\n", "f, line 2: '1.250' may have"),
                 arguments("Pos,Menge\n1.1,1.250\n1.2,800\n", "f, line 2: '1.250' may have"),
                 arguments("sizes\tkg\n1,2\t1.255\n", "f, line 2: '1.255' may have"),
+                arguments("sizes;kg\n1,2;1.255\n", "f, line 2: '1.255' may have"),
+                arguments("sizes;kg\n1,2;1.250\n", "f, line 2: '1.250' may have"),
+                arguments("sizes;kg\n38,40;1.255\n", "f, line 2: '1.255' may have"),
+                arguments("Pos,kg\n1.1,\"1,255\"\n", "f, line 2: '1,255' may have"),
+                arguments("\"Menge\"\n1.250\n800\n", "f, line 2: '1.250' may have"),
                 arguments("Menge\n1.255\n800\n", "f, line 2: '1.255' may have"),
                 arguments("k,v\na,1.1\nb,1.9\nc,1.10\n", "f, line 4: column v has 1.1 and 1.10"),
                 arguments(INCHES, "f, line 2: a quoted value spans lines that look like rows"),
@@ -235,6 +240,13 @@ class TextFilesTest {
     void aColumnThatIsAlmostNumbersGetsANote() throws IOException {
         assertThat(survey("k,v\n1,5\n2,five\n".getBytes(UTF_8), options()).notes())
                 .containsExactly("f: column v is text, because of 'five' in line 3");
+    }
+
+    @Test
+    void aMarkThatOtherColumnsDecideGetsANote() throws IOException {
+        assertThat(survey("Preis;Menge\n2,99;1.255\n1,50;80\n".getBytes(UTF_8), options())
+                        .notes())
+                .contains("f: column Menge has 1255 for '1.255', by the decimal mark of other columns: see --decimal");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.spark.read;
 
+import io.quorate.spark.store.Names;
 import io.quorate.spark.store.Options;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import org.apache.spark.sql.connector.read.SupportsPushDownFilters;
 import org.apache.spark.sql.connector.read.SupportsPushDownLimit;
 import org.apache.spark.sql.connector.read.SupportsPushDownRequiredColumns;
 import org.apache.spark.sql.sources.Filter;
+import org.apache.spark.sql.types.Metadata;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +85,8 @@ public final class Pushdown
     @Override
     public Scan build() {
         boolean isCount = countColumns > 0;
+        if (!isCount) Arrays.stream(columns.fieldNames()).forEach(this::refuseTwins);
+        conditions.forEach(condition -> refuseTwins(condition.column()));
         return new Scanning(new Query(
                 options,
                 schema,
@@ -93,5 +97,12 @@ public final class Pushdown
                 List.copyOf(conditions),
                 isCount ? Long.MAX_VALUE : limit,
                 countColumns));
+    }
+
+    private void refuseTwins(String column) {
+        Metadata marks = schema.apply(column).metadata();
+        if (sample != null && marks.contains(Names.TWINS)) {
+            throw new IllegalArgumentException(marks.getString(Names.TWINS));
+        }
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.spark.store.Options;
 import io.quorate.spark.store.RowKind;
 import io.quorate.spark.value.Json;
 import io.quorate.spark.value.Misfit;
+import io.quorate.spark.value.Numerals;
 import io.quorate.spark.value.Shape;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,7 +35,9 @@ import org.apache.spark.api.java.function.Function;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.DecimalType;
 import org.apache.spark.sql.types.MetadataBuilder;
+import org.apache.spark.sql.types.NumericType;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
@@ -128,10 +131,19 @@ public final class Sample implements Serializable {
             put(columns, Names.ID, DataTypes.StringType);
             put(columns, Names.TIME, DataTypes.TimestampType);
         }
-        fields.forEach((name, shape) -> columns.put(name, column(name, shape)));
+        fields.forEach((name, shape) -> columns.put(name, column(name, shape, true)));
         if (fields.containsKey(Names.BATCH)) put(columns, Names.BATCH, DataTypes.StringType);
         StructType found = structOf(columns);
         for (String name : options.textColumns()) put(columns, options.column(found, name), DataTypes.StringType);
+        for (String given : options.numberColumns()) {
+            String name = options.column(found, given);
+            Shape shape = fields.get(name);
+            if (shape == null) continue; // the options of a join hold for all its tables
+            if (!(structOf(columns).apply(name).dataType() instanceof NumericType)) {
+                throw new IllegalArgumentException("number-columns: '" + given + "' is no column of numbers");
+            }
+            columns.put(name, column(name, shape, false));
+        }
         String eventTime = options.eventTime();
         if (eventTime != null && !eventTime.equals(Names.ID) && rowCount == 0) {
             put(columns, eventTime, DataTypes.TimestampType);
@@ -163,13 +175,27 @@ public final class Sample implements Serializable {
         return kind;
     }
 
-    private StructField column(String name, Shape shape) {
+    /// @param isGuessed false if the user has said that the values are numbers
+    private StructField column(String name, Shape shape, boolean isGuessed) {
         var remarks = new MetadataBuilder();
         if (shape.changesForms()) remarks.putString(Names.CHANGES_FORMS, name);
         if (shape.changesForms() && kind == RowKind.HASH)
             remarks.putString(Names.FORMS_PREFIX, options.keys().prefix());
+        if (isGuessed && shape.type() instanceof DecimalType) markForms(name, shape.numerals(), remarks);
         shape.oddValue().ifPresent(value -> remarks.putString(Names.ODD_VALUE, value));
         return DataTypes.createStructField(name, shape.type(), true, remarks.build());
+    }
+
+    private void markForms(String name, Numerals numerals, MetadataBuilder remarks) {
+        String start = "column '" + name + "' has ";
+        String advice = ": keep the text with the option text-columns=" + name
+                + ", or read numbers with number-columns=" + name;
+        numerals.twins()
+                .ifPresent(two -> remarks.putString(Names.TWINS, start + two + ", which are one number" + advice));
+        numerals.versions()
+                .ifPresent(two -> remarks.putString(Names.VERSIONS, start + two + ", which may be versions" + advice));
+        if (isPartial) return;
+        numerals.padded().ifPresent(texts -> remarks.putStringArray(Names.PADDED, texts.toArray(String[]::new)));
     }
 
     private static void put(Map<String, StructField> columns, String name, DataType type) {

@@ -20,5 +20,15 @@ public final class Names {
     /// The entry in the metadata of an inferred column that has numbers, but is text: the value that is the cause.
     public static final String ODD_VALUE = "quorate.odd-value";
 
+    /// The entry in the metadata of an inferred column that would make one number of two versions: the refusal.
+    public static final String TWINS = "quorate.twins";
+
+    /// The entry in the metadata of an inferred column that may have versions: the refusal of an output that would
+    /// change them.
+    public static final String VERSIONS = "quorate.versions";
+
+    /// The entry in the metadata of an inferred decimal whose forms are all known: the values that end in a zero.
+    public static final String PADDED = "quorate.padded";
+
     private Names() {}
 }

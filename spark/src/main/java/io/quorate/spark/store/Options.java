@@ -34,6 +34,7 @@ public record Options(
         @Nullable String eventTime,
         @Nullable Integer sampleRows,
         List<String> textColumns,
+        List<String> numberColumns,
         @Nullable Duration ttl,
         @Nullable String ttlColumn,
         boolean ignoresCase)
@@ -57,10 +58,11 @@ public record Options(
             "event-time",
             "sample-rows",
             "text-columns",
+            "number-columns",
             "ttl",
             "ttl-column");
     private static final List<String> OF_READS =
-            List.of("complete-up-to", "complete-timeout", "sample-rows", "text-columns");
+            List.of("complete-up-to", "complete-timeout", "sample-rows", "text-columns", "number-columns");
     /// A long has room for so many days in nanoseconds.
     private static final long TIMEOUT_DAYS_MAX = 100_000;
 
@@ -80,7 +82,6 @@ public record Options(
         });
         String completeUpTo = given.get("complete-up-to");
         String sampleRows = given.get("sample-rows");
-        String textColumns = given.get("text-columns");
         String ttl = given.get("ttl");
         check(
                 sampleRows == null || sampleRows.matches("[1-9]\\d{0,8}"),
@@ -98,11 +99,11 @@ public record Options(
                 duration("complete-timeout", given.getOrDefault("complete-timeout", "60s")),
                 given.get("event-time"),
                 sampleRows == null ? null : Integer.valueOf(sampleRows),
-                textColumns == null ? List.of() : List.of(textColumns.strip().split(" *, *")),
+                columns("text-columns", given),
+                columns("number-columns", given),
                 ttl == null ? null : duration("ttl", ttl.matches("\\d+") ? ttl + "s" : ttl),
                 given.get("ttl-column"),
                 !SQLConf.get().caseSensitiveAnalysis());
-        check(!options.textColumns.contains(""), "text-columns: '" + textColumns + "' (a name is empty)");
         check(
                 options.completeTimeout.toDays() < TIMEOUT_DAYS_MAX,
                 "complete-timeout: must be below " + TIMEOUT_DAYS_MAX + "d");
@@ -133,7 +134,7 @@ public record Options(
     /// As [#of], for a read with a given schema.
     public static Options ofRead(Map<String, String> given, StructType schema) {
         Options options = ofRead(given);
-        for (String name : List.of("sample-rows", "text-columns")) {
+        for (String name : List.of("sample-rows", "text-columns", "number-columns")) {
             check(!given.containsKey(name), "option '" + name + "' contradicts a given schema");
         }
         if (options.ttlColumn != null) options.checkTimestamp(schema, "ttl-column", options.ttlColumn);
@@ -181,6 +182,13 @@ public record Options(
                 schema.getFieldIndex(column).isDefined()
                         && schema.apply(column).dataType().equals(DataTypes.TimestampType),
                 option + ": the given schema has no timestamp column '" + name + "'");
+    }
+
+    private static List<String> columns(String option, Map<String, String> given) {
+        String text = given.get(option);
+        List<String> names = text == null ? List.of() : List.of(text.strip().split(" *, *"));
+        check(!names.contains(""), option + ": '" + text + "' (a name is empty)");
+        return names;
     }
 
     private static ClientSettings client(Map<String, String> given) {

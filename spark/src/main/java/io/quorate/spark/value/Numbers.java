@@ -79,7 +79,7 @@ final class Numbers {
     }
 
     /// The usual case, without a regular expression: a scan asks this for millions of values.
-    private static boolean isShortAndPlain(String text) {
+    static boolean isShortAndPlain(String text) {
         int length = text.length();
         int start = text.startsWith("-") ? 1 : 0;
         int point = text.indexOf('.');

@@ -47,6 +47,9 @@ public final class Shape implements Serializable {
     /// The first value that is no double, in quotes.
     private @Nullable String oddValue;
 
+    /// Of fields and keys only: a number of JSON is no guess.
+    private final Numerals numerals = new Numerals();
+
     private @Nullable Shape elements;
     private @Nullable LinkedHashMap<String, Shape> members;
 
@@ -55,6 +58,7 @@ public final class Shape implements Serializable {
         isBinary |= !UTF8String.fromBytes(text).isValid();
         String string = new String(text, UTF_8);
         addScalar(string);
+        numerals.add(string);
         // Digits with an `e` alone, such as 12e4, are usually hexadecimal.
         if (isDouble && hasExponent(string) && string.chars().allMatch(Character::isLetterOrDigit)) noDouble(string);
         hasTrailingZero |= string.endsWith("0") && scaleOf(string) > 1;
@@ -92,6 +96,7 @@ public final class Shape implements Serializable {
         scaleMax = Math.max(scaleMax, other.scaleMax);
         hasTrailingZero |= other.hasTrailingZero;
         printsAsDouble &= other.printsAsDouble;
+        numerals.add(other.numerals);
         if (oddValue == null) oddValue = other.oddValue;
         if (other.elements != null) {
             if (elements == null) elements = new Shape();
@@ -130,6 +135,11 @@ public final class Shape implements Serializable {
     public boolean changesForms() {
         DataType type = type();
         return type instanceof DecimalType ? scaleMin < scaleMax : type.equals(DataTypes.DoubleType) && !printsAsDouble;
+    }
+
+    /// The numbers as they are written.
+    public Numerals numerals() {
+        return numerals;
     }
 
     /// The value, in quotes, because of which a column with numbers is text.
