@@ -47,7 +47,8 @@ final class Equivalents {
         Set<String> keys = all.stream().map(Mutant::key).collect(Collectors.toSet());
         Set<String> rooms = all.stream().map(Mutant::room).collect(Collectors.toSet());
         return reasons.keySet().stream()
-                .filter(key -> rooms.contains(key.substring(0, key.indexOf('.'))) && !keys.contains(key))
+                .filter(key ->
+                        rooms.contains(key.substring(0, key.lastIndexOf('.', key.indexOf(' ')))) && !keys.contains(key))
                 .toList();
     }
 

@@ -10,13 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -41,7 +42,8 @@ public final class Main implements Callable<Integer> {
             names = "--rooms",
             split = ",",
             paramLabel = "ROOM",
-            description = "packages of core in which to plant mistakes (default: ${DEFAULT-VALUE})",
+            description =
+                    "packages of core in which to plant mistakes, with their sub-packages (default: ${DEFAULT-VALUE})",
             defaultValue = ROOMS)
     private Set<String> rooms = new TreeSet<>();
 
@@ -64,6 +66,13 @@ public final class Main implements Callable<Integer> {
             description = "seeds of each simulated world, for mistakes that pass the unit tests (default:"
                     + " ${DEFAULT-VALUE})")
     private int storms = 5;
+
+    @Option(
+            names = "--profiles",
+            split = ",",
+            paramLabel = "PROFILE",
+            description = "simulated worlds (default: all of them)")
+    private List<Storm> profiles = new ArrayList<>(List.of(Storm.values()));
 
     @Option(
             names = "--slowest",
@@ -90,12 +99,22 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--survivors", description = "only mistakes that the tests of the last run did not detect")
     private boolean isRepeated;
 
+    @Option(names = "--guards", description = "plant one kind of mistake only: a guard loses one of its branches")
+    private boolean isOfGuards;
+
+    @Option(
+            names = "--coverage",
+            description = "plant nothing: measure branch coverage under storms alone, and list the missed branches")
+    private boolean isCoverage;
+
     private final Path root = Path.of(System.getProperty("quorate.root", "")).toAbsolutePath();
     private final Path folder = root.resolve("target/mutants");
     private final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
 
     public static void main(String[] args) {
-        System.exit(new CommandLine(new Main()).execute(args));
+        System.exit(new CommandLine(new Main())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(args));
     }
 
     @Override
@@ -109,15 +128,17 @@ public final class Main implements Callable<Integer> {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        Planter planter = new Planter(classes, root.resolve("core/src/main/java"), rooms);
+        Planter planter = new Planter(classes, root.resolve("core/src/main/java"), rooms, isOfGuards || isCoverage);
         List<Mutant> all = planter.find();
         for (String room : rooms) {
-            demand(all.stream().anyMatch(mutant -> mutant.room().equals(room)), "--rooms: no code in core." + room);
+            demand(
+                    all.stream().anyMatch(mutant -> Mutant.isWithin(mutant.room(), room)),
+                    "--rooms: no code in core." + room);
         }
-        Equivalents equivalents = Equivalents.read(root.resolve("mutants/equivalent.txt"));
+
         List<Integer> chosen = choose(all);
         demand(!chosen.isEmpty(), "no mistake matches the options");
-        out.println(all.size() + " mistakes are possible; " + chosen.size() + " are planted.");
+        if (!isCoverage) out.println(all.size() + " mistakes are possible; " + chosen.size() + " are planted.");
 
         Path planted = folder.resolve("classes");
         delete(planted);
@@ -126,8 +147,27 @@ public final class Main implements Callable<Integer> {
         planter.plant(numbers, planted);
 
         Measurement measurement = new Measurement(planted, root, workers, line -> out.println("  " + line));
+        if (isCoverage) cover(measurement, chosen.stream().map(all::get).toList());
+        else judge(measurement, all, chosen);
+        return 0;
+    }
+
+    private void cover(Measurement measurement, List<Mutant> branches) throws IOException, InterruptedException {
+        var taken = new BitSet();
+        measurement
+                .know(Storm.tests(profiles, storms))
+                .forEach(known -> taken.or(known.outcome().reached()));
+        var coverage = new BranchCoverage(branches, taken);
+        out.println(coverage.table());
+        out.println(
+                "Branches that no storm has taken: " + Files.write(folder.resolve("coverage.txt"), coverage.missed()));
+    }
+
+    private void judge(Measurement measurement, List<Mutant> all, List<Integer> chosen)
+            throws IOException, InterruptedException {
+        Equivalents equivalents = Equivalents.read(root.resolve("mutants/equivalent.txt"));
         List<String> names = new ArrayList<>(new UnitTests().find(testFolders(), tests));
-        names.addAll(Storm.tests(storms));
+        names.addAll(Storm.tests(profiles, storms));
         out.println(names.size() + " tests run first without any mistake.");
         List<Measurement.Known> known = measurement.know(names);
         Files.write(
@@ -154,10 +194,9 @@ public final class Main implements Callable<Integer> {
         out.println();
         out.println(report.table());
         equivalents
-                .stale(all)
+                .stale(isOfGuards ? List.of() : all)
                 .forEach(key -> out.println("equivalent.txt lists a mistake that no longer exists:" + " " + key));
         out.println("All mistakes, with the tests that detected them: " + folder.resolve("report.txt"));
-        return 0;
     }
 
     private void save(Report report) {
@@ -174,16 +213,19 @@ public final class Main implements Callable<Integer> {
         List<Integer> fitting = new ArrayList<>();
         Set<String> survivors = isRepeated ? Set.copyOf(Files.readAllLines(survivorsFile())) : Set.of();
         for (int place = 0; place < all.size(); place++) {
+            if (isOfGuards && !all.get(place).isGuard()) continue;
             String key = all.get(place).key();
             if (key.contains(like) && (!isRepeated || survivors.contains(key))) fitting.add(place);
         }
-        if (sample == 0 || sample >= fitting.size() || isRepeated) return fitting;
+        if (sample == 0 || sample >= fitting.size() || isRepeated || isCoverage) return fitting;
 
         Map<String, List<Integer>> byRoom = fitting.stream()
-                .collect(Collectors.groupingBy(place -> all.get(place).room(), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(place -> all.get(place).topRoom(), TreeMap::new, Collectors.toList()));
         List<Integer> chosen = new ArrayList<>();
         for (List<Integer> room : byRoom.values()) {
-            Collections.shuffle(room, new Random(seed));
+            // Ranks depend on the keys alone, so two versions of the code get nearly the same sample.
+            room.sort(Comparator.comparingLong(place ->
+                    new SplittableRandom(seed << 32 ^ all.get(place).key().hashCode()).nextLong()));
             long share = Math.max(1, Math.round((double) sample * room.size() / fitting.size()));
             chosen.addAll(room.subList(0, (int) Math.min(share, room.size())));
         }

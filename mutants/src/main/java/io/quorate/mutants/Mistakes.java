@@ -1,5 +1,6 @@
 package io.quorate.mutants;
 
+import io.quorate.mutants.Mistake.Replacement;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
@@ -29,6 +30,7 @@ final class Mistakes {
     /// Larger constants are settings, for which one more is just as right.
     private static final long CONSTANT_MAX = 16;
 
+    private static final ClassDesc RULES = ClassDesc.of("io.quorate.core.rule.Rules");
     private static final ClassDesc MATH = ClassDesc.of("java.lang.Math");
     private static final ClassDesc LIST = ClassDesc.of("java.util.List");
     private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
@@ -79,7 +81,7 @@ final class Mistakes {
             case InvokeInstruction call -> call(call, next(code, index));
             case FieldInstruction field
             when field.opcode() == Opcode.PUTFIELD && !isConstructor ->
-                List.of(new Mistake("assignment to " + field.name().stringValue() + " left out", builder -> {
+                List.of(new Replacement("assignment to " + field.name().stringValue() + " left out", builder -> {
                     pop(builder, field.typeSymbol());
                     builder.pop();
                 }));
@@ -88,26 +90,36 @@ final class Mistakes {
             case OperatorInstruction operator
             when SWAPPED.containsKey(operator.opcode()) -> {
                 Opcode other = SWAPPED.get(operator.opcode());
-                yield List.of(new Mistake(
+                yield List.of(new Replacement(
                         name(operator.opcode()) + " becomes " + name(other),
                         builder -> builder.with(OperatorInstruction.of(other))));
             }
             case IncrementInstruction increment ->
-                List.of(new Mistake("step reversed", builder -> builder.iinc(increment.slot(), -increment.constant())));
+                List.of(new Replacement(
+                        "step reversed", builder -> builder.iinc(increment.slot(), -increment.constant())));
             default -> List.of();
         };
+    }
+
+    /// The two branches of a condition; none for other instructions, and for the simulator's own switches.
+    static List<Mistake> branchesAt(List<CodeElement> code, int index) {
+        if (!(code.get(index) instanceof BranchInstruction branch) || !NEGATED.containsKey(branch.opcode()))
+            return List.of();
+        if (code.get(index - 1) instanceof InvokeInstruction call
+                && call.owner().asSymbol().equals(RULES)) return List.of();
+        return List.of(new Mistake.LostBranch(false), new Mistake.LostBranch(true));
     }
 
     private static List<Mistake> condition(BranchInstruction branch) {
         List<Mistake> mistakes = new ArrayList<>();
         Opcode negated = NEGATED.get(branch.opcode());
         if (negated != null) {
-            mistakes.add(new Mistake(
+            mistakes.add(new Replacement(
                     "condition negated", builder -> builder.with(BranchInstruction.of(negated, branch.target()))));
         }
         Opcode shifted = SHIFTED.get(branch.opcode());
         if (shifted != null) {
-            mistakes.add(new Mistake(
+            mistakes.add(new Replacement(
                     "boundary shifted", builder -> builder.with(BranchInstruction.of(shifted, branch.target()))));
         }
         return mistakes;
@@ -121,14 +133,15 @@ final class Mistakes {
         if (name.equals("<init>") || name.equals("requireNonNull")) return List.of();
         if (call.owner().asSymbol().equals(MATH) && (name.equals("min") || name.equals("max"))) {
             String other = name.equals("min") ? "max" : "min";
-            return List.of(new Mistake(name + " becomes " + other, builder -> builder.invokestatic(MATH, other, type)));
+            return List.of(
+                    new Replacement(name + " becomes " + other, builder -> builder.invokestatic(MATH, other, type)));
         }
         boolean isVoid = type.returnType().equals(ConstantDescs.CD_void);
         boolean isDropped = next.map(Instruction::opcode)
                 .filter(opcode -> opcode == Opcode.POP || opcode == Opcode.POP2)
                 .isPresent();
         if (!isVoid && !isDropped) return List.of();
-        return List.of(new Mistake("call of " + name + " left out", builder -> {
+        return List.of(new Replacement("call of " + name + " left out", builder -> {
             for (int parameter = type.parameterCount() - 1; parameter >= 0; parameter--) {
                 pop(builder, type.parameterType(parameter));
             }
@@ -147,15 +160,15 @@ final class Mistakes {
 
     private static List<Mistake> result(ClassDesc type) {
         if (type.equals(ConstantDescs.CD_boolean)) {
-            return List.of(new Mistake(
+            return List.of(new Replacement(
                     "result negated", builder -> builder.iconst_1().ixor().ireturn(), true));
         }
         if (type.equals(ConstantDescs.CD_int)) {
-            return List.of(new Mistake(
+            return List.of(new Replacement(
                     "result one more", builder -> builder.iconst_1().iadd().ireturn(), true));
         }
         if (type.equals(ConstantDescs.CD_long)) {
-            return List.of(new Mistake(
+            return List.of(new Replacement(
                     "result one more", builder -> builder.lconst_1().ladd().lreturn(), true));
         }
         if (type.equals(LIST)) return List.of(empty(type, "of", true));
@@ -166,7 +179,7 @@ final class Mistakes {
     }
 
     private static Mistake empty(ClassDesc type, String factory, boolean isInterface) {
-        return new Mistake(
+        return new Replacement(
                 "result empty",
                 builder -> builder.pop()
                         .invokestatic(type, factory, MethodTypeDesc.of(type), isInterface)
@@ -184,10 +197,10 @@ final class Mistakes {
         return switch (constant.constantValue()) {
             case Integer value
             when Math.abs(value) <= CONSTANT_MAX ->
-                List.of(new Mistake(value + " becomes " + (value + 1), builder -> builder.loadConstant(value + 1)));
+                List.of(new Replacement(value + " becomes " + (value + 1), builder -> builder.loadConstant(value + 1)));
             case Long value
             when Math.abs(value) <= CONSTANT_MAX ->
-                List.of(new Mistake(value + " becomes " + (value + 1), builder -> builder.loadConstant(value + 1)));
+                List.of(new Replacement(value + " becomes " + (value + 1), builder -> builder.loadConstant(value + 1)));
             default -> List.of();
         };
     }

@@ -45,17 +45,20 @@ final class Planter {
     private final Path classes;
     private final Path sources;
     private final Set<String> rooms;
+    private final boolean isOfBranches;
     private final ClassFile format = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
             ClassHierarchyResolver.ofResourceParsing(ClassLoader.getSystemClassLoader())));
     private final Map<Path, SourceText> texts = new HashMap<>();
 
     /// @param classes the folder with the classes of `core`
     /// @param sources the folder with their sources
-    /// @param rooms packages below `io.quorate.core` in which to plant mistakes
-    Planter(Path classes, Path sources, Set<String> rooms) {
+    /// @param rooms packages below `io.quorate.core` in which to plant mistakes, with their sub-packages
+    /// @param isOfBranches true to plant each [Mistake.LostBranch], false for all other kinds
+    Planter(Path classes, Path sources, Set<String> rooms, boolean isOfBranches) {
         this.classes = classes;
         this.sources = sources;
         this.rooms = rooms;
+        this.isOfBranches = isOfBranches;
     }
 
     /// All possible mistakes, in an order that depends only on the classes.
@@ -120,11 +123,14 @@ final class Planter {
 
     private List<Site> sites(ClassModel type, MethodModel method) {
         String name = type.thisClass().asInternalName();
-        String room = name.substring(PACKAGE.length(), Math.max(PACKAGE.length(), name.lastIndexOf('/')));
+        String folder = name.substring(PACKAGE.length(), Math.max(PACKAGE.length(), name.lastIndexOf('/')));
         String file = name.substring(name.lastIndexOf('/') + 1).replaceFirst("\\$.*", "");
-        if (!rooms.contains(room) || method.code().isEmpty() || isLeftOut(type, method)) return List.of();
+        String room = folder.replace('/', '.');
+        if (rooms.stream().noneMatch(chosen -> Mutant.isWithin(room, chosen))
+                || method.code().isEmpty()
+                || isLeftOut(type, method)) return List.of();
 
-        SourceText text = text(sources.resolve(PACKAGE + room + "/" + file + ".java"));
+        SourceText text = text(sources.resolve(PACKAGE + folder + "/" + file + ".java"));
         boolean isConstructor = method.methodName().equalsString("<init>");
         List<CodeElement> code = method.code().get().elementList();
         List<Site> sites = new ArrayList<>();
@@ -133,8 +139,11 @@ final class Planter {
             if (code.get(index) instanceof LineNumber number) line = number.line();
             if (line == 0 || text.isLeftOut(line)) continue;
             if (code.get(index) instanceof BranchInstruction && text.isPlainCase(line)) continue;
-            List<Mistake> mistakes = Mistakes.at(code, index, method.methodTypeSymbol(), isConstructor);
-            if (!mistakes.isEmpty()) sites.add(new Site(room, file, line, text.text(line), index, mistakes));
+            List<Mistake> mistakes = isOfBranches
+                    ? Mistakes.branchesAt(code, index)
+                    : Mistakes.at(code, index, method.methodTypeSymbol(), isConstructor);
+            if (!mistakes.isEmpty())
+                sites.add(new Site(room, file, line, text.text(line), text.isGuard(line), index, mistakes));
         }
         return sites;
     }
@@ -181,9 +190,10 @@ final class Planter {
         return ends;
     }
 
-    private record Site(String room, String type, int line, String source, int index, List<Mistake> mistakes) {
+    private record Site(
+            String room, String type, int line, String source, boolean isGuard, int index, List<Mistake> mistakes) {
         Mutant mutant(Mistake mistake, int occurrence) {
-            return new Mutant(room, type, line, source, mistake.name(), occurrence);
+            return new Mutant(room, type, line, source, isGuard, mistake.name(), occurrence);
         }
     }
 
@@ -212,16 +222,36 @@ final class Planter {
             }
             Label end = builder.newLabel();
             for (Planted one : here) {
+                if (!(one.mistake instanceof Mistake.Replacement wrong)) continue;
                 Label right = builder.newLabel();
-                builder.loadConstant(one.number)
-                        .invokestatic(SWITCH, "isOn", IS_ON)
-                        .ifeq(right);
-                one.mistake.instead().accept(builder);
-                if (!one.mistake.returns()) builder.goto_(end);
+                isOn(builder, one).ifeq(right);
+                wrong.instead().accept(builder);
+                if (!wrong.returns()) builder.goto_(end);
                 builder.labelBinding(right);
             }
-            builder.with(element);
+            if (element instanceof BranchInstruction branch) branch(builder, branch, here, end);
+            else builder.with(element);
             builder.labelBinding(end);
+        }
+
+        /// Evaluates a condition first, and then asks the switch of the branch that it has chosen.
+        private static void branch(CodeBuilder builder, BranchInstruction branch, List<Planted> here, Label end) {
+            Label jumps = builder.newLabel();
+            builder.branch(branch.opcode(), jumps);
+            for (Planted one : here) {
+                if (one.mistake.equals(new Mistake.LostBranch(false)))
+                    isOn(builder, one).ifne(branch.target());
+            }
+            builder.goto_(end).labelBinding(jumps);
+            for (Planted one : here) {
+                if (one.mistake.equals(new Mistake.LostBranch(true)))
+                    isOn(builder, one).ifne(end);
+            }
+            builder.goto_(branch.target());
+        }
+
+        private static CodeBuilder isOn(CodeBuilder builder, Planted one) {
+            return builder.loadConstant(one.number).invokestatic(SWITCH, "isOn", IS_ON);
         }
     }
 }

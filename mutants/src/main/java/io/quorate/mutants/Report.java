@@ -26,7 +26,7 @@ final class Report {
         }
         table.append("    caught\n");
         Map<String, List<Judged>> rooms = judged.stream()
-                .collect(Collectors.groupingBy(one -> one.mutant.room(), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(one -> one.mutant.topRoom(), TreeMap::new, Collectors.toList()));
         rooms.forEach((room, ofRoom) -> row(table, room, ofRoom));
         row(table, "all", judged);
         return table.toString();

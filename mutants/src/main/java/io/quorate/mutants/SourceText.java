@@ -16,6 +16,11 @@ final class SourceText {
     private static final Pattern CONDITION =
             Pattern.compile(" when | \\? | && | \\|\\| |\\b(if|for|while) \\(|[<>=]= | [<>] ");
 
+    private static final Pattern EXIT = Pattern.compile("\\b(return|continue|yield)\\b");
+
+    /// Most lines from a guard's `if` to its exit: a refusal may be sent in between.
+    private static final int GUARD_LINES_MAX = 3;
+
     private final List<String> lines;
 
     /// Lines in which no mistake is planted.
@@ -26,6 +31,8 @@ final class SourceText {
         for (int line = 1; line <= lines.size(); line++) {
             String text = text(line);
             if (text.startsWith("throw ") || text.startsWith("Invariant.check(")) leaveOutStatement(line);
+            // Fault points do nothing in production.
+            if (text.contains(".strikes(")) isLeftOut.set(line);
             if (BROKEN_INVARIANT.matcher(text).find()) leaveOutCondition(line);
         }
     }
@@ -41,6 +48,16 @@ final class SourceText {
 
     boolean isLeftOut(int line) {
         return isLeftOut.get(line);
+    }
+
+    /// True if a line begins an `if` that leaves at once, as one does that drops or refuses something.
+    boolean isGuard(int line) {
+        if (!text(line).startsWith("if (")) return false;
+        int last = text(line).endsWith(";") ? line : Math.min(lines.size(), line + GUARD_LINES_MAX);
+        for (int at = line; at <= last && !text(at).startsWith("}"); at++) {
+            if (EXIT.matcher(text(at)).find()) return true;
+        }
+        return false;
     }
 
     /// True if a line holds a `case` without a condition: conditions in its bytecode are the compiler's.

@@ -2,10 +2,16 @@ package io.quorate.mutants;
 
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.Simulation;
+import io.quorate.sim.cluster.ClockSimulation;
 import io.quorate.sim.cluster.ClusterSimulation;
 import io.quorate.sim.cluster.CommandSimulation;
+import io.quorate.sim.cluster.LockSimulation;
+import io.quorate.sim.cluster.OnceSimulation;
+import io.quorate.sim.cluster.OutageSimulation;
 import io.quorate.sim.cluster.QuorumSimulation;
+import io.quorate.sim.cluster.SessionSimulation;
 import io.quorate.sim.cluster.TableSimulation;
+import io.quorate.sim.cluster.WatermarkSimulation;
 import io.quorate.sim.membership.MembershipStorm;
 import io.quorate.sim.run.SeedResult;
 import java.util.ArrayList;
@@ -19,15 +25,21 @@ enum Storm {
     LOG,
     COMMANDS,
     TABLES,
-    QUORUM;
+    QUORUM,
+    WATERMARK,
+    LOCK,
+    ONCE,
+    SESSION,
+    CLOCKS,
+    OUTAGE;
 
     private static final String PREFIX = "seed:";
 
-    /// Tests with the seeds 1 to `seeds` of every world.
-    static List<String> tests(int seeds) {
+    /// Tests with the seeds 1 to `seeds` of some worlds.
+    static List<String> tests(List<Storm> storms, int seeds) {
         List<String> tests = new ArrayList<>();
         for (int seed = 1; seed <= seeds; seed++) {
-            for (Storm storm : values()) tests.add(PREFIX + storm + ":" + seed);
+            for (Storm storm : storms) tests.add(PREFIX + storm + ":" + seed);
         }
         return tests;
     }
@@ -52,6 +64,12 @@ enum Storm {
             case COMMANDS -> CommandSimulation.run(seed);
             case TABLES -> TableSimulation.run(seed);
             case QUORUM -> QuorumSimulation.run(seed);
+            case WATERMARK -> WatermarkSimulation.run(seed);
+            case LOCK -> LockSimulation.run(seed);
+            case ONCE -> OnceSimulation.run(seed);
+            case SESSION -> SessionSimulation.run(seed);
+            case CLOCKS -> ClockSimulation.run(seed);
+            case OUTAGE -> OutageSimulation.run(seed);
         };
     }
 }

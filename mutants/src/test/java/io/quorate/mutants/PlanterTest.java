@@ -29,13 +29,17 @@ class PlanterTest {
 
     @BeforeEach
     void plantEverything() throws Exception {
+        plant(false);
+    }
+
+    private void plant(boolean isOfBranches) throws Exception {
         Path classes = Path.of(Account.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
                 .toURI());
         Path sources = Path.of(System.getProperty("quorate.root")).resolve("mutants/src/test/java");
-        Planter planter = new Planter(classes, sources, Set.of("sample"));
+        Planter planter = new Planter(classes, sources, Set.of("sample"), isOfBranches);
         mutants = planter.find();
         Map<Integer, Integer> all = new HashMap<>();
         for (int mutant = 0; mutant < mutants.size(); mutant++) all.put(mutant, mutant);
@@ -90,6 +94,34 @@ class PlanterTest {
     @Test
     void anEndlessLoopIsStopped() {
         assertThatThrownBy(() -> run(number("step reversed"))).isInstanceOf(Switch.EndlessLoop.class);
+    }
+
+    @Test
+    void aBranchCountsAsReachedOnlyIfItIsTaken() throws Exception {
+        plant(true);
+
+        assertThat(run(Switch.NONE)).isEqualTo(RIGHT);
+        assertThat(new BranchCoverage(mutants, Switch.reached()).missed())
+                .singleElement()
+                .asString()
+                .contains("always jumps", "payments.isEmpty()");
+    }
+
+    @Test
+    void aGuardCanLoseEitherBranch() throws Exception {
+        plant(true);
+        List<Mutant> guard = mutants.stream().filter(Mutant::isGuard).toList();
+
+        assertThat(guard).extracting(Mutant::source).containsOnly("if (!isTaken(amount)) return;");
+        assertThat(run(mutants.indexOf(guard.getFirst()))).isEqualTo(1_041);
+        assertThat(run(mutants.indexOf(guard.getLast()))).isZero();
+    }
+
+    @Test
+    void aRoomIncludesItsSubPackages() {
+        assertThat(Mutant.isWithin("shard.request", "shard")).isTrue();
+        assertThat(Mutant.isWithin("shard", "shard.request")).isFalse();
+        assertThat(Mutant.isWithin("logbook", "log")).isFalse();
     }
 
     private int number(String mistake) {
