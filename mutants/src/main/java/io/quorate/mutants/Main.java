@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         usageHelpAutoWidth = true,
         sortOptions = false)
 public final class Main implements Callable<Integer> {
-    private static final String ROOMS = "log,node,control,commitlog,route,shard,membership,merge,quorum,leaderless";
+    private static final String ROOMS = "log,node,rpc,control,commitlog,route,shard,membership,merge,quorum,leaderless";
 
     @Option(
             names = "--rooms",

@@ -78,7 +78,7 @@ public enum Profile {
     OUTAGE(
             OutageSimulation.RULES,
             OutageSimulation.RARE_EVENTS,
-            OutageSimulation.UNIT_TESTED,
+            Map.of(),
             OutageSimulation::run,
             OutageSimulation::runWithout),
     /// Clusters of each kind whose clocks go wrong.

@@ -3,6 +3,7 @@ package io.quorate.core.control;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PlacementClass;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ public final class Controller {
                 return;
             }
             if (state.isChanging()) changingCount++;
-            if (failover.isNeeded(partition, state)) {
+            if (failover.isNeeded(partition, state) || rules.strikes(Fault.NEEDLESS_FAILOVER)) {
                 failover.next(partition, placement(partition), state, preference(partition))
                         .ifPresent(changes::add);
                 return;

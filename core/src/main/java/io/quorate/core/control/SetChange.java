@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ final class SetChange {
             boolean isCaughtUp = report.caughtUp().contains(learner) || !rules.hold(Rule.CAUGHT_UP_BEFORE_COUNTING);
             ReplicaSet more = state.established().with(learner);
             if (!report.isServing() || !isCaughtUp || !choice.hasLivingMajority(more)) return Optional.empty();
+            if (rules.strikes(Fault.DROPPED_LEARNER)) return Optional.of(new Change.LearnerDropped(partition));
             return Optional.of(epoch(partition, state, state.leader().orElseThrow(), more));
         });
     }
@@ -69,6 +71,7 @@ final class SetChange {
                 .filter(node -> !state.established().contains(node) && choice.isLiving(node))
                 .filter(node -> isUrgent || trust.isSteady(node))
                 .findFirst()
+                .filter(_ -> !rules.strikes(Fault.POSTPONED_MOVE))
                 .map(node -> new Change.LearnerAdded(partition, node));
     }
 

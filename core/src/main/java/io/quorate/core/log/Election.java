@@ -1,6 +1,7 @@
 package io.quorate.core.log;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
@@ -236,6 +237,7 @@ public final class Election {
         if (reign == null) return;
         noticeReign(reign, nowNanos);
         boolean isHeard = hearsMajority(nowNanos) || !rules.hold(Rule.LEADER_HEARS_MAJORITY);
+        if (rules.strikes(Fault.RESIGNATION)) isHeard = false;
         if (!isHeard || candidate.isLeadingOthers()) {
             replica.resign();
             bePatient(nowNanos);

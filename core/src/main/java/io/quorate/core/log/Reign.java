@@ -1,6 +1,7 @@
 package io.quorate.core.log;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
@@ -317,6 +318,7 @@ public final class Reign {
         for (Follower follower : followers.values()) {
             if (follower.isBehind(log.end().offset(), log.committed()) && follower.isOverdue()) {
                 follower.probe();
+                if (rules.strikes(Fault.NEEDLESS_SNAPSHOT)) snapshots.offer(follower.node(), epoch());
                 sendAppend(follower, List.of());
             }
         }

@@ -3,6 +3,7 @@ package io.quorate.core.log;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
@@ -211,7 +212,8 @@ public final class Replica {
     /// @param recentLsn entries recorded after this LSN are kept: what a follower lacks after some seconds. It is
     ///     the same for all partitions, so that the memory of all together is bounded
     public void release(Position applied, long recentLsn) {
-        log.release(applied, recentLsn, source.viewOffset(), limits.viewBytesMax());
+        long keptLsn = rules.strikes(Fault.EARLY_RELEASE) ? Long.MAX_VALUE : recentLsn;
+        log.release(applied, keptLsn, source.viewOffset(), limits.viewBytesMax());
     }
 
     /// Records a checkpoint: the whole replica except for its newest entries. Once it is synced, older records are

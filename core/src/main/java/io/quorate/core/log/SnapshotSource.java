@@ -2,6 +2,7 @@ package io.quorate.core.log;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
@@ -102,6 +103,7 @@ final class SnapshotSource {
     }
 
     void fetch(NodeId from, Message.Fetch fetch) {
+        if (rules.strikes(Fault.CLOSED_VIEW)) close();
         Snapshots.View current = view;
         if (current == null || !fetch.snapshot().equals(id())) {
             offer(from, fetch.epoch());

@@ -17,6 +17,7 @@ import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.MembershipMessage;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.membership.Verdict;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.TableCatalog;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class ControlPlane {
     private final ProcessId self;
     private final NodeSetup setup;
     private final NodeEnv env;
+    private final Rules rules;
     private final Replicas replicas;
     private final SystemPartition system;
     private final Membership membership;
@@ -85,6 +87,7 @@ final class ControlPlane {
         this.self = setup.newcomer().process();
         this.setup = setup;
         this.env = env;
+        this.rules = rules;
         this.replicas = replicas;
         this.system = system;
         this.messenger = messenger;
@@ -429,6 +432,7 @@ final class ControlPlane {
     /// Tells the leaders here to treat their learners as having come back. Changes are unknown between the two versions
     /// of the metadata, and may have given a learner up and added it again.
     private void doubtLearners(Metadata before, Metadata after) {
+        if (!rules.hold(Rule.SKIPPED_METADATA_DOUBTS_LEARNER)) return;
         after.placements().forEach((id, state) -> {
             boolean isLedHere = state.leader().filter(self::equals).isPresent();
             boolean isSameEpoch = before.placements()

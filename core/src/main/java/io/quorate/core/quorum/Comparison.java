@@ -49,6 +49,7 @@ final class Comparison {
 
     private long rowsMended;
     private final long beganNanos;
+    private final int rowsAtOnce;
 
     /// @param then told whether both replicas have everything that either had at the beginning
     Comparison(Site site, Ranges ranges, NodeId other, Consumer<Boolean> then) {
@@ -56,6 +57,7 @@ final class Comparison {
         this.ranges = ranges;
         this.other = other;
         this.then = then;
+        rowsAtOnce = site.rules.limit(ROWS_AT_ONCE, 1);
         beganNanos = site.env.monotonicNanos();
     }
 
@@ -156,7 +158,7 @@ final class Comparison {
     private void compare(Range range, List<Item> items) {
         SortedMap<RowKey, Long> theirs = new TreeMap<>();
         for (Item item : items) if (item.row().compareTo(range.from()) >= 0) theirs.put(item.row(), item.digest());
-        site.rows.run(cells -> cells.part(range.from(), range.to(), PAGE_ROWS), new Step<>() {
+        site.rows.run(cells -> cells.part(range.from(), range.to(), site.rules.limit(PAGE_ROWS, 1)), new Step<>() {
             @Override
             public void applied(OwnRows.Written<Found> read) {
                 Found part = read.result();
@@ -185,7 +187,7 @@ final class Comparison {
             send(missing, done);
             return;
         }
-        List<RowKey> some = wanted.keySet().stream().limit(ROWS_AT_ONCE).toList();
+        List<RowKey> some = wanted.keySet().stream().limit(rowsAtOnce).toList();
         ask(new Ask.Rows(some), reply -> {
             if (!(reply instanceof Reply.Found(Rowset rows, Optional<RowKey> end))) {
                 then.accept(false);
@@ -225,7 +227,7 @@ final class Comparison {
             done.run();
             return;
         }
-        List<RowKey> some = List.copyOf(missing.subList(0, Math.min(ROWS_AT_ONCE, missing.size())));
+        List<RowKey> some = List.copyOf(missing.subList(0, Math.min(rowsAtOnce, missing.size())));
         site.rows.run(cells -> Rowset.read(cells, some), new Step<>() {
             @Override
             public void applied(OwnRows.Written<Rowset.Part> read) {

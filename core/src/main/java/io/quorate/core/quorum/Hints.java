@@ -74,6 +74,8 @@ final class Hints {
     }
 
     private final Site site;
+    private final int countMax;
+    private final int pageHints;
     private final SortedSet<NodeId> busy = new TreeSet<>();
     /// Nodes for which there was no hint at the last attempt to send some, and none since.
     private final SortedSet<NodeId> complete = new TreeSet<>();
@@ -96,6 +98,8 @@ final class Hints {
 
     Hints(Site site) {
         this.site = site;
+        countMax = site.rules.limit(COUNT_MAX, 2);
+        pageHints = site.rules.limit(PAGE_HINTS, 1);
         site.onHint(this::note);
         nextPageNanos = site.env.monotonicNanos();
     }
@@ -104,7 +108,7 @@ final class Hints {
     private void note(NodeId node, Rowset missed) {
         if (!site.others().contains(node)) return;
         Tally tally = tallies.computeIfAbsent(node, _ -> new Tally());
-        long room = COUNT_MAX - tally.atMost();
+        long room = countMax - tally.atMost();
         if (room <= 0) return;
         SortedMap<RowKey, Long> hints = new TreeMap<>();
         missed.cells().entrySet().stream()
@@ -190,18 +194,18 @@ final class Hints {
     private Seen page(Copy.Cells cells, long tooOld) {
         SortedMap<NodeId, Long> kept = new TreeMap<>();
         long oldestKept = Long.MAX_VALUE;
-        List<Copy.Hint> hints = cells.hints(nextNode, nextRow, PAGE_HINTS);
+        List<Copy.Hint> hints = cells.hints(nextNode, nextRow, pageHints);
         for (Copy.Hint hint : hints) {
             Tally tally = tallies.get(hint.node());
             long before = (tally == null ? 0 : tally.found) + kept.getOrDefault(hint.node(), 0L);
-            if (site.others().contains(hint.node()) && hint.time() >= tooOld && before < COUNT_MAX) {
+            if (site.others().contains(hint.node()) && hint.time() >= tooOld && before < countMax) {
                 kept.put(hint.node(), kept.getOrDefault(hint.node(), 0L) + 1);
                 oldestKept = Math.min(oldestKept, hint.time());
             } else {
                 cells.dropHint(hint.node(), hint.row(), hint.time());
             }
         }
-        return new Seen(kept, oldestKept, hints.size() < PAGE_HINTS ? Optional.empty() : Optional.of(hints.getLast()));
+        return new Seen(kept, oldestKept, hints.size() < pageHints ? Optional.empty() : Optional.of(hints.getLast()));
     }
 
     private void seen(Seen page) {
@@ -229,7 +233,7 @@ final class Hints {
         site.rows.run(
                 cells -> {
                     SortedMap<RowKey, Long> hints = new TreeMap<>();
-                    for (Copy.Hint hint : cells.hints(node, FIRST_ROW, ROWS_AT_ONCE)) {
+                    for (Copy.Hint hint : cells.hints(node, FIRST_ROW, site.rules.limit(ROWS_AT_ONCE, 1))) {
                         if (hint.node().equals(node)) hints.put(hint.row(), hint.time());
                     }
                     Rowset.Part read = Rowset.read(cells, List.copyOf(hints.keySet()));

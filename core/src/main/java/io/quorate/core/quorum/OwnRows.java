@@ -47,7 +47,7 @@ final class OwnRows {
         if (next == null || isCounting) return;
         isCounting = true;
         RowKey end = leaves.from(Leaves.COUNT);
-        copy.run(cells -> cells.part(next, end, PAGE_ROWS), new Copy.Outcome<Found>() {
+        copy.run(cells -> cells.part(next, end, rules.limit(PAGE_ROWS, 4)), new Copy.Outcome<Found>() {
             @Override
             public void applied(Found part) {
                 part.rows().forEach((row, cell) -> leaves.count(row, Rowset.digest(row, cell), cell.isPrunable()));

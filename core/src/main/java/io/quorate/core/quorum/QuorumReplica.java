@@ -75,7 +75,7 @@ public final class QuorumReplica {
         concurrent = new ConcurrentWrites(self.node(), env);
         var rows = new OwnRows(copy, new Leaves(firstSlot, slotCount), rules, concurrent, env);
         site = new Site(self, env, config, rules, stamps, rows, seats);
-        ranges = new Ranges(env, rows);
+        ranges = new Ranges(env, rows, rules);
         answers = new Answers(site, ranges, () -> open);
         site.answers(answers);
         site.uninformed(true);

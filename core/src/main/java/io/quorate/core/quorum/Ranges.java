@@ -3,6 +3,7 @@ package io.quorate.core.quorum;
 import io.quorate.core.quorum.QuorumMessage.Item;
 import io.quorate.core.quorum.QuorumMessage.Part;
 import io.quorate.core.quorum.QuorumMessage.Reply;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,29 +16,35 @@ final class Ranges {
     /// Most parts in the description of a longer range.
     private static final int PARTS_MAX = 32;
 
+    /// Rows in each part, until there are too many parts.
+    private static final int PART_ROWS = 8;
+
     private static final int PAGE_ROWS = 500;
 
     private final QuorumEnv env;
     private final OwnRows rows;
+    private final int itemsMax;
+    private final int pageRows;
 
-    Ranges(QuorumEnv env, OwnRows rows) {
+    Ranges(QuorumEnv env, OwnRows rows, Rules rules) {
         this.env = env;
         this.rows = rows;
+        itemsMax = rules.limit(ITEMS_MAX, 1);
+        pageRows = rules.limit(PAGE_ROWS, 1);
     }
 
     /// Describes a range: its rows if there are few, else its parts.
     void describe(RowKey from, RowKey to, Consumer<Reply> then) {
         List<Item> items = new ArrayList<>();
-        var parts = new PartList(from);
+        var parts = new PartList(from, Math.min(PART_ROWS, itemsMax));
         read(
                 from,
                 to,
                 (row, digest) -> {
-                    if (items.size() <= ITEMS_MAX) items.add(new Item(row, digest));
+                    if (items.size() <= itemsMax) items.add(new Item(row, digest));
                     parts.add(row, digest);
                 },
-                () -> then.accept(
-                        items.size() <= ITEMS_MAX ? new Reply.Items(items) : new Reply.Parts(parts.toParts())),
+                () -> then.accept(items.size() <= itemsMax ? new Reply.Items(items) : new Reply.Parts(parts.toParts())),
                 why -> then.accept(new Reply.Refused(why)));
     }
 
@@ -70,7 +77,7 @@ final class Ranges {
     }
 
     private void read(RowKey from, RowKey to, Each each, Runnable then, Consumer<String> refused) {
-        rows.run(cells -> cells.part(from, to, PAGE_ROWS), new Copy.Outcome<>() {
+        rows.run(cells -> cells.part(from, to, pageRows), new Copy.Outcome<>() {
             @Override
             public void applied(OwnRows.Written<Found> read) {
                 Found part = read.result();
@@ -94,11 +101,12 @@ final class Ranges {
     private static final class PartList {
         private final List<Part> parts = new ArrayList<>();
         private final RowKey from;
-        private int rowsEach = 8;
+        private int rowsEach;
         private int rowsInLast;
 
-        PartList(RowKey from) {
+        PartList(RowKey from, int rowsEach) {
             this.from = from;
+            this.rowsEach = rowsEach;
         }
 
         void add(RowKey row, long digest) {

@@ -2,6 +2,7 @@ package io.quorate.core.route;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.Route;
 import java.util.ArrayDeque;
@@ -340,7 +341,8 @@ final class ClientRoute implements Route {
     /// The reason why no answer to a request is expected any more; null if one still is.
     private @Nullable String whyLost(Session session, Pending pending, long nowNanos) {
         String node = router.name(session.link().name().target().node());
-        if (nowNanos - pending.sentNanos > config.answerWithin().toNanos()) {
+        if (nowNanos - pending.sentNanos > config.answerWithin().toNanos()
+                || router.rules().strikes(Fault.OVERDUE_ANSWER)) {
             return node + " has not answered for " + config.answerWithin().toSeconds() + " s";
         }
         if (!isLedAnew(pending)) return null;

@@ -117,7 +117,7 @@ final class Inlet {
                 outflow.say(refusal.encoded(), router.nowNanos());
                 return;
             }
-            session = new RemoteSession(ask.session(), this, shard);
+            session = new RemoteSession(ask.session(), this, shard, rules);
             sessions.put(ask.session(), session);
         }
         session.ask(ask);

@@ -21,6 +21,7 @@ final class Link {
     private final Outflow outflow;
     private final Inflow inflow = new Inflow();
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
+    private final int unansweredMax;
     private long lastSessionId;
     private int unansweredCount;
     private long unansweredBytes;
@@ -32,6 +33,7 @@ final class Link {
         this.name = name;
         this.config = config;
         this.router = router;
+        unansweredMax = router.rules().limit(UNANSWERED_MAX, 4);
         heardNanos = router.nowNanos();
         outflow = new Outflow(this::say);
     }
@@ -42,7 +44,7 @@ final class Link {
 
     /// True if one more request may be sent.
     boolean hasRoom(long bytes) {
-        return unansweredCount < UNANSWERED_MAX
+        return unansweredCount < unansweredMax
                 && (unansweredCount == 0 || unansweredBytes + bytes <= config.linkBytesMax())
                 && sessions.size() < SESSIONS_MAX;
     }

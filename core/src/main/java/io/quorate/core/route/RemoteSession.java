@@ -4,6 +4,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.User;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Client;
 import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
@@ -39,16 +40,17 @@ final class RemoteSession implements Client {
     private final ArrayDeque<Long> awaited = new ArrayDeque<>();
     private final ArrayDeque<Unsaid> unsaid = new ArrayDeque<>();
 
-    private int underWayMax = FIRST_MAX;
+    private int underWayMax;
     /// Names the request that runs without having been sent again.
     private byte[] ticket = {};
     /// The user of the requests that run.
     private User user = User.DEFAULT;
 
-    RemoteSession(long id, Inlet inlet, Shard shard) {
+    RemoteSession(long id, Inlet inlet, Shard shard, Rules rules) {
         this.id = id;
         this.inlet = inlet;
         this.shard = shard;
+        underWayMax = rules.limit(FIRST_MAX, 1);
         connection = shard.connect(this, Connection.Kind.REMOTE);
     }
 

@@ -7,6 +7,7 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Elsewhere;
@@ -335,12 +336,14 @@ public final class Router implements Elsewhere, PeerService {
         for (Link link : List.copyOf(links.values())) {
             ProcessId target = link.name().target();
             boolean isHeardOf = link.tick(now) || leaders.isInTouch(target.node());
+            if (link.isBusy() && rules.strikes(Fault.LOST_LINK)) isHeardOf = false;
             if (leaders.hasEnded(target)) lose(link, "has gone");
             else if (!isHeardOf)
                 lose(link, "has said nothing for " + config.silence().toSeconds() + " s");
         }
         for (Inlet inlet : inlets.values()) {
             if (!inlet.tick(now) || leaders.hasEnded(inlet.name().origin())) close(inlet);
+            else if (inlet.isBusy() && rules.strikes(Fault.CLOSED_INLET)) close(inlet);
         }
         boolean isBusy = !busy.isEmpty()
                 || links.values().stream().anyMatch(Link::isBusy)

@@ -87,6 +87,8 @@ public enum Rule {
     REMOVED_NEVER_RETURNS(Part.CONTROL, "a node that lost its folder comes back under its old identity"),
     /// A new replica counts only once it has everything that the others have committed.
     CAUGHT_UP_BEFORE_COUNTING(Part.CONTROL, "promote a learner that is behind"),
+    /// A leader that has skipped changes of the metadata treats its learner as one that was given up and added again.
+    SKIPPED_METADATA_DOUBTS_LEARNER(Part.CONTROL, "trust a learner's progress across a snapshot of the metadata"),
     /// A table opens only after all partitions that held its keys have closed them.
     TABLE_OPENS_AFTER_CLOSE(Part.CONTROL, "a table opened before every old partition has closed"),
     /// A change of the libraries of functions is made only on the version that it was computed from.

@@ -43,6 +43,9 @@ final class BareQuorumProcess implements QuorumProcess, QuorumEnv {
     /// Number of replicas that this process has had.
     private int replicaCount;
 
+    /// True if the replica has sent a refusal since the last frame arrived.
+    private boolean hasRefused;
+
     BareQuorumProcess(SimNodeEnv env, SeatPlan.Knowledge knowledge, CellDisk disk, Settings settings) {
         this.env = env;
         this.knowledge = knowledge;
@@ -145,11 +148,30 @@ final class BareQuorumProcess implements QuorumProcess, QuorumEnv {
     @Override
     public void receive(NodeId from, byte[] frame) {
         heard.put(from, env.monotonicNanos());
-        if (frame.length > 1 && replica != null) replica.receive(from, QuorumCodec.decode(new ByteSource(frame)));
+        if (frame.length <= 1 || replica == null) return;
+        QuorumMessage message = QuorumCodec.decode(new ByteSource(frame));
+        hasRefused = false;
+        replica.receive(from, message);
+        if (message instanceof QuorumMessage.Question question && isStale(question) && !hasRefused) {
+            throw new IllegalStateException(env.self() + " does not refuse " + question + " in version " + version());
+        }
+    }
+
+    /// True if a question was meant for other replica sets, or for another process.
+    private boolean isStale(QuorumMessage.Question question) {
+        return question.version() < version()
+                || switch (question.ask()) {
+                    case QuorumMessage.Ask.Sync sync ->
+                        sync.start() != env.self().start();
+                    case QuorumMessage.Ask.Version _, QuorumMessage.Ask.Floor _ -> question.version() > version();
+                    default -> false;
+                };
     }
 
     @Override
     public void send(NodeId to, QuorumMessage message) {
+        hasRefused |=
+                message instanceof QuorumMessage.Answer answer && answer.reply() instanceof QuorumMessage.Reply.Refused;
         var sink = new ByteSink(100);
         QuorumCodec.encode(message, sink);
         env.send(to, sink.toByteArray(), false);

@@ -49,22 +49,32 @@ public final class ClockSimulation {
 
     private static SeedResult run(long seed, Rules rules) {
         return switch (Math.floorMod(seed, KINDS)) {
-            case 1 -> ClockSimulation.<ReplicaProcess>withFaults(seed, run -> new Cluster(run, rules));
+            case 1 ->
+                ClockSimulation.<ReplicaProcess>withFaults(
+                        seed, run -> new Cluster(run, run.faults().in(rules)));
             case 2 ->
                 ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, rules, QuorumRegisters::new));
+                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumRegisters::new));
             case 3 ->
                 ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, rules, QuorumSiblings::new));
+                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumSiblings::new));
             case 5 ->
                 ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, rules, QuorumCounters::new));
+                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumCounters::new));
             case 6 ->
                 ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, rules, QuorumMembers::new));
-            case 7 -> ClockSimulation.<TableProcess>withFaults(seed, run -> new WatermarkCluster(run, rules));
-            case 4 -> new ClusterRun<TableProcess>(seed, run -> new ClockCluster(run, rules, false)).run();
-            default -> new ClusterRun<TableProcess>(seed, run -> new ClockCluster(run, rules, true)).run();
+                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumMembers::new));
+            case 7 ->
+                ClockSimulation.<TableProcess>withFaults(
+                        seed, run -> new WatermarkCluster(run, run.faults().in(rules)));
+            case 4 ->
+                new ClusterRun<TableProcess>(
+                                seed, run -> new ClockCluster(run, run.faults().in(rules), false))
+                        .run();
+            default ->
+                new ClusterRun<TableProcess>(
+                                seed, run -> new ClockCluster(run, run.faults().in(rules), true))
+                        .run();
         };
     }
 

@@ -8,6 +8,7 @@ import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
 /// A cluster with registers above the logs of its partitions, whose leaders are named by a [SimAuthority]. Some runs
@@ -16,6 +17,9 @@ final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
     private static final long RECOVERY_NANOS_MAX = 20_000_000_000L;
     /// Time in which all messages arrive and all writes are synced.
     private static final long SETTLE_NANOS = 6_000_000_000L;
+    /// Longest time until an empty copy is filled, in small chunks and on a slow disk.
+    private static final long REFILL_NANOS_MAX = 120_000_000_000L;
+
     private static final long WALL_OFF_NANOS_MAX = 3_600_000_000_000L;
 
     private final ClusterRun<ReplicaProcess> run;
@@ -126,6 +130,27 @@ final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
         for (int i = 0; i < partitionCount; i++) {
             int partition = i;
             clients.check(i, run.truth(i), node -> isMember(node, partition));
+        }
+        if (chance.oneIn(2)) checkRebuild(chance.below(handedOutCount));
+    }
+
+    private void checkRebuild(int partition) {
+        authority.rebuild(partition, RECOVERY_NANOS_MAX);
+        long epoch = authority.current(partition).epoch();
+        List<PartitionReplica> copies = fleet.processes()
+                .filter(process -> isMember(process.self().node(), partition))
+                .map(process -> process.partition(partition))
+                .toList();
+        BooleanSupplier isFilled = () -> copies.stream()
+                .allMatch(copy -> copy.machine().coverage().last().epoch() == epoch);
+        if (!run.await(isFilled, REFILL_NANOS_MAX))
+            run.violate("partition " + partition + " keeps a copy from before its rebuild");
+        for (PartitionReplica copy : copies) {
+            run.truth(partition)
+                    .checkConverged(
+                            copy.replica().node(),
+                            copy.replica().log(),
+                            copy.machine().committed());
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Entry;
 import io.quorate.core.rule.Rules;
+import io.quorate.sim.fault.FaultPoints;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
 import io.quorate.sim.run.SeedResult;
@@ -95,6 +96,7 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Run run = new Run();
     private final Chance chance;
     private final Fleet<P> fleet;
+    private final FaultPoints faults;
     private final Map<Integer, Truth> truths = new TreeMap<>();
     private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
     private final Scenario<P> scenario;
@@ -107,6 +109,7 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
         this.seed = seed;
         chance = new Chance(seed);
         fleet = new Fleet<>(run.time(), chance.split(), run.trace());
+        faults = new FaultPoints(run, chance.split());
         scenario = scenarios.apply(this);
         nemesis = new Nemesis<>(this, scenario, chance.split());
     }
@@ -133,6 +136,7 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
         fleet.nodes().forEach(this::start);
         scenario.begin();
         nemesis.begin();
+        fleet.network().beginReplays();
         long end = chance.between(STORM_NANOS_MIN, STORM_NANOS_MAX);
         while (isClean() && (nowNanos() < end || scenario.operationCount() < OPERATIONS_MIN)) {
             runUntil(nowNanos() + 1_000_000_000);
@@ -145,6 +149,7 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     private void calm() {
         fleet.network().heal();
+        faults.calm();
         fleet.nodes().forEach(node -> node.machine().heal());
         scenario.calm();
         for (SimNode<P> node : fleet.nodes()) if (!node.isUp()) start(node);
@@ -172,6 +177,10 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     Fleet<P> fleet() {
         return fleet;
+    }
+
+    FaultPoints faults() {
+        return faults;
     }
 
     /// True while the storm lasts and clients send requests.
@@ -269,6 +278,11 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
     @Override
     public void send(NodeId from, NodeId to, byte[] frame) {
         fleet.network().send(from, to, frame);
+    }
+
+    @Override
+    public boolean hasConfirmed(NodeId node, NodeId leader, long sinceNanos) {
+        return fleet.network().audit().confirmedNanos(node, leader) >= sinceNanos;
     }
 
     @Override

@@ -27,12 +27,14 @@ public final class ClusterSimulation {
             "a folder is lost",
             "a founder learns that its cluster is formed",
             "a hand-over comes to nothing",
+            "a kind of message is held back",
             "a leader goes down while a learner catches up",
             "a leader goes down while a replica set is tried",
             "a leader has handed over",
             "a leader is asked to make way for another replica set",
             "a leader is unseated and does not hear of it",
             "a leader that holds a lease is cut off",
+            "a learner returns without its copy",
             "a lease is given up",
             "a link is cut one way",
             "a node goes down again and again",
@@ -42,6 +44,7 @@ public final class ClusterSimulation {
             "a node leaves",
             "a node that runs is replaced",
             "a node with an empty folder joins",
+            "a partition is rebuilt from a copy that is behind",
             "a process is killed",
             "a process is killed while a replica moves",
             "a process stands still",
@@ -85,6 +88,7 @@ public final class ClusterSimulation {
             "set change",
             "set change unheard of",
             "split vote",
+            "stale message",
             "snapshot during a takeover",
             "snapshot during load",
             "snapshot interrupted by a crash of the receiver",
@@ -110,10 +114,15 @@ public final class ClusterSimulation {
             "write uncertain after a deposition",
             "written while a sync runs");
 
-    /// The rules that this simulation tests: the rules of log replication, and the rule that a node with damaged
-    /// promises returns as another node.
+    /// The rules that this simulation tests: the rules of log replication, and those about damaged, dropped and
+    /// outdated copies.
     public static final List<Rule> RULES = Stream.concat(
-                    Rule.of(Rule.Part.LOG).stream(), Stream.of(Rule.SYNCED_DAMAGE_IS_REFUSED))
+                    Rule.of(Rule.Part.LOG).stream(),
+                    Stream.of(
+                            Rule.SYNCED_DAMAGE_IS_REFUSED,
+                            Rule.CAUGHT_UP_BEFORE_COUNTING,
+                            Rule.SKIPPED_METADATA_DOUBTS_LEARNER,
+                            Rule.REBUILD_DROPS_OLD_COPY))
             .toList();
 
     /// Rules that storms do not show to be needed, or not soon enough, each with the test that fails without the rule.
@@ -152,8 +161,13 @@ public final class ClusterSimulation {
 
     private static SeedResult run(long seed, Rules rules, boolean isControlled) {
         return isControlled
-                ? new ClusterRun<ControlledProcess>(seed, run -> new ControlledCluster(run, rules)).run()
-                : new ClusterRun<ReplicaProcess>(seed, run -> new Cluster(run, rules)).run();
+                ? new ClusterRun<ControlledProcess>(
+                                seed,
+                                run -> new ControlledCluster(run, run.faults().in(rules)))
+                        .run()
+                : new ClusterRun<ReplicaProcess>(
+                                seed, run -> new Cluster(run, run.faults().in(rules)))
+                        .run();
     }
 
     private static Map<Rule, String> unitTested() {
@@ -172,8 +186,7 @@ public final class ClusterSimulation {
         tests.put(
                 Rule.LOST_FOLDER_IS_NEW_NODE,
                 "TakeoverStoryTest.aNodeThatForgotItsLogHelpsToElectALeaderWithoutCommittedEntries");
-        tests.put(
-                Rule.RETURNED_LEARNER_ANSWERS_ANEW, "LogLifeStoryTest.aLateAnswerOfADroppedLearnerIsNoneOfItsNextCopy");
+
         tests.put(Rule.EPOCH_IS_TAKEN_ONCE, "ReplicaTest.anEpochIsTakenOnce");
         tests.put(Rule.REMOVED_KEEPS_PROMISE, "SnapshotStoryTest.removedReplicasDoNotHelpADeposedLeaderToCommit");
         tests.put(Rule.COUNT_BELONGS_TO_PROCESS, "ConfirmationStoryTest.theCountOfAFormerProcessConfirmsNothing");

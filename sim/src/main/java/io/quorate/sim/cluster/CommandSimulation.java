@@ -103,6 +103,8 @@ public final class CommandSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<CommandProcess>(seed, run -> new CommandCluster(run, rules)).run();
+        return new ClusterRun<CommandProcess>(
+                        seed, run -> new CommandCluster(run, run.faults().in(rules)))
+                .run();
     }
 }

@@ -69,8 +69,8 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
         this.settings = settings;
         this.around = around;
         random = new SplittableRandom(seed);
-        hosted = new RegisterReplicas(
-                life, machine.states(), settings.node().logLimits(), settings.rules(), around, this::touch);
+        hosted =
+                new RegisterReplicas(env, machine.states(), settings.node().logLimits(), settings.rules(), this::touch);
         if (machine.notedLsn() > 0) around.count("a recycled log is recovered");
         recovered = machine.recover(settings.rules());
         arrival = new SimArrival(env, settings.folder(), newcomer(self.node(), self.start()), random, this::takePart);

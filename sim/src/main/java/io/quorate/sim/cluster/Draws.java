@@ -39,7 +39,7 @@ final class Draws {
                 appendBytesMax,
                 chance.oneIn(2) ? 4 * appendBytesMax : 4 << 20,
                 chance.oneOf(List.of(200, 1_000, 1 << 20)),
-                2 << 20);
+                chance.oneIn(4) ? 500 : 2 << 20);
     }
 
     /// The configuration of a node under the real control plane.

@@ -100,10 +100,22 @@ final class Fleet<P extends SimProcess> {
         }
     }
 
-    private void deliver(NodeId from, NodeId to, byte[] frame) {
+    private void deliver(NodeId from, NodeId to, byte[] frame, boolean isObsolete) {
         find(to).filter(SimNode::isUp).ifPresent(node -> {
             trace.add(frame);
-            node.receive(from, frame);
+            if (isObsolete) deliverObsolete(from, node.running(), frame);
+            else node.receive(from, frame);
+        });
+    }
+
+    /// Routers report each session that they give up, so an effect shows in the trace.
+    private void deliverObsolete(NodeId from, P process, byte[] frame) {
+        process.life().after(0, () -> {
+            long before = trace.hash();
+            process.receive(from, frame);
+            if (trace.hash() != before) {
+                throw new IllegalStateException(process.self() + " acts on a message of a former link with " + from);
+            }
         });
     }
 }

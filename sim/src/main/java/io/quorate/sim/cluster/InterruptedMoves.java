@@ -25,6 +25,7 @@ final class InterruptedMoves {
     private final Operator operator;
     private final Unfinished<ControlledProcess> unfinished;
     private final Chance chance;
+    private final ReturningLearner returning;
     /// Number of changes under way at the last look.
     private int lastCount;
 
@@ -38,10 +39,12 @@ final class InterruptedMoves {
         this.operator = operator;
         this.unfinished = unfinished;
         chance = run.chance().split();
+        returning = new ReturningLearner(run, government);
     }
 
     /// Sometimes injects a fault soon after a change has begun, during the storm.
     void look() {
+        returning.look();
         int count = changing().size();
         if (run.isOpen() && count > lastCount && chance.oneIn(3)) {
             run.after(chance.between(0, 200_000_000), () -> {
@@ -59,6 +62,7 @@ final class InterruptedMoves {
             operator.move();
             if (chance.oneIn(4)) operator.move();
             if (run.await(() -> !changing().isEmpty(), BEGIN_NANOS_MAX)) {
+                if (chance.oneIn(3)) returning.play(chance.oneIn(2));
                 boolean _ = chance.oneIn(3) || run.await(this::isBeingFilled, FILL_NANOS_MAX);
                 run.runUntil(run.nowNanos() + chance.between(0, chance.oneIn(3) ? 300_000_000 : 30_000_000));
                 strike(chance.oneOf(victims()));

@@ -39,6 +39,8 @@ public final class LockSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(seed, run -> new LockCluster(run, rules, seed % 2 == 0)).run();
+        return new ClusterRun<TableProcess>(
+                        seed, run -> new LockCluster(run, run.faults().in(rules), seed % 2 == 0))
+                .run();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;
 import io.quorate.sim.run.VirtualTime;
@@ -47,7 +48,7 @@ final class Nemesis<P extends SimProcess> {
 
     private void fault() {
         SimNode<P> node = chance.oneOf(nodes());
-        switch (chance.below(23)) {
+        switch (chance.below(26)) {
             case 0 -> down(node, false, "a process is killed");
             case 1, 2 -> whenBusy(node, () -> down(node, takesPower, "the power of a node goes"));
             case 3, 14 -> {
@@ -116,6 +117,7 @@ final class Nemesis<P extends SimProcess> {
                 node.disk().failNextSync();
             }
             case 12 -> node.disk().failNextWrite();
+            case 23, 24, 25 -> holdKind();
             case 22 -> {
                 trace.count("a disk is full");
                 node.disk().setFull(true);
@@ -128,6 +130,20 @@ final class Nemesis<P extends SimProcess> {
                 node.disk().slowUntil(time.nowNanos() + chance.between(100_000_000, 3_000_000_000L));
             }
         }
+    }
+
+    /// Holds back one kind of message, to one node or to all, until its round has probably been given up.
+    private void holdKind() {
+        SimNetwork network = run.fleet().network();
+        List<WireMessage> kinds = network.newestMessages();
+        if (kinds.isEmpty()) return;
+        trace.count("a kind of message is held back");
+        WireMessage like = chance.oneOf(kinds);
+        boolean isToAll = chance.oneIn(2);
+        Runnable release = network.hold(message -> message.protocol() == like.protocol()
+                && message.kind() == like.kind()
+                && (isToAll || message.to().equals(like.to())));
+        time.after(chance.between(200_000_000, 5_000_000_000L), release);
     }
 
     private void rush() {

@@ -33,6 +33,8 @@ public final class OnceSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(seed, run -> new OnceCluster(run, rules)).run();
+        return new ClusterRun<TableProcess>(
+                        seed, run -> new OnceCluster(run, run.faults().in(rules)))
+                .run();
     }
 }

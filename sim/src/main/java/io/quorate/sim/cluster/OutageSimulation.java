@@ -3,9 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 
 /// Runs seeds of a cluster that loses nodes for good, so that tables lose their majority: see [OutageCluster].
 public final class OutageSimulation {
@@ -17,11 +15,7 @@ public final class OutageSimulation {
             "an acknowledged write is lost as announced");
 
     /// The rules that this simulation tests.
-    public static final List<Rule> RULES = Rule.of(Rule.Part.OUTAGE);
-
-    /// The stories for rules that no seed reaches. A node drops a copy that it has left long before it gets another.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.singletonMap(
-            Rule.REBUILD_DROPS_OLD_COPY, "RebuildStoryTest.aCopyThatIsAheadOfTheRebuiltLogIsFilledAnew");
+    public static final List<Rule> RULES = List.of(Rule.REBUILD_HEARS_ALL_SURVIVORS, Rule.DROPPED_KEYS_ARE_ERASED);
 
     private OutageSimulation() {}
 
@@ -36,6 +30,8 @@ public final class OutageSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(seed, run -> new OutageCluster(run, rules)).run();
+        return new ClusterRun<TableProcess>(
+                        seed, run -> new OutageCluster(run, run.faults().in(rules)))
+                .run();
     }
 }

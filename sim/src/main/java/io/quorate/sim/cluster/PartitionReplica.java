@@ -24,8 +24,13 @@ import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.ReplicaSets;
 import io.quorate.core.node.HostedReplica;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
+import io.quorate.sim.fault.ReplicaAudit;
 import io.quorate.sim.machine.Life;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +44,9 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         final Object result;
         final Optional<Position> written;
         final Request.Answer answer;
+
+        /// When a read was executed that a majority must confirm; -1 for other replies.
+        long readNanos = -1;
 
         Reply(Request request, Object result, Optional<Position> written, Request.Answer answer) {
             this.request = request;
@@ -61,6 +69,12 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     private final HeldReplies<Reply> held;
     private final Interim interim;
     private final Life life;
+    private final SimNodeEnv env;
+    private final ReplicaAudit audit;
+
+    /// Number of committed entries in the whole partition, by this process's monotonic clock.
+    private final NavigableMap<Long, Long> committedCounts = new TreeMap<>();
+
     /// Arrival times of the log's entries, in time for which the process ran; without recovered entries.
     private final Map<Long, Long> arrivals = new TreeMap<>();
 
@@ -78,21 +92,23 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     private Position endAtStart = Position.START;
 
     PartitionReplica(
-            ReplicaPorts ports,
+            ReplicaPorts unaudited,
             LogLimits limits,
             Rules rules,
             SimStateDisk disk,
-            Life life,
+            SimNodeEnv env,
             Runnable progressed,
-            Surroundings surroundings,
             Optional<Voting> voting) {
-        self = ports.self();
-        code = ports.partition();
+        self = unaudited.self();
+        code = unaudited.partition();
         int partition = PartitionId.of(code).number();
-        this.surroundings = surroundings;
+        this.env = env;
+        surroundings = env.around();
         truth = surroundings.truth(code);
         this.progressed = progressed;
-        this.life = life;
+        life = env.life();
+        audit = truth.audit(unaudited, this::replica, surroundings::nowNanos);
+        ReplicaPorts ports = audit.ports();
         snapshots = new RegisterSnapshots(partition, machine, disk, life, this);
         replica = voting.map(vote -> Replica.voting(ports, this, snapshots, limits, vote.founders(), rules))
                 .orElseGet(() -> new Replica(ports, this, snapshots, limits, rules));
@@ -160,6 +176,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         replica.recovered(coverage);
         historyAtStart = replica.log().history();
         endAtStart = replica.log().end();
+        audit.checkPromise();
         application.recover();
         committed(replica.log().committed());
     }
@@ -181,6 +198,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
                 log.from(log.committed() + 1, Long.MAX_VALUE).stream().anyMatch(Entry::isEarly);
         Position end = log.end();
         replica.retire(epoch);
+        audit.checkPromise();
         if (log.end().equals(end)) return;
         surroundings.count("a replica is removed");
         if (hasEarly) surroundings.count("a replica with an early tail is removed");
@@ -197,9 +215,13 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         }
         if (message instanceof Message.LeaseGivenUp) surroundings.count("a lease is given up");
         long before = replica.promised();
-        Reception reception = election == null
-                ? replica.receive(from, message)
-                : election.receive(from, message, surroundings.nowNanos());
+        Reception reception = audit.receive(
+                from,
+                message,
+                election,
+                () -> election == null
+                        ? replica.receive(from, message)
+                        : election.receive(from, message, surroundings.nowNanos()));
         if (reception != Reception.TAKEN) surroundings.count("message ignored: " + reception.reason());
         if (message instanceof Message.Fence && message.epoch() > before && replica.promised() == before) {
             surroundings.count("a promise waits for a lease");
@@ -211,7 +233,16 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     }
 
     @Override
+    public void marked(long end, long asOfNanos) {
+        Map.Entry<Long, Long> then = committedCounts.lowerEntry(asOfNanos);
+        if (then != null) truth.marked(self.node(), end, then.getValue());
+    }
+
+    @Override
     public void tick() {
+        if (committedCounts.isEmpty() || committedCounts.lastEntry().getValue() < truth.committedCount()) {
+            committedCounts.put(env.monotonicNanos(), truth.committedCount());
+        }
         if (isServing() && !interim.isOpen() && replica.appendIfAwaited() > 0) progressed.run();
         look();
         if (election == null) {
@@ -228,6 +259,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     @Override
     public void assign(Assignment assignment) {
         boolean isTakingOver = replica.isTakingOver();
+        audit.reassigned();
         replica.assign(assignment);
         look();
         if (isTakingOver && replica.isTakingOver() && replica.promised() == assignment.epoch()) {
@@ -252,10 +284,14 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         Request.Effect effect = request.command().apply(machine.read(request.key()));
         Optional<Position> written = effect.written().map(value -> write(reign, request, value));
         long done = written.map(Position::offset).orElse(0L);
+        var reply = new Reply(request, effect.result(), written, answer);
         if (done == 0 && request.dial().demand().mayLease() && reign.isLeased()) {
             surroundings.count("a read is proven by a lease");
+            audit.checkRead(reign, surroundings.nowNanos(), _ -> true);
+        } else if (done == 0 && request.dial().isReplicated()) {
+            reply.readNanos = surroundings.nowNanos();
         }
-        var reply = new Reply(request, effect.result(), written, answer);
+
         held.hold(reply, request.dial().demand(), seen, done, request.mayWrite());
     }
 
@@ -268,7 +304,21 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         return replica.log().positionAt(offset);
     }
 
+    private void audit(Reply reply, Reign reign) {
+        if (reply.readNanos >= 0) {
+            audit.checkRead(
+                    reign, reply.readNanos, node -> surroundings.hasConfirmed(node, self.node(), reply.readNanos));
+        }
+        if (reply.done() == 0 || !reply.request.dial().isReplicated()) return;
+        Demand demand = reply.request.dial().demand();
+        int needed = demand.ack() == Ack.ALL
+                ? reign.assignment().replicas().size()
+                : reign.assignment().majority();
+        audit.checkHeld(reign, reply.done(), needed, demand.isSynced());
+    }
+
     private void leave(Reply reply) {
+        audit(reply, Objects.requireNonNull(replica.reign()));
         reply.written.ifPresent(position -> {
             if (position.offset() > replica.log().committed()) surroundings.count("acknowledged before commit");
             truth.acknowledged(position, reply.request.dial(), reply.request.key());
@@ -322,6 +372,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         arrivals.put(entry.offset(), life.ranNanos());
         Reign reign = replica.reign();
         if (reign != null && reign.epoch() == entry.epoch()) truth.leads(self, reign.epoch(), reign.assignment());
+        if (reign != null) audit.leads(reign);
     }
 
     @Override
@@ -336,6 +387,8 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     @Override
     public void committed(long offset) {
+        Reign reign = replica.reign();
+        if (reign != null) audit.commits(reign, offset);
         truth.committed(self.node(), replica.log(), toldCommitted);
         toldCommitted = Math.max(toldCommitted, offset);
     }

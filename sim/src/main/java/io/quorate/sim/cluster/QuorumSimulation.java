@@ -38,6 +38,8 @@ public final class QuorumSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<QuorumProcess>(seed, run -> new QuorumCluster(run, rules)).run();
+        return new ClusterRun<QuorumProcess>(
+                        seed, run -> new QuorumCluster(run, run.faults().in(rules)))
+                .run();
     }
 }

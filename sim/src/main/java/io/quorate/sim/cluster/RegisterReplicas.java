@@ -5,7 +5,6 @@ import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.machine.Life;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,22 +20,21 @@ final class RegisterReplicas {
         void kept(int number, Position last);
     }
 
-    private final Life life;
+    private final SimNodeEnv env;
     private final SimStateDisk disk;
     private final LogLimits limits;
     private final Rules rules;
-    private final Surroundings around;
+
     private final IntConsumer touch;
     private final SortedMap<Integer, PartitionReplica> byNumber = new TreeMap<>();
 
     /// @param touch called with the code of a partition that has work to do
-    RegisterReplicas(
-            Life life, SimStateDisk disk, LogLimits limits, Rules rules, Surroundings around, IntConsumer touch) {
-        this.life = life;
+    RegisterReplicas(SimNodeEnv env, SimStateDisk disk, LogLimits limits, Rules rules, IntConsumer touch) {
+        this.env = env;
         this.disk = disk;
         this.limits = limits;
         this.rules = rules;
-        this.around = around;
+
         this.touch = touch;
     }
 
@@ -45,7 +43,7 @@ final class RegisterReplicas {
     /// @param voting empty if epochs are handed out
     PartitionReplica host(ReplicaPorts ports, Optional<Voting> voting) {
         int code = ports.partition();
-        var made = new PartitionReplica(ports, limits, rules, disk, life, () -> touch.accept(code), around, voting);
+        var made = new PartitionReplica(ports, limits, rules, disk, env, () -> touch.accept(code), voting);
         byNumber.put(PartitionId.of(code).number(), made);
         return made;
     }

@@ -16,7 +16,6 @@ import io.quorate.core.node.Replicas;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.machine.Life;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -55,7 +54,7 @@ final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         keptRecords = settings.keptRecords();
         Recovered recovered = machine.recover(settings.rules());
         recovered.tornTail().ifPresent(_ -> around.count("torn tail cut"));
-        partitions = new RegisterReplicas(life, stateDisk, settings.limits(), settings.rules(), around, this::touch);
+        partitions = new RegisterReplicas(env, stateDisk, settings.limits(), settings.rules(), this::touch);
         replicas = new Replicas(
                 self,
                 env,

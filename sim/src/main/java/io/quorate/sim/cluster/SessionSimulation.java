@@ -36,6 +36,8 @@ public final class SessionSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(seed, run -> new SessionCluster(run, rules)).run();
+        return new ClusterRun<TableProcess>(
+                        seed, run -> new SessionCluster(run, run.faults().in(rules)))
+                .run();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -64,6 +65,7 @@ final class SimAuthority<P extends AssignedProcess> {
     private final int removal;
 
     private boolean isCalm;
+    private boolean isRetired;
 
     /// @param run the run, which already has its nodes
     SimAuthority(ClusterRun<P> run, int partitionCount, int replicaCount) {
@@ -150,6 +152,7 @@ final class SimAuthority<P extends AssignedProcess> {
     }
 
     private void look() {
+        if (isRetired) return;
         for (Partition partition : partitions) {
             boolean isOverdue = isOverdue(partition);
             if (isOverdue && isCalm) partition.failedCount++;
@@ -203,6 +206,31 @@ final class SimAuthority<P extends AssignedProcess> {
         partition.handedOut.add(assignment);
         partition.decidedNanos = run.nowNanos();
         tell(successor, process -> process.assign(number, assignment));
+    }
+
+    /// Rebuilds a partition from one replica that has missed a committed entry. The others become its learners, and
+    /// must drop their copies. The authority decides nothing afterwards.
+    void rebuild(int number, long nanosMax) {
+        rivals(number)
+                .filter(rivals -> hasMajority(current(number).replicas(), without(rivals.successor())))
+                .ifPresent(rivals -> {
+                    run.count("a partition is rebuilt from a copy that is behind");
+                    isRetired = true;
+                    NodeId survivor = rivals.successor();
+                    Runnable release = fleet.network()
+                            .hold(message -> message.to().equals(survivor) && message.inLog(number) != null);
+                    usurp(number, rivals.leader());
+                    boolean _ = run.await(() -> isServing(number), nanosMax);
+                    List<NodeId> learners = new ArrayList<>(current(number).replicas());
+                    learners.remove(survivor);
+                    var rebuilt = new Assignment(
+                            Lineage.after(current(number).epoch()), incarnation(survivor), List.of(survivor), learners);
+                    partitions.get(number).handedOut.add(rebuilt);
+                    for (NodeId node : fleet.ids()) deliver(node, partitions.get(number), rebuilt);
+                    if (!run.await(() -> isServing(number), nanosMax))
+                        run.violate("a rebuilt partition does not serve");
+                    release.run();
+                });
     }
 
     private void decide(Partition partition) {
@@ -261,11 +289,14 @@ final class SimAuthority<P extends AssignedProcess> {
 
     /// True if a node's folder may be lost: a majority of the disks of every set in force must stay.
     boolean isDispensable(NodeId node) {
-        List<NodeId> others = new ArrayList<>(fleet.ids());
-        others.remove(node);
+        List<NodeId> others = without(node);
         return partitions.stream()
                 .allMatch(partition ->
                         hasMajority(partition.established, others) && hasMajority(partition.newest, others));
+    }
+
+    private List<NodeId> without(NodeId node) {
+        return fleet.ids().stream().filter(other -> !other.equals(node)).toList();
     }
 
     /// Tells a node without a replica that it is in no set any more; late, as always.

@@ -1,19 +1,26 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.sim.fault.StaleMessages;
+import io.quorate.sim.fault.WireAudit;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;
 import io.quorate.sim.run.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// The network between the nodes: frames are lost, doubled, delayed and reordered, and links are cut, each direction on
 /// its own.
 ///
 /// A cut link loses its frames, or holds them until it is whole again, as a connection does that outlives the cut.
-/// Then questions and answers arrive although leaders have changed several times since.
+/// Then questions and answers arrive although leaders have changed several times since. Single kinds of messages are
+/// held back, too, and [StaleMessages] arrive even over a cut link.
 final class SimNetwork {
     /// One direction between two nodes.
     private record Link(NodeId from, NodeId to) implements Comparable<Link> {
@@ -29,8 +36,12 @@ final class SimNetwork {
 
     /// Takes the frames that arrive.
     interface Receiver {
-        void deliver(NodeId from, NodeId to, byte[] frame);
+        /// @param isObsolete whether the frame must have no effect
+        void deliver(NodeId from, NodeId to, byte[] frame, boolean isObsolete);
     }
+
+    /// A choice of messages that are held back, and those that wait.
+    private record Hold(Predicate<WireMessage> which, List<WireMessage> waiting) {}
 
     /// Most frames that the buffers of both ends hold while a link is cut; later frames are lost.
     private static final int HELD_MAX = 200;
@@ -52,6 +63,10 @@ final class SimNetwork {
     /// Held frames, in the order in which they were sent.
     private final List<Held> held = new ArrayList<>();
 
+    private final List<Hold> holds = new ArrayList<>();
+    private final StaleMessages stale;
+    private final WireAudit audit = new WireAudit();
+
     private double loss;
     private double duplication;
     private double delay;
@@ -68,6 +83,11 @@ final class SimNetwork {
         this.receiver = receiver;
         delayNanosMax = chance.between(200_000, 5_000_000);
         isOrdered = chance.oneIn(2);
+        stale = new StaleMessages(time, chance.split(), this::replay);
+    }
+
+    WireAudit audit() {
+        return audit;
     }
 
     // ---- Faults ----
@@ -93,8 +113,43 @@ final class SimNetwork {
         for (Held each : late) arrive(each.link(), each.frame());
     }
 
+    /// Lets stale messages arrive until [#heal()]. Some runs have none: a repeated message may make up for a lost one.
+    void beginReplays() {
+        stale.setReplaying(!chance.oneIn(5));
+    }
+
+    /// The newest message of each kind, for each pair of nodes and each partition.
+    List<WireMessage> newestMessages() {
+        return stale.newest();
+    }
+
+    /// Delivers a message again, before all that are sent from now on.
+    void replay(WireMessage message) {
+        trace.count("stale message");
+        time.after(
+                0,
+                () -> receiver.deliver(message.from(), message.to(), message.frame(), audit.isOfFormerLink(message)));
+    }
+
+    /// Holds some messages back while the others in their frames arrive.
+    ///
+    /// @return ends the hold, and lets the messages arrive
+    Runnable hold(Predicate<WireMessage> which) {
+        var hold = new Hold(which, new ArrayList<>());
+        holds.add(hold);
+        return () -> release(hold);
+    }
+
+    private void release(Hold hold) {
+        if (!holds.remove(hold)) return;
+        disturbedNanos = time.nowNanos();
+        for (WireMessage message : hold.waiting()) arrive(new Link(message.from(), message.to()), message.frame());
+    }
+
     /// Ends all faults.
     void heal() {
+        stale.setReplaying(false);
+        List.copyOf(holds).forEach(this::release);
         healCuts();
         disturb(0, 0, 0);
     }
@@ -104,7 +159,7 @@ final class SimNetwork {
     }
 
     private boolean isDisturbed() {
-        return loss > 0 || delay > 0;
+        return loss > 0 || delay > 0 || !holds.isEmpty();
     }
 
     /// The time since which every frame of one direction has arrived soon; the end of time if that is not so now.
@@ -116,6 +171,28 @@ final class SimNetwork {
     // ---- Frames ----
 
     void send(NodeId from, NodeId to, byte[] frame) {
+        List<WireMessage> messages = WireMessage.split(from, to, frame);
+        for (WireMessage message : messages) {
+            audit.sent(message, time.nowNanos());
+            stale.sent(message);
+        }
+        byte[] rest = holds.isEmpty() ? frame : withoutHeld(messages);
+        if (rest.length > 0) transmit(from, to, rest);
+    }
+
+    private byte[] withoutHeld(List<WireMessage> messages) {
+        var rest = new ByteSink(64);
+        for (WireMessage message : messages) {
+            Optional<Hold> hold =
+                    holds.stream().filter(each -> each.which().test(message)).findFirst();
+            if (hold.isEmpty()) rest.putBytes(message.frame());
+            else if (hold.get().waiting().size() < HELD_MAX)
+                hold.get().waiting().add(message);
+        }
+        return rest.toByteArray();
+    }
+
+    private void transmit(NodeId from, NodeId to, byte[] frame) {
         if (isCut(from, to)) {
             holdUp(new Link(from, to), frame);
             return;
@@ -150,7 +227,7 @@ final class SimNetwork {
         }
         time.after(at - time.nowNanos(), () -> {
             if (isCut(link.from(), link.to())) holdUp(link, frame);
-            else receiver.deliver(link.from(), link.to(), frame);
+            else receiver.deliver(link.from(), link.to(), frame, false);
         });
     }
 }

@@ -25,6 +25,11 @@ interface Surroundings {
     /// A replica has switched to the state of a snapshot, and has applied nothing since.
     default void switchedIn(int partition, NodeId node) {}
 
+    /// False if a node is known to have confirmed no reads of a leader since a moment.
+    default boolean hasConfirmed(NodeId node, NodeId leader, long sinceNanos) {
+        return true;
+    }
+
     /// Counts a rare event.
     void count(String rare);
 

@@ -55,6 +55,8 @@ public final class TableSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(seed, run -> new TableCluster(run, rules)).run();
+        return new ClusterRun<TableProcess>(
+                        seed, run -> new TableCluster(run, run.faults().in(rules)))
+                .run();
     }
 }

@@ -9,7 +9,11 @@ import io.quorate.core.log.Coverage;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;
+import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaLog;
+import io.quorate.core.log.ReplicaPorts;
+import io.quorate.sim.fault.ReplicaAudit;
+import io.quorate.sim.fault.Statements;
 import io.quorate.sim.run.Trace;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +25,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// The record of one partition, kept from outside: its committed entries, its leaders, its acknowledged writes and its
 /// losses. All replicas are checked against it.
@@ -47,6 +53,7 @@ final class Truth {
     /// Entries, and lines of loss ledgers, of which some replica lost its copy with the folder.
     private final Set<Position> gone = new TreeSet<>();
 
+    private final Statements statements = new Statements();
     private Consumer<Entry> onCommit = _ -> {};
 
     Truth(PartitionId partition, Trace trace, Consumer<String> violate) {
@@ -58,6 +65,11 @@ final class Truth {
     /// Sets the receiver of each entry, at the moment when the first replica considers it committed.
     void onCommit(Consumer<Entry> then) {
         onCommit = then;
+    }
+
+    /// An audit of one of the partition's replicas.
+    ReplicaAudit audit(ReplicaPorts ports, Supplier<Replica> replica, LongSupplier nowNanos) {
+        return new ReplicaAudit(ports, replica, statements, nowNanos, this::violate);
     }
 
     /// Counts a rare event of the partition.
@@ -107,6 +119,13 @@ final class Truth {
                 return;
             }
         }
+    }
+
+    /// A replica was told where the log ended at a moment at which some number of entries were committed.
+    void marked(NodeId node, long end, long committedThen) {
+        if (end < committedThen)
+            violate(node + " is told that the log ended at " + end + " when " + committedThen
+                    + " entries were committed");
     }
 
     /// A client was told that its write is done.

@@ -56,7 +56,12 @@ public final class WatermarkSimulation {
 
     private static SeedResult run(long seed, Rules rules) {
         return seed % 2 == 0
-                ? new ClusterRun<QuorumProcess>(seed, run -> new QuorumCluster(run, rules, QuorumEvents::new)).run()
-                : new ClusterRun<TableProcess>(seed, run -> new WatermarkCluster(run, rules)).run();
+                ? new ClusterRun<QuorumProcess>(
+                                seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumEvents::new))
+                        .run()
+                : new ClusterRun<TableProcess>(
+                                seed,
+                                run -> new WatermarkCluster(run, run.faults().in(rules)))
+                        .run();
     }
 }

@@ -11,7 +11,7 @@
 ///
 /// Each kind of state has clients of its own: [RegisterClients], [CommandClients], [TableClients]. A node is a
 /// [SimNode], and its processes see the run as [Surroundings]. [Truth] knows all replicas of a partition, and checks
-/// each of them. May use `core`, `machine`, `run`, `verify` and `workload`. Used by `cli`.
+/// each of them. May use `core`, `fault`, `machine`, `run`, `verify`, `workload`. Used by `cli`.
 @NullMarked
 package io.quorate.sim.cluster;
 

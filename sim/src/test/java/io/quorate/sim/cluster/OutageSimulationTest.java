@@ -22,7 +22,7 @@ class OutageSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return OutageSimulation.RULES.stream().filter(rule -> !OutageSimulation.UNIT_TESTED.containsKey(rule));
+        return OutageSimulation.RULES.stream();
     }
 
     @ParameterizedTest

@@ -1,0 +1,26 @@
+package io.quorate.core.rule;
+
+/// A fault point: a place where the simulator can make the code do something that is allowed but rare. No guarantee
+/// may depend on whether a fault strikes.
+public enum Fault {
+    /// A leader offers a snapshot to a silent follower, although the entries are still in memory.
+    NEEDLESS_SNAPSHOT,
+    /// The sender of a snapshot closes its view before the receiver has all chunks.
+    CLOSED_VIEW,
+    /// A replica keeps no entries for slow followers.
+    EARLY_RELEASE,
+    /// An elected leader steps down, as if it heard no majority.
+    RESIGNATION,
+    /// The controller replaces a leader that serves.
+    NEEDLESS_FAILOVER,
+    /// The controller gives up a learner that has just caught up.
+    DROPPED_LEARNER,
+    /// The controller adds no learner for now.
+    POSTPONED_MOVE,
+    /// A router gives a link up, as if the other process were silent.
+    LOST_LINK,
+    /// A router closes the receiving end of a link, as if the other process were silent.
+    CLOSED_INLET,
+    /// A router gives up the session of a client, as if an answer were overdue.
+    OVERDUE_ANSWER
+}
