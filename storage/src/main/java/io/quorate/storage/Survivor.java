@@ -13,7 +13,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.ReplicaDamage;
 import io.quorate.core.log.StoppedLog;
-import io.quorate.core.node.StoredMetadata;
+import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Adoption;
 import io.quorate.core.time.HybridTime;

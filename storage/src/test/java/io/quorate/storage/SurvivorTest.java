@@ -8,7 +8,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Standing;
 import io.quorate.core.lock.LockRow;
 import io.quorate.core.log.StoppedLog;
-import io.quorate.core.node.StoredMetadata;
+import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;

@@ -40,7 +40,11 @@ class ReleasedCodecsTest {
 
     private static final List<Codec> CODECS = List.of(
             new Codec("control.ChangeCodec", "control.ChangeCodecTest", "changes", "control.Change"),
-            new Codec("node.ControlCodec", "node.ControlCodecTest", "messages", "node.ControlMessage"),
+            new Codec(
+                    "node.transport.ControlCodec",
+                    "node.transport.ControlCodecTest",
+                    "messages",
+                    "node.transport.ControlMessage"),
             new Codec(
                     "membership.MembershipCodec",
                     "membership.MembershipCodecTest",
@@ -143,8 +147,8 @@ class ReleasedCodecsTest {
     void olderProgramsSkipTheShardNumberOfAFrame(int level) throws Exception {
         var frame = new ByteSink(64);
         call(
-                accessible(
-                        Class.forName(CORE + "node.ShardNumber").getDeclaredMethod("put", int.class, ByteSink.class)),
+                accessible(Class.forName(CORE + "node.transport.ShardNumber")
+                        .getDeclaredMethod("put", int.class, ByteSink.class)),
                 null,
                 0,
                 frame);
@@ -205,7 +209,7 @@ class ReleasedCodecsTest {
 
     private static boolean isThere(ClassLoader program, String name) {
         try {
-            return program.loadClass(name) != null;
+            return load(program, name) != null;
         } catch (ClassNotFoundException _) {
             return false;
         }
@@ -225,6 +229,12 @@ class ReleasedCodecsTest {
         return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
+    /// Loads a class by its present name: older programs have `node` undivided.
+    private static Class<?> load(ClassLoader program, String name) throws ClassNotFoundException {
+        boolean isPresent = program.equals(ReleasedCodecsTest.class.getClassLoader());
+        return program.loadClass(isPresent ? name : name.replace(".node.transport.", ".node."));
+    }
+
     private static List<?> samples(Codec codec) throws ReflectiveOperationException {
         Object samples = call(accessible(Class.forName(CORE + codec.tests()).getDeclaredMethod(codec.samples())), null);
         return samples instanceof Stream<?> stream ? stream.toList() : List.copyOf((Collection<?>) samples);
@@ -233,8 +243,8 @@ class ReleasedCodecsTest {
     private static byte[] encode(ClassLoader program, Codec codec, Object message) throws ReflectiveOperationException {
         Class<?> sinkType = program.loadClass(SINK);
         Object sink = sinkType.getConstructor(int.class).newInstance(64);
-        Method encode = program.loadClass(CORE + codec.name())
-                .getDeclaredMethod("encode", program.loadClass(CORE + codec.message()), sinkType);
+        Method encode = load(program, CORE + codec.name())
+                .getDeclaredMethod("encode", load(program, CORE + codec.message()), sinkType);
         call(accessible(encode), null, message, sink);
         return (byte[]) call(sinkType.getMethod("toByteArray"), sink);
     }
@@ -243,9 +253,7 @@ class ReleasedCodecsTest {
         Class<?> sourceType = program.loadClass(SOURCE);
         Object source = sourceType.getConstructor(byte[].class).newInstance((Object) bytes);
         return call(
-                accessible(program.loadClass(CORE + codec.name()).getDeclaredMethod("decode", sourceType)),
-                null,
-                source);
+                accessible(load(program, CORE + codec.name()).getDeclaredMethod("decode", sourceType)), null, source);
     }
 
     private static Method accessible(Method method) {

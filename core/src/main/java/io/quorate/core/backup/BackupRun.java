@@ -4,7 +4,7 @@ import io.quorate.core.backup.BackupMessage.Subject;
 import io.quorate.core.backup.Section.Part;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.RowPieces;
+import io.quorate.core.node.host.RowPieces;
 import io.quorate.core.shard.OwnTables;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.store.DatabaseCounts;

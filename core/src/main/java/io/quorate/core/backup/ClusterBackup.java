@@ -2,7 +2,7 @@ package io.quorate.core.backup;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.Replicas;
+import io.quorate.core.node.host.Replicas;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;

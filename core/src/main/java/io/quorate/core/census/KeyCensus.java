@@ -67,7 +67,7 @@ public final class KeyCensus implements PeerService {
     private long lastNumber;
 
     /// @param carry makes the sender of messages to other nodes, given their receiver:
-    ///     [io.quorate.core.node.Replicas#carry]
+    ///     [io.quorate.core.node.host.Replicas#carry]
     public KeyCensus(ShardEnv env, Cluster cluster, Function<PeerService, PeerChannel> carry) {
         this.env = env;
         this.cluster = cluster;

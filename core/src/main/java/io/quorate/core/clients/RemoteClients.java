@@ -45,7 +45,7 @@ public final class RemoteClients implements PeerService {
     /// @param names the names of nodes, for people
     /// @param here carries out a command on this node, and passes on its reply
     /// @param carry makes the sender of messages to other nodes, given their receiver:
-    ///     [io.quorate.core.node.Replicas#carry]
+    ///     [io.quorate.core.node.host.Replicas#carry]
     public RemoteClients(
             ProcessId self,
             Timers env,

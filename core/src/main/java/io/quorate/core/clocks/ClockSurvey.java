@@ -80,7 +80,7 @@ public final class ClockSurvey implements PeerService {
     private boolean isLookScheduled;
 
     /// @param carry makes the sender of messages to other nodes, given their receiver:
-    ///     [io.quorate.core.node.Replicas#carry]
+    ///     [io.quorate.core.node.host.Replicas#carry]
     public ClockSurvey(ProcessId self, Env env, Membership membership, Function<PeerService, PeerChannel> carry) {
         this.self = self;
         this.env = env;

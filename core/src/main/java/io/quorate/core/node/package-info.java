@@ -1,14 +1,11 @@
-/// A node of a cluster as a single-threaded state machine: its replicas over one commit log, its messages to other
-/// nodes, its part in the control plane, and its failure detector.
+/// A node of a cluster as a single-threaded state machine: its replicas, its messages to other nodes, its part in the
+/// control plane, and its failure detector.
 ///
-/// Begin at [Replicas]. A node acts only through [NodeEnv] and the commit log, and never blocks: in production an event
-/// loop drives it, in the simulator virtual time. Each partition's copy is a [Hosted]. In a partition with a leader it
-/// is a [HostedReplica]: the replica, and the layer above it with its state and held replies: commands in production,
-/// plain registers when the simulator tests the protocol alone. Other components that talk to other nodes are
-/// [PeerService]s in its frames.
+/// Begin at [Node]; [ControlPlane] connects the packages below. A node acts only through its `NodeEnv` and the commit
+/// log, and never blocks: in production an event loop drives it, in the simulator virtual time.
 ///
-/// May use `commitlog`, `control`, `identity`, `log`, `membership`, `merge`, `partition`, `quorum`, `rpc`, `rule`,
-/// `store`, `table`, `time`, `wire`.
+/// May use `commitlog`, `control`, `identity`, `log`, `membership`, `node.admin`, `node.diagnostics`, `node.host`,
+/// `node.metadata`, `node.transport`, `quorum`, `rpc`, `rule`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.node;
 

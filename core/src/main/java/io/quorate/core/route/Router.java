@@ -76,7 +76,7 @@ public final class Router implements Elsewhere, PeerService {
     /// Creates a router that forwards requests. It carries out those of other nodes once it has a shard: see [#serve].
     ///
     /// @param carriage makes the sender of messages to other nodes, given their receiver:
-    ///     [io.quorate.core.node.Replicas#carry]
+    ///     [io.quorate.core.node.host.Replicas#carry]
     public Router(
             ProcessId self,
             Env env,

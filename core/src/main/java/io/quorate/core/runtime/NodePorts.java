@@ -1,7 +1,7 @@
 package io.quorate.core.runtime;
 
 import io.quorate.core.commitlog.CommitLog;
-import io.quorate.core.node.NodeEnv;
+import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.users.ClusterUsers;

@@ -4,8 +4,8 @@
 /// node has, too. Used by `server` and `sim`.
 ///
 /// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `commitlog`, `control`, `identity`,
-/// `log`, `membership`, `node`, `partition`, `publish`, `route`, `rule`, `script`, `shard`, `store`, `table`,
-/// `tracking`, `users`.
+/// `log`, `membership`, `node`, `node.host`, `node.metadata`, `node.transport`, `partition`, `publish`, `route`,
+/// `rule`, `script`, `shard`, `store`, `table`, `tracking`, `users`.
 @NullMarked
 package io.quorate.core.runtime;
 

@@ -2,8 +2,8 @@ package io.quorate.core.script;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.LibraryList;
-import io.quorate.core.node.LibraryRequests;
-import io.quorate.core.node.LibraryRequests.Outcome;
+import io.quorate.core.node.admin.LibraryRequests;
+import io.quorate.core.node.admin.LibraryRequests.Outcome;
 import io.quorate.core.shard.ShardEnv;
 import java.util.SortedMap;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package io.quorate.core.script;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.LibraryRequests;
+import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
@@ -94,7 +94,7 @@ public final class ScriptSpread implements PeerService {
     ///
     /// @param nodes the other nodes at any time
     /// @param carry makes the sender of messages to other nodes, given their receiver:
-    ///     [io.quorate.core.node.Replicas#carry]
+    ///     [io.quorate.core.node.host.Replicas#carry]
     public void join(
             ShardEnv surroundings,
             Supplier<? extends Collection<NodeId>> nodes,

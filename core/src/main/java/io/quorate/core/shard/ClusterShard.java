@@ -2,7 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.commitlog.CommitLog;
-import io.quorate.core.node.LeaderlessPorts;
+import io.quorate.core.node.host.LeaderlessPorts;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
 import java.util.Collections;

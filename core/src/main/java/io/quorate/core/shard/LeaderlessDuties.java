@@ -7,7 +7,7 @@ import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Latest;
-import io.quorate.core.node.LeaderlessPorts;
+import io.quorate.core.node.host.LeaderlessPorts;
 import io.quorate.core.quorum.Answer;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Found;

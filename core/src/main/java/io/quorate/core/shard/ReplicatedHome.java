@@ -2,8 +2,8 @@ package io.quorate.core.shard;
 
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.LeaderlessPorts;
-import io.quorate.core.node.SnapshotTurns;
+import io.quorate.core.node.host.LeaderlessPorts;
+import io.quorate.core.node.host.SnapshotTurns;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorate.core.log.Position;
 import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaLog;
-import io.quorate.core.node.RowSnapshots;
+import io.quorate.core.node.host.RowSnapshots;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.WriteSet;

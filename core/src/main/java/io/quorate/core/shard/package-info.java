@@ -8,7 +8,8 @@
 /// [Route], or are redirected ([Connection.Kind]). A shard acts only through small ports: [ShardEnv], the commit log's
 /// disk, the store and the clients. [Rights] holds each request to its user's rights. May use `acl`, `bulk`,
 /// `collection`, `command`, `command.table`, `commitlog`, `control`, `identity`, `leaderless`, `lock`, `log`, `merge`,
-/// `node`, `once`, `partition`, `quorum`, `rpc`, `rule`, `store`, `table`, `time`, `wire`. Used by `server` and `sim`.
+/// `node.diagnostics`, `node.host`, `once`, `partition`, `quorum`, `rpc`, `rule`, `store`, `table`, `time`, `wire`.
+/// Used by `server` and `sim`.
 ///
 /// Holds: a reply leaves only when everything that its request has written and seen is as durable as asked;
 /// replies leave in the order of their requests; a write has one of three outcomes (applied, not applied,

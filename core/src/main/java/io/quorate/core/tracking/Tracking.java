@@ -41,7 +41,7 @@ public final class Tracking {
     ///
     /// @param others the other nodes at any time
     /// @param carriage makes the sender of messages to other nodes, given their receiver:
-    ///     [io.quorate.core.node.Replicas#carry]
+    ///     [io.quorate.core.node.host.Replicas#carry]
     public void join(
             ProcessId self,
             ShardEnv env,

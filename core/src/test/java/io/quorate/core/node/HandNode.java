@@ -27,6 +27,12 @@ import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.Snapshots;
+import io.quorate.core.node.diagnostics.LossDigest;
+import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.node.host.Replicas;
+import io.quorate.core.node.transport.ControlCodec;
+import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Preset;
@@ -45,19 +51,19 @@ import java.util.stream.IntStream;
 
 /// A node that has only replicas, without the layers above them. The test advances its clock and delivers its
 /// messages.
-final class HandNode implements NodeEnv {
+public final class HandNode implements NodeEnv {
     private record Task(long atNanos, long number, Runnable action) {}
 
     /// A control message that the node has sent.
-    record Said(NodeId to, ControlMessage message) {}
+    public record Said(NodeId to, ControlMessage message) {}
 
     private record Frame(NodeId to, byte[] bytes) {}
 
     final ProcessId self;
-    final Replicas replicas;
-    final List<Said> said = new ArrayList<>();
+    public final Replicas replicas;
+    public final List<Said> said = new ArrayList<>();
     /// Metadata as known to the node.
-    Metadata metadata;
+    private Metadata metadata;
 
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::number));
@@ -66,7 +72,7 @@ final class HandNode implements NodeEnv {
     private long nowNanos = Duration.ofDays(1).toNanos();
     private long taskCount;
 
-    HandNode(ProcessId self, Metadata metadata) {
+    public HandNode(ProcessId self, Metadata metadata) {
         this.self = self;
         this.metadata = metadata;
         Recovered recovered = recovered();
@@ -91,23 +97,31 @@ final class HandNode implements NodeEnv {
 
     // ---- Metadata ----
 
-    static ProcessId process(int number) {
+    public Metadata metadata() {
+        return metadata;
+    }
+
+    public void change(Change change) {
+        metadata = apply(metadata, change);
+    }
+
+    public static ProcessId process(int number) {
         return new ProcessId(new NodeId(number), 1);
     }
 
-    static Newcomer newcomer(int number) {
+    public static Newcomer newcomer(int number) {
         String name = "n" + number;
         return new Newcomer(process(number), new Description(name, List.of(name + ":7000"), "", 1));
     }
 
     /// A cluster of nodes named `n1`, `n2` and so on, with one partition.
-    static Metadata cluster(int nodes, Preset preset) {
+    public static Metadata cluster(int nodes, Preset preset) {
         List<Newcomer> founders =
                 IntStream.rangeClosed(1, nodes).mapToObj(HandNode::newcomer).toList();
         return Founding.metadata(Founding.formed(77, new Partitioning(1), founders, preset.table("default")));
     }
 
-    static Metadata apply(Metadata metadata, Change change) {
+    public static Metadata apply(Metadata metadata, Change change) {
         return switch (metadata.apply(change, Rules.ALL)) {
             case Metadata.Outcome.Changed(Metadata after) -> after;
             case Metadata.Outcome.Refused(String reason) -> throw new AssertionError(reason);
@@ -115,7 +129,7 @@ final class HandNode implements NodeEnv {
     }
 
     /// The only partition of a cluster.
-    static PartitionId partition(Metadata metadata) {
+    public static PartitionId partition(Metadata metadata) {
         List<PartitionId> all = new ArrayList<>();
         metadata.placements().forEach((id, _) -> all.add(id));
         assertThat(all).hasSize(1);
@@ -125,21 +139,21 @@ final class HandNode implements NodeEnv {
     // ---- Steps of a test ----
 
     /// Sends a message, after encoding and decoding it.
-    void say(NodeId to, ControlMessage message) {
+    public void say(NodeId to, ControlMessage message) {
         var sink = new ByteSink(64);
         ControlCodec.encode(message, sink);
         said.add(new Said(to, ControlCodec.decode(new ByteSource(sink.toByteArray()))));
     }
 
-    BarePartition hosted(PartitionId partition) {
+    public BarePartition hosted(PartitionId partition) {
         return (BarePartition) replicas.host(partition.code());
     }
 
-    Replica replica(PartitionId partition) {
+    public Replica replica(PartitionId partition) {
         return hosted(partition).replica();
     }
 
-    HandNode advance(Duration duration) {
+    public HandNode advance(Duration duration) {
         long until = nowNanos + duration.toNanos();
         while (true) {
             if (disk.stepIfAny()) continue;
@@ -153,7 +167,7 @@ final class HandNode implements NodeEnv {
     }
 
     /// Delivers the messages between two nodes until none are left.
-    static void settle(HandNode one, HandNode two) {
+    public static void settle(HandNode one, HandNode two) {
         do {
             one.deliverTo(two);
             two.deliverTo(one);

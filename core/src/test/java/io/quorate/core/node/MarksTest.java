@@ -9,6 +9,7 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Reign;
+import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.table.Preset;
 import java.time.Duration;
 import java.util.List;

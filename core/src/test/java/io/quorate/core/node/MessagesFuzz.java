@@ -2,6 +2,7 @@ package io.quorate.core.node;
 
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.membership.MembershipCodec;
+import io.quorate.core.node.transport.ControlCodec;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 

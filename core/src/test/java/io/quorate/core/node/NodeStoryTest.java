@@ -12,6 +12,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.Reception;
+import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Preset;

@@ -24,10 +24,10 @@ import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaPorts;
-import io.quorate.core.node.LeaderlessCopy;
-import io.quorate.core.node.LeaderlessPorts;
-import io.quorate.core.node.Recycling;
-import io.quorate.core.node.Replicas;
+import io.quorate.core.node.host.LeaderlessCopy;
+import io.quorate.core.node.host.LeaderlessPorts;
+import io.quorate.core.node.host.Recycling;
+import io.quorate.core.node.host.Replicas;
 import io.quorate.core.route.Leaders;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
@@ -301,7 +301,7 @@ final class ClusterNode {
         }
     }
 
-    private final class NodeEnv implements io.quorate.core.node.NodeEnv {
+    private final class NodeEnv implements io.quorate.core.node.transport.NodeEnv {
         @Override
         public long monotonicNanos() {
             return env.monotonicNanos();

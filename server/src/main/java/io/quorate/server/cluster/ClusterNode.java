@@ -22,10 +22,10 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.membership.PeerClocks;
-import io.quorate.core.node.MemberRequests;
 import io.quorate.core.node.Node;
-import io.quorate.core.node.NodeConfig;
-import io.quorate.core.node.NodeSetup;
+import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
@@ -340,7 +340,7 @@ public final class ClusterNode implements PeerListener, Membership {
 
     // ---- What the protocols ask for ----
 
-    private final class NodeEnv implements io.quorate.core.node.NodeEnv {
+    private final class NodeEnv implements io.quorate.core.node.transport.NodeEnv {
         @Override
         public long monotonicNanos() {
             return env.monotonicNanos();

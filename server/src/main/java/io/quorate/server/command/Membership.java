@@ -4,7 +4,7 @@ import io.quorate.core.clocks.ClockTable;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.PeerClocks;
-import io.quorate.core.node.MemberRequests;
+import io.quorate.core.node.admin.MemberRequests;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -3,7 +3,7 @@ package io.quorate.server.command;
 import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.membership.PeerClocks;
-import io.quorate.core.node.MemberRequests.Outcome;
+import io.quorate.core.node.admin.MemberRequests.Outcome;
 import io.quorate.core.shard.PartitionTimes;
 import io.quorate.core.shard.ShardEnv;
 import io.quorate.core.store.OrderedStore;

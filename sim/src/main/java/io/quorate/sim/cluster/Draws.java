@@ -10,7 +10,7 @@ import io.quorate.core.log.ElectionConfig;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.membership.MembershipConfig;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Preset;
 import io.quorate.sim.run.Chance;

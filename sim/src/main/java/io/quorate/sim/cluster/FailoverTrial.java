@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;

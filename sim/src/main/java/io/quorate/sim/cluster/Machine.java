@@ -3,7 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
-import io.quorate.core.node.Recycling;
+import io.quorate.core.node.host.Recycling;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimClocks;

@@ -6,7 +6,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.node.MemberRequests;
+import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Connection;
 import io.quorate.sim.run.Chance;

@@ -9,7 +9,7 @@ import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;

@@ -2,7 +2,7 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.node.NodeEnv;
+import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimClocks;
 

@@ -2,7 +2,7 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.node.Node;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Aside;
 import io.quorate.core.shard.Event;

@@ -9,8 +9,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LeaseTerms;
-import io.quorate.core.node.NodeEnv;
-import io.quorate.core.node.Replicas;
+import io.quorate.core.node.host.Replicas;
+import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.VirtualTime;
 

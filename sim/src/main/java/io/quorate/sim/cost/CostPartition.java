@@ -11,7 +11,7 @@ import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.Snapshots;
-import io.quorate.core.node.HostedReplica;
+import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;

@@ -6,7 +6,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.log.Position;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

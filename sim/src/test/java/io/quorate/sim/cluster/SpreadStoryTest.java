@@ -3,7 +3,7 @@ package io.quorate.sim.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.control.ControllerConfig;
-import io.quorate.core.node.NodeConfig;
+import io.quorate.core.node.metadata.NodeConfig;
 import java.time.Duration;
 
 /// The configuration for stories of planned changes.

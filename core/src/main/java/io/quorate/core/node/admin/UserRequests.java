@@ -1,0 +1,207 @@
+package io.quorate.core.node.admin;
+
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.UserList;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.rule.Rules;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Clients' changes of the cluster's users: see [EditQueue].
+public final class UserRequests {
+    /// Longest wait for a node without which a change cannot begin. One that has just started is heard sooner.
+    private static final long ABSENCE_NANOS = 2_000_000_000L;
+
+    /// A change of users, as a function of the present ones. It may be computed several times.
+    @FunctionalInterface
+    public interface Edit {
+        Plan plan(UserList users);
+    }
+
+    /// Result of an [Edit].
+    public sealed interface Plan {
+        /// All users after the change.
+        ///
+        /// @param changesDefault whether the user `default` is another than before
+        record Make(SortedMap<String, String> rulesByName, boolean changesDefault) implements Plan {}
+
+        record Refuse(String reason) implements Plan {}
+    }
+
+    /// Outcome of a request.
+    public sealed interface Outcome {
+        /// The last plan is committed.
+        ///
+        /// @param unaware names of the nodes that have not confirmed it: they learn it when they are in reach
+        record Made(List<String> unaware) implements Outcome {}
+
+        /// Nothing was changed.
+        record Refused(String reason) implements Outcome {}
+
+        /// The change may be in effect, now or later.
+        record Uncertain(String reason) implements Outcome {}
+    }
+
+    private final NodeId self;
+    private final Supplier<Metadata> metadata;
+    private final MetadataReach reach;
+    private final Predicate<NodeId> isHeard;
+    private final Consumer<Change> proposer;
+    private final RandomGenerator random;
+    private final NodeEnv env;
+    private final EditQueue<Outcome> queue;
+
+    /// @param metadata the newest metadata that this node knows
+    /// @param isHeard whether another node's heartbeats arrive here directly
+    /// @param proposer proposes a change to the leader of `system`
+    public UserRequests(
+            NodeId self,
+            Supplier<Metadata> metadata,
+            MetadataReach reach,
+            Predicate<NodeId> isHeard,
+            Consumer<Change> proposer,
+            RandomGenerator random,
+            NodeEnv env) {
+        this.self = self;
+        this.metadata = metadata;
+        this.reach = reach;
+        this.isHeard = isHeard;
+        this.proposer = proposer;
+        this.random = random;
+        this.env = env;
+        queue = new EditQueue<>(metadata, Metadata::users, reach, env);
+    }
+
+    /// Asks for a change of the users.
+    ///
+    /// @param then receives the outcome later, never from inside the call
+    public void ask(Edit edit, Consumer<Outcome> then) {
+        queue.add(
+                new Steps(edit),
+                new Outcome.Refused(EditQueue.WAITING_MAX + " changes of users are waiting: try again later"),
+                then);
+    }
+
+    public EditQueue<Outcome> queue() {
+        return queue;
+    }
+
+    private final class Steps implements EditQueue.Steps<Outcome> {
+        private final Edit edit;
+        /// True if all members have to confirm the change, not only those that are heard.
+        private boolean needsAll;
+
+        Steps(Edit edit) {
+            this.edit = edit;
+        }
+
+        @Override
+        public @Nullable Outcome pursue(EditQueue.Progress it, Metadata now) {
+            if (env.monotonicNanos() - it.askedNanos > EditQueue.PATIENCE_NANOS) return late(it);
+            if (it.proposal == null) return begin(it, now);
+            proposer.accept(it.proposal.change());
+            return null;
+        }
+
+        private @Nullable Outcome begin(EditQueue.Progress it, Metadata now) {
+            if (now.index() == 0) return null;
+            if (now.members().level() < FeatureLevel.USERS) {
+                return new Outcome.Refused("users need level " + FeatureLevel.USERS + ", and a node knows only level "
+                        + now.members().level() + ": upgrade all nodes first");
+            }
+            return switch (edit.plan(now.users())) {
+                case Plan.Refuse(String reason) -> new Outcome.Refused(reason);
+                case Plan.Make make -> propose(it, make, now);
+            };
+        }
+
+        private @Nullable Outcome propose(EditQueue.Progress it, Plan.Make make, Metadata now) {
+            String excess = UserList.excess(make.rulesByName()).orElse(null);
+            if (excess != null) return new Outcome.Refused(excess);
+            boolean areAllInReach = unheard().isEmpty();
+            if (now.level() < FeatureLevel.USERS) {
+                if (!areAllInReach) return absence(it);
+                proposer.accept(new Change.Raised(FeatureLevel.USERS));
+                return null;
+            }
+            // A node that has never heard of users goes by its own password when it starts, even without a majority.
+            needsAll = make.changesDefault() && !now.users().isKnownToAll();
+            if (needsAll && !areAllInReach) return absence(it);
+            SortedMap<String, String> before = now.users().rules();
+            SortedMap<String, String> written = new TreeMap<>(make.rulesByName());
+            written.entrySet().removeIf(user -> user.getValue().equals(before.get(user.getKey())));
+            before.keySet().removeAll(make.rulesByName().keySet());
+            // Even a change that changes nothing is decided: the users that this node knows may be outdated.
+            var change = new Change.UsersChanged(
+                    now.users().version(), written, List.copyOf(before.keySet()), areAllInReach, random.nextLong());
+            if (now.apply(change, Rules.ALL) instanceof Metadata.Outcome.Refused(String reason)) {
+                return new Outcome.Refused(reason);
+            }
+            it.proposal = new EditQueue.Proposal(change, change.version(), change.wish());
+            proposer.accept(change);
+            return null;
+        }
+
+        @Override
+        public boolean awaitsUnheard(long index) {
+            return needsAll && !unaware(index).isEmpty();
+        }
+
+        @Override
+        public Outcome made(long index) {
+            if (!awaitsUnheard(index)) return new Outcome.Made(unaware(index));
+            return new Outcome.Uncertain("the change is made, but " + String.join(", ", unaware(index))
+                    + " may go by requirepass until in reach of a majority again");
+        }
+
+        @Override
+        public Outcome unknown() {
+            return new Outcome.Uncertain("this node has missed many changes of users, and cannot tell whether"
+                    + " this one was among them (see ACL LIST)");
+        }
+    }
+
+    private static Outcome late(EditQueue.Progress it) {
+        String within = " within " + EditQueue.PATIENCE_NANOS / 1_000_000_000 + " s";
+        if (it.proposal != null) {
+            return new Outcome.Uncertain("the cluster has not made this change of users" + within
+                    + ", and may still do so (check that a majority of its nodes is up)");
+        }
+        return new Outcome.Refused(
+                "this change of users could not begin" + within + " (check that a majority of the nodes is up)");
+    }
+
+    private @Nullable Outcome absence(EditQueue.Progress it) {
+        if (env.monotonicNanos() < it.askedNanos + ABSENCE_NANOS) return null;
+        return new Outcome.Refused("this change needs all nodes, because some may not know yet that the cluster has"
+                + " users: start or remove " + String.join(", ", unheard()));
+    }
+
+    private List<String> unheard() {
+        return others(node -> !isHeard.test(node));
+    }
+
+    private List<String> unaware(long index) {
+        return others(node -> !reach.hasReached(node, index));
+    }
+
+    /// Names of some of the other members.
+    private List<String> others(Predicate<NodeId> which) {
+        return metadata.get().members().byId().values().stream()
+                .filter(member ->
+                        !member.is(Member.State.REMOVED) && !member.id().equals(self))
+                .filter(member -> which.test(member.id()))
+                .map(member -> member.description().name())
+                .toList();
+    }
+}

@@ -1,0 +1,107 @@
+package io.quorate.core.node.diagnostics;
+
+import io.quorate.core.control.LeaderlessPlacement;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Placement;
+import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Reign;
+import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.node.host.Replicas;
+import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.rpc.PeerCalls;
+import io.quorate.core.rpc.RequestId;
+import io.quorate.core.table.Table;
+import io.quorate.core.table.TableFigures;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Collects the figures that the leaders of a table's partitions have measured of it.
+public final class FigureSurvey {
+    /// Time limit for the slowest node. Nodes that are not heard are not asked.
+    private static final long PATIENCE_NANOS = 1_000_000_000;
+
+    /// Receives the collected figures.
+    public interface Listener {
+        /// @param unheard the nodes that have not answered
+        void gathered(TableFigures figures, SortedSet<NodeId> unheard);
+    }
+
+    private final Replicas replicas;
+    private final Supplier<Metadata> metadata;
+    private final Predicate<NodeId> isAlive;
+    private final BiConsumer<NodeId, ControlMessage> messenger;
+    private final PeerCalls<ControlMessage.FiguresTold> calls;
+
+    public FigureSurvey(
+            ProcessId self,
+            NodeEnv env,
+            Replicas replicas,
+            Supplier<Metadata> metadata,
+            Predicate<NodeId> isAlive,
+            BiConsumer<NodeId, ControlMessage> messenger) {
+        this.replicas = replicas;
+        this.metadata = metadata;
+        this.isAlive = isAlive;
+        this.messenger = messenger;
+        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
+    }
+
+    // ---- Asking ----
+
+    /// @param listener called once, never from inside the call
+    public void begin(String table, Listener listener) {
+        SortedSet<NodeId> unheard = metadata.get().members().present();
+        var figures = new TableFigures();
+        calls.call(
+                        unheard.stream().filter(isAlive).toList(),
+                        (node, id) ->
+                                messenger.accept(node, new ControlMessage.FiguresAsked(id.start(), id.number(), table)))
+                .onAnswer((node, told) -> {
+                    unheard.remove(node);
+                    figures.add(told.figures());
+                })
+                .onEnd(_ -> listener.gathered(figures, unheard));
+    }
+
+    public void told(NodeId from, ControlMessage.FiguresTold told) {
+        calls.answered(from, new RequestId(told.start(), told.number()), told);
+    }
+
+    // ---- Answering ----
+
+    public void asked(NodeId from, ControlMessage.FiguresAsked question) {
+        var figures = new TableFigures();
+        metadata.get()
+                .tables()
+                .find(question.table())
+                .map(TableEntry::table)
+                .flatMap(this::placementOf)
+                .ifPresent(placement -> measure(placement, question.table(), figures));
+        messenger.accept(from, new ControlMessage.FiguresTold(question.start(), question.number(), figures));
+    }
+
+    /// The placement that has the table's keys. A table without leaders has its own.
+    private Optional<Integer> placementOf(Table table) {
+        return table.quorum().isPresent()
+                ? metadata.get().leaderless().of(table.name()).map(LeaderlessPlacement::id)
+                : metadata.get().placements().of(table.placement()).map(Placement::id);
+    }
+
+    private void measure(int placement, String table, TableFigures into) {
+        replicas.partitions().forEach((number, partition) -> {
+            if (PartitionId.of(number).placement() != placement) return;
+            partition.measured(table, into);
+            Reign reign =
+                    partition instanceof HostedReplica hosted ? hosted.replica().reign() : null;
+            if (reign == null) return;
+            for (NodeId follower : reign.assignment().replicas()) into.lags(reign.lagEntries(follower));
+        });
+    }
+}

@@ -1,0 +1,126 @@
+package io.quorate.core.node.host;
+
+import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.store.OrderedStore;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+
+/// Recycles the segments of a node's commit log, in rounds. A round begins once enough was appended since the last.
+///
+/// Each round (1) notes in the store below which LSN nothing is needed any more, according to the checkpoints of the
+/// previous round; (2) flushes the store, and with it that note and everything that the partitions have stored; (3)
+/// recycles the log up to there; (4) lets the replicas release the entries that are flushed, and record checkpoints.
+/// The newest entries stay in memory for followers that are behind: half of the amount that starts a round.
+public final class Recycling {
+    /// Number under which the store keeps the note about the commit log itself; no partition has it.
+    private static final int COMMIT_LOG = -1;
+
+    private static final long LOOK_NANOS = 200_000_000;
+    /// Delay before a write that the store refused for lack of space is tried again.
+    private static final long RETRY_NANOS = 500_000_000;
+
+    private final NodeEnv env;
+    private final OrderedStore store;
+    private final Replicas replicas;
+    private final long everyBytes;
+
+    /// Records up to this LSN are noted as no longer needed.
+    private long notedLsn;
+    /// LSN of the last record when the last round began.
+    private long roundLsn;
+    /// Bytes of the checkpoints recorded by the last round. They do not count towards the next round: with full
+    /// loss ledgers they may exceed the amount that starts one, and rounds would never end.
+    private long checkpointBytes;
+    private boolean isUnderWay;
+
+    /// @param everyBytes bytes appended to the commit log between two rounds. Twice as much is kept on disk, and
+    ///     read after a crash; one and a half times as much is in memory
+    public Recycling(NodeEnv env, OrderedStore store, Replicas replicas, long everyBytes) {
+        this.env = env;
+        this.store = store;
+        this.replicas = replicas;
+        this.everyBytes = everyBytes;
+        notedLsn = notedLsn(store);
+        roundLsn = notedLsn;
+    }
+
+    /// LSN up to which no record of the commit log is needed; recovery begins behind it.
+    public static long notedLsn(OrderedStore store) {
+        return store.applied(COMMIT_LOG).lsn();
+    }
+
+    /// The note for the store that no record of the commit log is needed up to an LSN.
+    public static SortedMap<Integer, OrderedStore.Batch> noted(long lsn) {
+        var noted = new OrderedStore.Batch(List.of(), new OrderedStore.Applied(lsn, 0, 0, 0));
+        return new TreeMap<>(Collections.singletonMap(COMMIT_LOG, noted));
+    }
+
+    /// Starts the rounds. To be called after the replicas were restored from the commit log.
+    public void begin() {
+        if (!isUnderWay && replicas.loggedBytesAbove(roundLsn) - checkpointBytes >= everyBytes) round();
+        env.scheduleTick(LOOK_NANOS, this::begin);
+    }
+
+    private void round() {
+        isUnderWay = true;
+        roundLsn = replicas.appendedLsn();
+        note(replicas.oldestNeededLsn() - 1);
+    }
+
+    private void note(long lsn) {
+        if (lsn <= notedLsn) {
+            flush(notedLsn);
+            return;
+        }
+        store.apply(noted(lsn), outcome -> {
+            if (isDone(outcome, () -> note(lsn))) flush(lsn);
+        });
+    }
+
+    private void flush(long lsn) {
+        SortedMap<Integer, LongConsumer> flushes = new TreeMap<>();
+        replicas.partitions().forEach((number, partition) -> flushes.put(number, partition.beginFlush()));
+        store.flush(outcome -> {
+            if (!isDone(outcome, () -> flush(lsn))) return;
+            notedLsn = lsn;
+            replicas.recycleBelow(lsn + 1);
+            long recentLsn = lsnBelowNewest(everyBytes / 2);
+            long bytes = replicas.loggedBytesAbove(roundLsn);
+            flushes.forEach((number, flushed) -> {
+                flushed.accept(recentLsn);
+                replicas.touch(number);
+            });
+            checkpointBytes = replicas.loggedBytesAbove(roundLsn) - bytes;
+            isUnderWay = false;
+        });
+    }
+
+    /// The lowest LSN with at most this many bytes of the commit log behind it.
+    private long lsnBelowNewest(long bytes) {
+        long oldest = 0;
+        long newest = replicas.appendedLsn();
+        while (oldest < newest) {
+            long middle = (oldest + newest) >>> 1;
+            if (replicas.loggedBytesAbove(middle) > bytes) oldest = middle + 1;
+            else newest = middle;
+        }
+        return newest;
+    }
+
+    private boolean isDone(OrderedStore.Outcome outcome, Runnable again) {
+        return switch (outcome) {
+            case OrderedStore.Outcome.Done _ -> true;
+            case OrderedStore.Outcome.NoSpace _ -> {
+                env.schedule(RETRY_NANOS, again);
+                yield false;
+            }
+            case OrderedStore.Outcome.Failed(String message) -> {
+                env.failed(message);
+                yield false;
+            }
+        };
+    }
+}

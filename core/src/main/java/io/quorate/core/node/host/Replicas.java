@@ -1,0 +1,516 @@
+package io.quorate.core.node.host;
+
+import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.commitlog.LogRecord;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.Versioned;
+import io.quorate.core.log.Assignment;
+import io.quorate.core.log.CommitLogJournal;
+import io.quorate.core.log.Confirmations;
+import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.log.MessageCodec;
+import io.quorate.core.log.Peers;
+import io.quorate.core.log.Reception;
+import io.quorate.core.log.ReplicaPorts;
+import io.quorate.core.log.ShardMessage;
+import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.node.transport.Outbox;
+import io.quorate.core.node.transport.ShardNumber;
+import io.quorate.core.partition.PartitionTable;
+import io.quorate.core.quorum.QuorumCodec;
+import io.quorate.core.quorum.QuorumConfig;
+import io.quorate.core.quorum.QuorumMessage;
+import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A process's copies of all partitions, over one commit log.
+///
+/// All methods are called on one thread, and none blocks. Input is gathered into turns. At the end of a turn, the
+/// commit log writes once for all partitions, and each peer with new messages is sent one frame.
+public final class Replicas {
+    /// Kind of the messages between copies without a leader.
+    private static final int LEADERLESS = 127;
+
+    /// Interval at which messages that may be lost are sent again: a few round trips.
+    private static final long TICK_NANOS = 50_000_000;
+    /// Longest delay before a record is synced for which no client waits.
+    private static final long BACKGROUND_SYNC_NANOS = 1_000_000_000;
+
+    /// Every so many ticks all partitions are asked to tick, and else those that are not at rest.
+    private static final int TICKS_FOR_ALL = 20;
+
+    /// Longest delay before other copies learn of something for which no client waits, such as a commit offset. Under
+    /// load, the next entry usually carries it.
+    private static final long TELL_UNTOLD_NANOS = 20_000_000;
+
+    private final NodeEnv env;
+    private final HostedReplica.Maker<?> maker;
+    private final CommitLog log;
+    private final Outbox outbox;
+    private final ProcessId self;
+    private final Confirmations confirmations;
+    private final PartitionTable<Hosted> partitions = new PartitionTable<>();
+    private final Map<Reception, Long> ignored = new EnumMap<>(Reception.class);
+
+    private final LogProgress progress = new LogProgress();
+    /// Partitions with input in this turn.
+    private final PartitionSet touched = new PartitionSet();
+    /// Partitions whose other copies have yet to learn something, see [Hosted#hasUntold()].
+    private final PartitionSet untold = new PartitionSet();
+
+    /// Partitions for which time matters, see [Hosted#isAtRest()].
+    private final PartitionSet restless = new PartitionSet();
+    private int tickCount;
+
+    private Runnable turnEnded = () -> {};
+    /// Components that send messages in the same frames, by the code of their kind.
+    private final Map<Integer, PeerService> passengers = new TreeMap<>();
+
+    private LeaderlessCopy.Maker leaderlessMaker = ports -> {
+        throw new IllegalStateException("partition " + ports.partition() + " has no leader, which is not hosted here");
+    };
+    private Predicate<NodeId> isReachable = _ -> true;
+    /// Judgements of this turn: each takes about as long as a write.
+    private final Map<NodeId, Boolean> reached = new TreeMap<>();
+
+    private Predicate<NodeId> isGone = _ -> false;
+    private QuorumConfig quorumConfig = QuorumConfig.DEFAULT;
+    private Supplier<OptionalLong> skewMillis = OptionalLong::empty;
+
+    private boolean isRecovered;
+    private boolean isTurnDue;
+    private boolean isSyncDue;
+    private boolean isTellingDue;
+
+    /// A process that has yet to read its commit log: see [#recover].
+    ///
+    /// @param log creates the commit log, which reports to the given listener
+    public Replicas(
+            ProcessId self,
+            NodeEnv env,
+            LeaseTerms leaseTerms,
+            Rules rules,
+            HostedReplica.Maker<?> maker,
+            Function<CommitLog.Listener, CommitLog> log) {
+        this.self = self;
+        this.env = env;
+        this.maker = maker;
+        this.log = log.apply(new LogListener());
+        this.outbox = new Outbox(env);
+        // The wall clock may be set, forwards and back, so it must not time leases.
+        LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
+        confirmations = new Confirmations(self, this::send, leaseTerms, clock, rules);
+    }
+
+    private void send(NodeId peer, ShardMessage message) {
+        if (isRead(peer, message)) MessageCodec.encode(message, outbox.urgentlyTo(peer));
+    }
+
+    /// True if the program on another node knows messages of this kind; otherwise it would close the connection.
+    public boolean isRead(NodeId peer, Versioned message) {
+        int needed = message.levelNeeded();
+        return needed == FeatureLevel.FIRST || needed <= env.level(peer);
+    }
+
+    /// The feature level of the program on another node: see [NodeEnv#level].
+    public int level(NodeId peer) {
+        return env.level(peer);
+    }
+
+    public Outbox outbox() {
+        return outbox;
+    }
+
+    /// Sets the maker of copies without a leader. Called before [#recover].
+    public void onLeaderless(LeaderlessCopy.Maker own) {
+        leaderlessMaker = own;
+    }
+
+    /// Sets the judgement on whether a node has left for good.
+    public void goneIf(Predicate<NodeId> judge) {
+        isGone = judge;
+    }
+
+    /// Sets the times of copies without a leader, and the source of this node's clock error.
+    public void timed(QuorumConfig config, Supplier<OptionalLong> skew) {
+        quorumConfig = config;
+        skewMillis = skew;
+    }
+
+    /// Sets the judgement on whether a node can be reached.
+    public void reachedIf(Predicate<NodeId> judge) {
+        isReachable = judge;
+    }
+
+    /// Sets a task to run at the end of each turn.
+    public void onTurnEnded(Runnable then) {
+        turnEnded = then;
+    }
+
+    /// Adds a passenger, whose messages travel in the same frames.
+    ///
+    /// @throws IllegalStateException if another passenger has the same kind
+    public PeerChannel carry(PeerService aboard) {
+        int kind = aboard.kind().code();
+        if (passengers.putIfAbsent(kind, aboard) != null) {
+            throw new IllegalStateException("two passengers of the kind " + aboard.kind());
+        }
+        return (to, message) -> {
+            ByteSink frame = outbox.to(to);
+            frame.putByte(kind);
+            int lengthAt = frame.size();
+            frame.putInt(0);
+            message.accept(frame);
+            frame.setInt(lengthAt, frame.size() - lengthAt - Integer.BYTES);
+            endTurnSoon();
+        };
+    }
+
+    // ---- Start ----
+
+    /// Restores all partitions from the commit log, and starts.
+    ///
+    /// @param records all records of the log, in order
+    public void recover(Iterator<LogRecord> records) {
+        while (records.hasNext()) {
+            LogRecord carrier = records.next();
+            host(carrier.partition()).recover(carrier);
+            // After a process was killed, its written records can be read before they are durable.
+            progress.recorded(carrier.partition(), carrier.lsn());
+        }
+        partitions().values().forEach(Hosted::recovered);
+        isRecovered = true;
+        partitions().keySet().forEach(touched::add);
+        env.scheduleTick(TICK_NANOS, this::tick);
+        endTurnSoon();
+    }
+
+    /// A partition on this node, created if necessary.
+    ///
+    /// A message may arrive before the metadata that assigns the partition to this node; to refuse it could cost a
+    /// needed vote.
+    public Hosted host(int partition) {
+        Hosted known = find(partition);
+        if (known != null) return known;
+        return PartitionId.of(partition).isLeaderless() ? makeLeaderless(partition) : make(partition, maker);
+    }
+
+    private Hosted makeLeaderless(int partition) {
+        LeaderlessCopy made = leaderlessMaker.make(new LeaderlessPorts() {
+            @Override
+            public ProcessId self() {
+                return self;
+            }
+
+            @Override
+            public int partition() {
+                return partition;
+            }
+
+            @Override
+            public void send(NodeId to, QuorumMessage message) {
+                Replicas.this.send(partition, to, message, false);
+            }
+
+            @Override
+            public void sendPatiently(NodeId to, QuorumMessage message) {
+                Replicas.this.send(partition, to, message, true);
+            }
+
+            @Override
+            public boolean isReachable(NodeId node) {
+                return isReached(node);
+            }
+
+            @Override
+            public boolean isGone(NodeId node) {
+                return isGone.test(node);
+            }
+
+            @Override
+            public QuorumConfig config() {
+                return quorumConfig;
+            }
+
+            @Override
+            public OptionalLong skewMillis() {
+                return skewMillis.get();
+            }
+
+            @Override
+            public void touch() {
+                progress.recorded(partition, log.appendedLsn());
+                Replicas.this.touch(partition);
+            }
+        });
+        partitions.put(partition, made);
+        if (isRecovered) made.recovered();
+        return made;
+    }
+
+    private boolean isReached(NodeId node) {
+        Boolean known = reached.get(node);
+        if (known != null) return known;
+        boolean is = isReachable.test(node);
+        reached.put(node, is);
+        endTurnSoon();
+        return is;
+    }
+
+    private void send(int partition, NodeId to, QuorumMessage message, boolean isPatient) {
+        ByteSink frame = isPatient ? outbox.patientlyTo(to) : outbox.to(to);
+        frame.putByte(LEADERLESS);
+        int lengthAt = frame.size();
+        frame.putInt(0);
+        frame.putVarint(partition);
+        QuorumCodec.encode(message, frame);
+        frame.setInt(lengthAt, frame.size() - lengthAt - Integer.BYTES);
+        endTurnSoon();
+    }
+
+    /// Forgets a copy without a leader of which nothing is left.
+    public void forget(int partition) {
+        partitions.remove(partition);
+        progress.forget(partition);
+        touched.remove(partition);
+        untold.remove(partition);
+        restless.remove(partition);
+    }
+
+    /// Creates a partition with a maker of its own.
+    public <H extends HostedReplica> H make(int partition, HostedReplica.Maker<H> own) {
+        var journal = new PartitionJournal(new CommitLogJournal(log, partition), lsn -> {
+            progress.recorded(partition, lsn);
+            touch(partition);
+        });
+        boolean isUrgent = partition == PartitionId.SYSTEM.code();
+        Peers peers = (peer, message) -> {
+            if (isRead(peer, message))
+                MessageCodec.encode(partition, message, isUrgent ? outbox.urgentlyTo(peer) : outbox.to(peer));
+        };
+        H made = own.make(new ReplicaPorts(self, partition, confirmations, journal, peers));
+        partitions.put(partition, made);
+        return made;
+    }
+
+    /// A partition on this node; null if there is none.
+    public @Nullable Hosted find(int partition) {
+        return partitions.get(partition);
+    }
+
+    /// The replica of a partition with a leader; null if this node has none.
+    public @Nullable HostedReplica replica(int partition) {
+        return find(partition) instanceof HostedReplica hosted ? hosted : null;
+    }
+
+    /// Calls a function for the replica of each partition with a leader, by number.
+    public void forEachReplica(ObjIntConsumer<HostedReplica> each) {
+        partitions().forEach((number, partition) -> {
+            if (partition instanceof HostedReplica hosted) each.accept(hosted, number);
+        });
+    }
+
+    /// All partitions on this node, by number.
+    public SortedMap<Integer, Hosted> partitions() {
+        return partitions.all();
+    }
+
+    // ---- Input ----
+
+    /// Takes a frame with messages of replicas and passengers only.
+    public void receive(NodeId from, byte[] frame) {
+        var source = new ByteSource(frame);
+        if (!isForThisShard(source)) return;
+        while (source.remaining() > 0) receiveNext(from, source);
+        endTurnSoon();
+    }
+
+    /// Takes the [ShardNumber] off a frame. A frame for another shard is counted, and must be ignored.
+    public boolean isForThisShard(ByteSource frame) {
+        if (ShardNumber.take(frame) == ShardNumber.ONLY) return true;
+        count(Reception.NO_SUCH_SHARD);
+        return false;
+    }
+
+    /// Takes the next message of a frame.
+    public void receiveNext(NodeId from, ByteSource frame) {
+        if (frame.peekByte() >= MessageKind.FIRST_CODE) {
+            PeerService passenger = passengers.get(frame.getByte());
+            ByteSource message = frame.slice(frame.getInt());
+            if (passenger != null) passenger.receive(from, message);
+            else count(Reception.UNKNOWN_KIND);
+            return;
+        }
+        int kind = frame.getByte();
+        ByteSource message = frame.slice(frame.getInt());
+        if (MessageCodec.isBetweenShards(kind)) {
+            confirmations.receive(from, MessageCodec.decodeBetweenShards(kind, message));
+            return;
+        }
+        int partition = MessageCodec.partition(message);
+        if (kind == LEADERLESS) {
+            Hosted copy = find(partition);
+            count(copy == null ? Reception.NO_COPY : copy.receive(from, kind, message));
+            return;
+        }
+        touch(partition);
+        count(host(partition).receive(from, kind, message));
+    }
+
+    private void count(Reception reception) {
+        if (reception != Reception.TAKEN) ignored.merge(reception, 1L, Long::sum);
+    }
+
+    /// Number of messages that replicas have ignored since the start, by reason (a frame for another shard counts
+    /// as one); none for a reason that never occurred.
+    public Map<Reception, Long> ignored() {
+        return Collections.unmodifiableMap(ignored);
+    }
+
+    /// Takes a decision of the control plane about a partition, from committed metadata only.
+    public void assign(int partition, Assignment assignment) {
+        touch(partition);
+        if (!(host(partition) instanceof HostedReplica hosted)) {
+            throw new IllegalStateException("partition " + partition + " has no leader: " + assignment);
+        }
+        hosted.assign(assignment);
+    }
+
+    /// Includes a partition in the current turn, because something was done to it from outside.
+    public void touch(int partition) {
+        touched.add(partition);
+        endTurnSoon();
+    }
+
+    private void tick() {
+        if (++tickCount % TICKS_FOR_ALL == 0) partitions().keySet().forEach(restless::add);
+        for (int number : restless.toArray()) {
+            Hosted its = find(number);
+            if (its == null) continue;
+            its.tick();
+            touched.add(number);
+        }
+        confirmations.tick();
+        endTurnSoon();
+        env.scheduleTick(TICK_NANOS, this::tick);
+    }
+
+    // ---- Recycling ----
+
+    /// LSN of the last record in the commit log.
+    public long appendedLsn() {
+        return log.appendedLsn();
+    }
+
+    /// Approximate bytes of the commit log behind an LSN.
+    long loggedBytesAbove(long lsn) {
+        return log.bytesAbove(lsn);
+    }
+
+    /// LSN of the oldest record needed to restore all copies after a restart.
+    public long oldestNeededLsn() {
+        return partitions().values().stream()
+                .mapToLong(Hosted::oldestNeededLsn)
+                .min()
+                .orElse(1);
+    }
+
+    /// Lets segments of the commit log be recycled. No record below the LSN is needed any more, and that is noted
+    /// where the next recovery finds it.
+    public void recycleBelow(long lsn) {
+        log.flushedThrough(lsn - 1);
+    }
+
+    // ---- Turns ----
+
+    /// Schedules the end of this turn, which sends everything gathered.
+    public void endTurnSoon() {
+        if (isTurnDue) return;
+        isTurnDue = true;
+        env.schedule(0, this::endTurn);
+    }
+
+    private void endTurn() {
+        isTurnDue = false;
+        reached.clear();
+        // A reply that leaves may bring in the next request at once; that belongs to the next turn.
+        for (int number : touched.takeAll()) {
+            Hosted its = find(number);
+            if (its == null) continue; // forgotten since
+            its.endTurn();
+            if (its.hasUntold()) untold.add(number);
+            if (its.isAtRest()) restless.remove(number);
+            else restless.add(number);
+        }
+        tellUntoldLater();
+        turnEnded.run();
+        confirmations.endTurn();
+        log.endTurn();
+        syncLater();
+        outbox.flush();
+    }
+
+    private void tellUntoldLater() {
+        if (isTellingDue || untold.isEmpty()) return;
+        isTellingDue = true;
+        env.schedule(TELL_UNTOLD_NANOS, () -> {
+            isTellingDue = false;
+            for (int number : untold.takeAll()) host(number).tellUntold();
+            endTurnSoon();
+        });
+    }
+
+    private void syncLater() {
+        if (isSyncDue || log.appendedLsn() <= log.syncedLsn()) return;
+        isSyncDue = true;
+        env.schedule(BACKGROUND_SYNC_NANOS, () -> {
+            isSyncDue = false;
+            log.sync();
+            endTurnSoon();
+        });
+    }
+
+    // ---- The commit log ----
+
+    private final class LogListener implements CommitLog.Listener {
+        @Override
+        public void progressed() {
+            for (int number : progress.advance(log.writtenLsn(), log.syncedLsn())) {
+                touch(number);
+                host(number).logProgressed();
+            }
+        }
+
+        @Override
+        public void roomChanged() {
+            env.roomChanged();
+            endTurnSoon();
+        }
+
+        @Override
+        public void failed(String why) {
+            env.failed(why);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.quorate.core.node.metadata;
+
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Controller;
+import io.quorate.core.control.Decisions;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Observations;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.node.host.Lull;
+import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.rule.Rules;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Turns observations into changes of the metadata, while this process leads `system`.
+public final class ControlLoop {
+    /// Sends messages about the cluster.
+    public interface Messenger {
+        void send(NodeId to, ControlMessage message);
+    }
+
+    /// Lulls that fit into the time limit of a takeover. With the default limit, a lull lasts a second.
+    private static final int LULL_PARTS = 10;
+
+    private final NodeConfig config;
+    private final Rules rules;
+    private final SystemPartition system;
+    private final Messenger messenger;
+    private final ToIntFunction<NodeId> levels;
+
+    /// The controller of the current reign over `system`; null while another process leads.
+    private @Nullable Controller controller;
+
+    private ReportBoard board = new ReportBoard();
+    private final Learners learners = new Learners();
+    private long epoch;
+    /// A decision looks at every partition, so a cluster in which nothing changes gets fewer.
+    private final Lull lull;
+
+    /// @param levels the [io.quorate.core.identity.FeatureLevel] of the process that runs on a node now
+    public ControlLoop(
+            NodeConfig config, Rules rules, SystemPartition system, Messenger messenger, ToIntFunction<NodeId> levels) {
+        this.levels = levels;
+        this.config = config;
+        this.rules = rules;
+        this.system = system;
+        this.messenger = messenger;
+        lull = new Lull(config.controller().takeOverNanos() / LULL_PARTS);
+    }
+
+    /// Learns of newer metadata, whoever leads `system`.
+    public void changed(Metadata before, Metadata after) {
+        learners.changed(before, after);
+        lull.end();
+    }
+
+    /// Takes a leader's report on its partitions, and acknowledges it even if it was known before.
+    public void report(NodeId from, ControlMessage.Reported reported) {
+        if (!system.isServing() || system.epoch() != reported.epoch()) return;
+        takeOffice(system.epoch());
+        board.take(from, reported);
+        lull.end();
+        messenger.send(from, new ControlMessage.Noted(reported.epoch(), reported.number()));
+    }
+
+    /// Makes decisions, unless earlier ones are still pending.
+    ///
+    /// @param suspected nodes that are suspected to be dead
+    /// @param ended those of them whose processes are known to have ended
+    /// @param unheard nodes that this node does not hear directly: their reports may be outdated
+    public void decide(long nowNanos, SortedSet<NodeId> suspected, SortedSet<NodeId> ended, SortedSet<NodeId> unheard) {
+        if (!system.isServing()) {
+            controller = null;
+            return;
+        }
+        takeOffice(system.epoch());
+        if (!system.isSettled()) return;
+        Metadata metadata = system.metadata();
+        if (metadata.index() == 0) {
+            system.founding().ifPresent(system::append);
+            return;
+        }
+        boolean areAllHeard = suspected.isEmpty() && unheard.isEmpty();
+        if (controller != null && areAllHeard && lull.lasts(nowNanos)) {
+            controller.skip(nowNanos);
+            return;
+        }
+        if (controller == null) controller = new Controller(config.controller(), rules, nowNanos);
+        var seen = new Observations(
+                suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
+        Decisions decisions = controller.decide(nowNanos, metadata, seen);
+        for (Change change : decisions.changes()) {
+            if (!isVoter(change) && isRead(change, metadata, node -> suspected.contains(node))) system.append(change);
+        }
+        for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);
+        Optional<ReplicaSet> voters = controller.nextVoters(ReplicaSet.of(system.voters()), metadata);
+        voters.ifPresent(set -> system.changeVoters(set.nodes()));
+        boolean isNothingDue =
+                decisions.changes().isEmpty() && decisions.handOvers().isEmpty() && voters.isEmpty();
+        if (areAllHeard && isNothingDue) lull.begin(nowNanos);
+        else lull.end();
+    }
+
+    /// True if a change removes a node that still votes here. It must lose its vote first, or the voters might lose
+    /// their majority.
+    private boolean isVoter(Change change) {
+        return change instanceof Change.Removed(NodeId node) && system.voters().contains(node);
+    }
+
+    /// True if all nodes can read a change. Before the cluster's level is raised, each node must be connected and
+    /// know the new level: an older program may have started a moment ago, and not be named in the metadata yet.
+    /// A change that ends an outage does not wait for silent nodes: an older program is refused when it returns.
+    public boolean isRead(Change change, Metadata metadata, Predicate<NodeId> isSilent) {
+        int level = change.levelNeeded();
+        boolean isForced = change.endsOutage() && level > metadata.level();
+        if (!isForced && !(change instanceof Change.Raised)) return level <= metadata.level();
+        return metadata.members().byId().keySet().stream()
+                .filter(metadata.members()::isPresent)
+                .allMatch(node -> level <= levels.applyAsInt(node) || isForced && isSilent.test(node));
+    }
+
+    /// Reports are addressed to one reign over `system`: the next begins without any.
+    private void takeOffice(long newEpoch) {
+        if (newEpoch == epoch) return;
+        epoch = newEpoch;
+        controller = null;
+        board = new ReportBoard();
+    }
+
+    private void handOver(Metadata metadata, Decisions.HandOver wish) {
+        metadata.placements()
+                .find(wish.partition())
+                .flatMap(state -> state.leader())
+                .ifPresent(leader -> messenger.send(
+                        leader.node(), new ControlMessage.HandOver(wish.partition(), wish.epoch(), wish.successor())));
+    }
+}

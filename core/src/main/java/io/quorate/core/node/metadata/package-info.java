@@ -1,0 +1,9 @@
+/// The log of the cluster's metadata on one node, the leaders' reports to the controller, and the controller's loop.
+/// Begin at [SystemPartition].
+///
+/// May use `control`, `identity`, `log`, `membership`, `node.host`, `node.transport`, `quorum`, `rule`, `store`,
+/// `wire`.
+@NullMarked
+package io.quorate.core.node.metadata;
+
+import org.jspecify.annotations.NullMarked;

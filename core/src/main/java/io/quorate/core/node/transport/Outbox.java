@@ -1,0 +1,121 @@
+package io.quorate.core.node.transport;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.wire.ByteSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Messages to each peer in a turn. One frame per peer carries those of all partitions; a very full frame is followed
+/// by another, so that no frame is much longer than the longest message. Each begins with a [ShardNumber].
+///
+/// Messages that keep the cluster together (heartbeats, elections, decisions) travel in an urgent frame of their own.
+/// Behind a value of many megabytes on a slow network they would be late, and a healthy leader would be unseated.
+public final class Outbox {
+    /// Initial size: room for a heartbeat and some acknowledgements.
+    private static final int FRAME_BYTES = 256;
+
+    /// Size at which the next frame is begun: room for some turns of a leader under full load.
+    static final int FRAME_BYTES_MAX = 1 << 20;
+
+    /// Keeps an urgent frame short even if its last message is the longest in the log of `system`.
+    static final int URGENT_BYTES_MAX = 64 << 10;
+
+    /// Longest time that a frame waits for others to the same peer.
+    static final long PATIENCE_NANOS = 1_000_000;
+
+    /// Frames that are sent in order.
+    private final class Lane {
+        private record Full(NodeId peer, byte[] frame) {}
+
+        private final boolean isUrgent;
+        private final int bytesMax;
+        private final List<Full> full = new ArrayList<>();
+        private final Map<NodeId, ByteSink> frames = new TreeMap<>();
+
+        Lane(boolean isUrgent, int bytesMax) {
+            this.isUrgent = isUrgent;
+            this.bytesMax = bytesMax;
+        }
+
+        ByteSink to(NodeId peer) {
+            ByteSink frame = frames.get(peer);
+            if (frame == null) {
+                frame = new ByteSink(FRAME_BYTES);
+                frames.put(peer, frame);
+            } else if (frame.size() < bytesMax) {
+                return frame;
+            } else {
+                full.add(new Full(peer, frame.toByteArray()));
+                frame.clear(bytesMax);
+            }
+            ShardNumber.put(ShardNumber.ONLY, frame);
+            return frame;
+        }
+
+        /// Sends the frames to some peers.
+        void flushFor(Set<NodeId> peers) {
+            if (!full.isEmpty()) {
+                flush();
+                return;
+            }
+            for (NodeId peer : peers) {
+                ByteSink frame = frames.remove(peer);
+                if (frame != null) env.send(peer, frame.toByteArray(), isUrgent);
+            }
+        }
+
+        void flush() {
+            for (Full each : full) env.send(each.peer, each.frame, isUrgent);
+            full.clear();
+            frames.forEach((peer, frame) -> env.send(peer, frame.toByteArray(), isUrgent));
+            frames.clear();
+        }
+    }
+
+    private final NodeEnv env;
+    private final Lane usual = new Lane(false, FRAME_BYTES_MAX);
+    private final Lane urgent = new Lane(true, URGENT_BYTES_MAX);
+    /// Frames that nobody waits for. They leave with others to the same peer, or alone after a while.
+    private final Lane patient = new Lane(false, FRAME_BYTES_MAX);
+
+    private boolean isPatienceEnding;
+
+    public Outbox(NodeEnv env) {
+        this.env = env;
+    }
+
+    /// The frame for messages to a peer in this turn.
+    public ByteSink to(NodeId peer) {
+        return usual.to(peer);
+    }
+
+    /// The urgent frame for messages to a peer in this turn.
+    public ByteSink urgentlyTo(NodeId peer) {
+        return urgent.to(peer);
+    }
+
+    /// A frame for messages to a peer that may leave a little later.
+    public ByteSink patientlyTo(NodeId peer) {
+        return patient.to(peer);
+    }
+
+    /// Sends all frames, but for patient ones to peers that get no others.
+    public void flush() {
+        urgent.flush();
+        if (!patient.frames.isEmpty()) flushPatient();
+        usual.flush();
+    }
+
+    private void flushPatient() {
+        patient.flushFor(usual.frames.keySet());
+        if (patient.frames.isEmpty() || isPatienceEnding) return;
+        isPatienceEnding = true;
+        env.schedule(PATIENCE_NANOS, () -> {
+            isPatienceEnding = false;
+            patient.flush();
+        });
+    }
+}

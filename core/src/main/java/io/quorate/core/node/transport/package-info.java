@@ -1,0 +1,8 @@
+/// Frames between nodes, and the control plane's messages in them. Begin at [NodeEnv], the port through which a node
+/// acts; [Outbox] gathers the messages of a turn.
+///
+/// May use `control`, `identity`, `log`, `membership`, `quorum`, `rpc`, `store`, `table`, `wire`.
+@NullMarked
+package io.quorate.core.node.transport;
+
+import org.jspecify.annotations.NullMarked;

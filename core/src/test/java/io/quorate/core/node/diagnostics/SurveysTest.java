@@ -1,0 +1,142 @@
+package io.quorate.core.node.diagnostics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Assignment;
+import io.quorate.core.node.HandNode;
+import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.table.LostWrite;
+import io.quorate.core.table.Preset;
+import io.quorate.core.table.TableCatalog.Lost;
+import io.quorate.core.table.TableFigures;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Information about a table that one node collects from all nodes.
+class SurveysTest {
+    private static final ProcessId SELF = HandNode.process(1);
+    private static final NodeId TWO = new NodeId(2);
+    private static final NodeId THREE = new NodeId(3);
+
+    private final Metadata metadata = HandNode.cluster(3, Preset.FAST);
+    private final HandNode hand = new HandNode(SELF, metadata);
+
+    // ---- Lost writes ----
+
+    private final LossSurvey losses = new LossSurvey(SELF, hand, hand.replicas, () -> metadata, hand::say);
+    private final List<Lost> lost = new ArrayList<>();
+
+    private static LostWrite write(long offset, boolean isAcknowledged, long millis) {
+        return new LostWrite(
+                1, 5, offset, isAcknowledged, millis, new byte[] {'k'}, LostWrite.Effect.DELETED, Optional.empty());
+    }
+
+    private void tellLosses(NodeId from, long start, long number, LostWrite... writes) {
+        losses.told(from, new ControlMessage.LossesTold(start, number, 2, List.of(writes)));
+        hand.advance(Duration.ZERO);
+    }
+
+    @Test
+    void everyNodeIsAskedAndCopiesOfOneWriteCountOnce() {
+        losses.begin("default", lost::add);
+        assertThat(hand.said).extracting(HandNode.Said::to).containsExactly(SELF.node(), TWO, THREE);
+        assertThat(hand.said)
+                .extracting(HandNode.Said::message)
+                .containsOnly(new ControlMessage.LossesAsked(1, 1, "default"));
+        tellLosses(SELF.node(), 1, 1, write(7, false, 20));
+        tellLosses(TWO, 1, 1, write(7, true, 20), write(8, false, 10));
+        tellLosses(TWO, 1, 1, write(9, false, 10));
+        tellLosses(THREE, 2, 1);
+        tellLosses(THREE, 1, 2);
+        assertThat(lost).as("the third has not answered this question").isEmpty();
+        tellLosses(THREE, 1, 1);
+        assertThat(lost).singleElement().satisfies(all -> {
+            assertThat(all.writes())
+                    .extracting(LostWrite::offset)
+                    .as("the oldest first")
+                    .containsExactly(8L, 7L);
+            assertThat(all.writes()).extracting(LostWrite::isAcknowledged).containsExactly(false, true);
+            assertThat(all.unlistedCount()).isEqualTo(6);
+            assertThat(all.unheard()).isEmpty();
+        });
+    }
+
+    @Test
+    void aNodeThatDoesNotTellItsLossesIsNamed() {
+        losses.begin("default", lost::add);
+        tellLosses(SELF.node(), 1, 1);
+        tellLosses(THREE, 1, 1, write(7, true, 20));
+        hand.advance(Duration.ofMillis(1_999));
+        assertThat(lost).isEmpty();
+        hand.advance(Duration.ofMillis(1));
+        assertThat(lost).singleElement().satisfies(all -> {
+            assertThat(all.writes()).hasSize(1);
+            assertThat(all.unheard()).containsExactly("n2");
+        });
+        hand.advance(Duration.ofSeconds(5));
+        assertThat(lost).hasSize(1);
+    }
+
+    // ---- Figures ----
+
+    private final List<String> gathered = new ArrayList<>();
+    private final FigureSurvey figures =
+            new FigureSurvey(SELF, hand, hand.replicas, () -> metadata, node -> !node.equals(THREE), hand::say);
+
+    private void measure() {
+        figures.begin("default", (sum, unheard) -> gathered.add(sum.writes().count() + " writes without " + unheard));
+    }
+
+    private static TableFigures oneWrite() {
+        var figures = new TableFigures();
+        figures.writes().record(5);
+        return figures;
+    }
+
+    @Test
+    void figuresAreAddedUpAndTheDeadAreNotAsked() {
+        measure();
+        assertThat(hand.said).extracting(HandNode.Said::to).containsExactly(SELF.node(), TWO);
+        figures.told(TWO, new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        figures.told(TWO, new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        figures.told(SELF.node(), new ControlMessage.FiguresTold(2, 1, oneWrite()));
+        assertThat(gathered).isEmpty();
+        figures.told(SELF.node(), new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        assertThat(gathered).containsExactly("2 writes without [" + THREE + "]");
+    }
+
+    @Test
+    void aNodeThatDoesNotTellItsFiguresIsNamed() {
+        measure();
+        figures.told(SELF.node(), new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        hand.advance(Duration.ofMillis(999));
+        assertThat(gathered).isEmpty();
+        hand.advance(Duration.ofMillis(1));
+        assertThat(gathered).containsExactly("1 writes without [" + TWO + ", " + THREE + "]");
+    }
+
+    @Test
+    void aNodeTellsWhatItHasMeasuredAndHowFarItsFollowersAreBehind() {
+        PartitionId partition = HandNode.partition(metadata);
+        hand.replicas.assign(partition.code(), new Assignment(1, SELF, List.of(SELF.node()), List.of()));
+        hand.advance(Duration.ZERO);
+        assertThat(told("default").writes().count()).isEqualTo(1);
+        assertThat(told("default").lagEntries()).isZero();
+        assertThat(told("nothing").writes().count()).isZero();
+    }
+
+    private TableFigures told(String table) {
+        figures.asked(TWO, new ControlMessage.FiguresAsked(4, 9, table));
+        assertThat(hand.said.getLast().to()).isEqualTo(TWO);
+        var told = (ControlMessage.FiguresTold) hand.said.getLast().message();
+        assertThat(List.of(told.start(), told.number())).containsExactly(4L, 9L);
+        return told.figures();
+    }
+}
