@@ -83,16 +83,33 @@ class ReleasedDataTest {
     @MethodSource("formats")
     void aClustersFoldersAreOpenedUnderOtherAddresses(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster", folder);
-        List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
-                .mapToObj(node ->
-                        ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
-                .toList();
-        try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF)) {
+        try (var cluster = startCluster()) {
             compareAndWrite(cluster.port(0), written);
             for (int node = 0; node < NODES; node++) cluster.kill(node);
             for (int node = 0; node < NODES; node++) cluster.launch(node);
             for (int node = 0; node < NODES; node++) cluster.awaitReady(node);
             compareAgain(cluster.port(NODES - 1), written);
+        }
+    }
+
+    @Test
+    void tablesThatAreRefusedForTheirKeysDoNotRaiseAnUpgradedCluster() throws Exception {
+        Released.unpack("format-3/cluster", folder);
+        try (var cluster = startCluster();
+                var client = new RespClient(cluster.port(0))) {
+            Lister.ask(client, "SET", "quick:k", "v");
+            Lister.ask(client, "SELECT", "3");
+            Lister.ask(client, "SET", "taken:k", "v");
+            Lister.ask(client, "DBSIZE"); // waits until all partitions have leaders
+            assertThat(client.ask("TABLE", "CREATE", "taken", "read=causal"))
+                    .asString()
+                    .contains("has keys that begin with 'taken:'");
+            assertThat(client.ask("TABLE", "ALTER", "quick", "read=causal", "partition=one"))
+                    .asString()
+                    .contains("it has keys");
+            assertThat(client.ask("INFO")).asString().contains("quorate_cluster_feature_level:1");
+            assertThat(client.ask("TABLE", "CREATE", "free", "read=causal")).isEqualTo("OK");
+            assertThat(client.ask("INFO")).asString().contains("quorate_cluster_feature_level:3");
         }
     }
 
@@ -120,6 +137,14 @@ class ReleasedDataTest {
                 start(data, "--name=n1", "--peer-port=" + FreePorts.next(), "--direct-port=" + FreePorts.next())) {
             compareAndWrite(node.port(), written);
         }
+    }
+
+    private ClusterProcesses startCluster() throws Exception {
+        List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
+                .mapToObj(node ->
+                        ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
+                .toList();
+        return ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF);
     }
 
     private Path restored() throws IOException {

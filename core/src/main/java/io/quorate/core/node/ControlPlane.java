@@ -40,7 +40,6 @@ import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.table.TableCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +143,7 @@ final class ControlPlane {
         env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
     }
 
-    TableCatalog tables() {
+    TableRequests tables() {
         return tables;
     }
 

@@ -13,6 +13,7 @@ import io.quorate.core.membership.MembershipMessage;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.node.admin.TableRequests;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.LeaderlessCopy;
@@ -26,7 +27,6 @@ import io.quorate.core.node.transport.Detours;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.table.TableCatalog;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Iterator;
@@ -161,7 +161,7 @@ public final class Node {
     // ---- Queries ----
 
     /// The cluster's tables, and requests to change them.
-    public TableCatalog tables() {
+    public TableRequests tables() {
         return control.tables();
     }
 

@@ -5,7 +5,7 @@
 /// log, and never blocks: in production an event loop drives it, in the simulator virtual time.
 ///
 /// May use `commitlog`, `control`, `identity`, `log`, `membership`, `node.admin`, `node.diagnostics`, `node.host`,
-/// `node.metadata`, `node.transport`, `quorum`, `rpc`, `rule`, `store`, `table`, `wire`.
+/// `node.metadata`, `node.transport`, `quorum`, `rpc`, `rule`, `store`, `wire`.
 @NullMarked
 package io.quorate.core.node;
 

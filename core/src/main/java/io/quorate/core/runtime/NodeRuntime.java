@@ -123,6 +123,9 @@ public final class NodeRuntime {
                 callbacks,
                 router);
         router.serve(shard.shard());
+        node.tables()
+                .probeWith((table, then) -> PrefixScan.begin(
+                        router.open().orElseThrow(), map, node.metadata().level(), table, then));
 
         // Services.
         backup = new ClusterBackup(

@@ -3,9 +3,9 @@
 /// Begin at [NodeRuntime], which builds a cluster's node from its ports. [NodeServices] has the parts that a single
 /// node has, too. Used by `server` and `sim`.
 ///
-/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `commitlog`, `control`, `identity`,
-/// `log`, `membership`, `node`, `node.host`, `node.metadata`, `node.transport`, `partition`, `publish`, `route`,
-/// `rule`, `script`, `shard`, `store`, `table`, `tracking`, `users`.
+/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `command.scatter`, `commitlog`,
+/// `control`, `identity`, `log`, `membership`, `node`, `node.admin`, `node.host`, `node.metadata`, `node.transport`,
+/// `partition`, `publish`, `route`, `rule`, `script`, `shard`, `store`, `table`, `tracking`, `users`.
 @NullMarked
 package io.quorate.core.runtime;
 

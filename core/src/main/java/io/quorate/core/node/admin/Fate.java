@@ -57,7 +57,7 @@ final class Fate {
         };
     }
 
-    private static String givenUp(Definition definition, boolean hasGone) {
+    static String givenUp(Definition definition, boolean hasGone) {
         String name = definition.name();
         return switch (definition) {
             case Definition.Created _ ->

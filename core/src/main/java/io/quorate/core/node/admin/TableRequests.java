@@ -52,6 +52,7 @@ public final class TableRequests implements TableCatalog {
     private final RandomGenerator random;
     private final NodeEnv env;
     private final List<Waiting> waiting = new ArrayList<>();
+    private KeyProbe probe = (_, then) -> then.accept(KeyProbe.Result.NONE);
 
     /// A definition, and the client that waits for it.
     private static final class Waiting {
@@ -60,7 +61,9 @@ public final class TableRequests implements TableCatalog {
         /// definition.
         final long wish;
         final Consumer<Outcome> then;
-        final long untilNanos;
+        long untilNanos;
+        /// True while keys are searched. Nothing is proposed meanwhile, and the time limit does not run.
+        boolean isProbing;
         /// Version of the table that the request refers to; 0 if there was none. The request may be sent more
         /// than once, but must not affect a table that has replaced this one.
         final long known;
@@ -214,7 +217,40 @@ public final class TableRequests implements TableCatalog {
             return;
         }
         waiting.add(asked);
-        proposer.accept(asked.next(now));
+        asked.isProbing = raisesBeforeSearch(asked, now);
+        if (asked.isProbing) probe.search(definition.name(), result -> probed(asked, result));
+        else proposer.accept(asked.next(now));
+    }
+
+    /// Sets the search for keys that precedes a raise of the feature level.
+    public void probeWith(KeyProbe keys) {
+        probe = keys;
+    }
+
+    /// True if a definition raises the cluster for good, and may then be refused for keys in its way.
+    private static boolean raisesBeforeSearch(Waiting asked, Metadata now) {
+        return asked.next(now) instanceof Change.Raised
+                && trial(asked, now) instanceof Metadata.Outcome.Changed(Metadata begun)
+                && begun.tables()
+                        .find(asked.definition.name())
+                        .filter(entry -> entry.phase() != Phase.ALTERING)
+                        .isPresent();
+    }
+
+    private void probed(Waiting it, KeyProbe.Result result) {
+        it.isProbing = false;
+        it.untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
+        if (it.outcome != null) return;
+        switch (result) {
+            case NONE -> propose(it);
+            case FOUND -> end(it, new Outcome.Refused(Fate.givenUp(it.definition, false)));
+            case UNKNOWN ->
+                end(
+                        it,
+                        new Outcome.Refused(
+                                "table " + it.definition.name()
+                                        + ": nothing was done, because a partition could not be searched for its keys: try again"));
+        }
     }
 
     private Optional<String> refusal(Waiting asked, Metadata now) {
@@ -227,12 +263,18 @@ public final class TableRequests implements TableCatalog {
     /// The reason why a definition cannot begin. The cluster is not raised for one that is refused afterwards.
     private Optional<String> refusalOf(Waiting asked, Metadata now) {
         if (abandonment(asked, now).isPresent()) return Optional.empty();
+        return trial(asked, now) instanceof Metadata.Outcome.Refused(String reason)
+                ? Optional.of(reason)
+                : Optional.empty();
+    }
+
+    /// The metadata as it would be once a definition has begun.
+    private static Metadata.Outcome trial(Waiting asked, Metadata now) {
         Change next = asked.next(now);
         Metadata.Outcome outcome = now.apply(next, Rules.ALL);
-        if (next instanceof Change.Raised && outcome instanceof Metadata.Outcome.Changed(Metadata raised)) {
-            outcome = raised.apply(asked.change(now), Rules.ALL);
-        }
-        return outcome instanceof Metadata.Outcome.Refused(String reason) ? Optional.of(reason) : Optional.empty();
+        return next instanceof Change.Raised && outcome instanceof Metadata.Outcome.Changed(Metadata raised)
+                ? raised.apply(asked.change(now), Rules.ALL)
+                : outcome;
     }
 
     /// The change that ends a forced drop whose table waits for partitions without a majority, be it for this
@@ -274,6 +316,7 @@ public final class TableRequests implements TableCatalog {
     /// requests whose time is up.
     public void tick() {
         for (Waiting each : List.copyOf(waiting)) {
+            if (each.isProbing) continue;
             if (env.monotonicNanos() > each.untilNanos) {
                 end(each, new Outcome.Uncertain(late(each)));
             } else if (each.outcome != null) {

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// Replies to clients that request changes to the cluster.
@@ -267,6 +268,24 @@ class ClusterRequestsTest {
         change(proposed.getLast());
         tables.tick();
         assertThat(proposed.getLast()).isInstanceOf(Change.TableCreated.class);
+    }
+
+    @Test
+    void nothingIsProposedUntilTheSearchHasFoundNoKey() {
+        upgradeAllNodes();
+        List<Consumer<KeyProbe.Result>> searches = new ArrayList<>();
+        tables.probeWith((_, then) -> searches.add(then));
+        for (String name : List.of("a", "b", "c")) define(new Definition.Created(Preset.AVAILABLE.table(name)));
+        searches.get(0).accept(KeyProbe.Result.FOUND);
+        searches.get(1).accept(KeyProbe.Result.UNKNOWN);
+        hand.advance(Duration.ofMinutes(2));
+        tables.tick();
+        assertThat(proposed).isEmpty();
+        searches.get(2).accept(KeyProbe.Result.NONE);
+        tables.tick();
+        hand.advance(Duration.ZERO);
+        assertThat(proposed).containsOnly(new Change.Raised(FeatureLevel.LEADERLESS));
+        assertThat(ends).hasSize(2).hasOnlyElementsOfType(TableCatalog.Outcome.Refused.class);
     }
 
     @Test
