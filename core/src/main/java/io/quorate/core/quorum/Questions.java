@@ -39,11 +39,13 @@ final class Questions {
     private long lastId;
 
     /// @param self distinguishes the questions of this process from those of earlier ones
-    Questions(ProcessId self, QuorumEnv env, QuorumConfig config) {
+    /// @param copyNumber distinguishes them from those of earlier copies in this process
+    Questions(ProcessId self, long copyNumber, QuorumEnv env, QuorumConfig config) {
         this.env = env;
         resendNanos = config.resendTime().toNanos();
         answerNanos = config.answerTime().toNanos();
-        lastId = self.start() << 40;
+        // Start and copy share the bits 40 to 62: one grows upwards, the other downwards.
+        lastId = self.start() << 40 | Long.reverse(copyNumber) >>> 1;
     }
 
     /// Asks a node.

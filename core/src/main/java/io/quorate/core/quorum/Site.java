@@ -49,7 +49,7 @@ final class Site {
         this.seats = seats;
         others = others(seats);
         pruning = new Pruning(env, rows);
-        questions = new Questions(self, env, config);
+        questions = new Questions(self, stamps.copyNumber(), env, config);
         answerTimes = new Timeouts(env, config.answerTime().toNanos());
         hedgeTimes = new Timeouts(env, config.hedgeTime().toNanos());
         staleness = new Staleness(this);

@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
 /// must not take all others with it. A write above such a stamp gets a lifted one, which leaves the clock alone. Lifted
 /// stamps have odd times and the others even ones, so that the clock never reaches a lifted stamp again.
 public final class Stamps {
+    /// Bits of a writer that hold the start number of its process.
+    private static final int START_BITS = 40;
+
     private final ProcessId self;
     private final LongSupplier wallMillis;
     private final long skewMillisMax;
@@ -34,7 +37,12 @@ public final class Stamps {
     ///
     /// @param copyNumber number of copies of the partition that the process has had before
     public static ProcessId writer(ProcessId process, int copyNumber) {
-        return new ProcessId(process.node(), process.start() + ((long) copyNumber << 40));
+        return new ProcessId(process.node(), process.start() + ((long) copyNumber << START_BITS));
+    }
+
+    /// The number that was given to [#writer].
+    long copyNumber() {
+        return self.start() >>> START_BITS;
     }
 
     /// A stamp above all that this process has issued and followed.

@@ -416,6 +416,45 @@ class QuorumReplicaTest {
         assertThat(replica.isReady()).isTrue();
     }
 
+    /// A node leaves the replica set and returns, without a restart.
+    @Test
+    void aLateAnswerToAFormerCopyAcknowledgesNoWriteOfTheNext() {
+        Replicas.Member member = new Replicas(2, 2, QuorumConfig.DEFAULT).member(1);
+        set(member, CART, "old", 2);
+        long formerId = member.lastQuestionId;
+        var self = new ProcessId(member.id, 1);
+        var other = new NodeId(2);
+        var stamps = new Stamps(Stamps.writer(self, 1), member::wallMillis, 500);
+        var seats = new Seats(5, List.of(member.id, other), List.of());
+        var next = new QuorumReplica(
+                self,
+                seats,
+                0,
+                HashSlot.COUNT,
+                1,
+                2,
+                new MemoryCopy(),
+                stamps,
+                member,
+                QuorumConfig.DEFAULT,
+                Rules.ALL);
+        next.start();
+        next.write(
+                cells -> {
+                    new Edits(stamps, Rules.ALL).set(cells, CART, new byte[] {1}, 0);
+                    return true;
+                },
+                2,
+                answer());
+        var done = new QuorumMessage.Reply.Done(Optional.empty());
+
+        next.receive(other, new QuorumMessage.Answer(formerId, done));
+        assertThat(answers).isEmpty();
+
+        next.receive(other, new QuorumMessage.Answer(member.lastQuestionId, done));
+        assertThat(answers).containsExactly("done");
+    }
+
     /// A node that has left may still stamp writes below the time, and this replica would take them.
     @Test
     void aReplicaPromisesNothingUnderReplicaSetsThatItDoesNotKnow() {

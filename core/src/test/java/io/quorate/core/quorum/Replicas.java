@@ -47,6 +47,9 @@ public final class Replicas {
 
         Optional<String> whyNoTime = Optional.empty();
 
+        /// Number of the last question that this node has sent.
+        long lastQuestionId;
+
         Member(NodeId id, Seats seats, int firstSlot, int slotCount, int writers, QuorumConfig config, Rules rules) {
             this.id = id;
             var self = new ProcessId(id, 1);
@@ -98,6 +101,7 @@ public final class Replicas {
 
         @Override
         public void send(NodeId to, QuorumMessage message) {
+            if (message instanceof QuorumMessage.Question question) lastQuestionId = question.id();
             var sink = new ByteSink(100);
             QuorumCodec.encode(message, sink);
             byte[] frame = sink.toByteArray();
