@@ -17,6 +17,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.sim.fault.QuorumAudit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class BareQuorumProcess implements QuorumProcess, QuorumEnv {
     private final SimNodeEnv env;
     private final SeatPlan.Knowledge knowledge;
     private final CellDisk disk;
+    private final QuorumAudit audit;
     private final Settings settings;
     private final Map<NodeId, Long> heard = new TreeMap<>();
     private final long beganNanos;
@@ -43,13 +45,12 @@ final class BareQuorumProcess implements QuorumProcess, QuorumEnv {
     /// Number of replicas that this process has had.
     private int replicaCount;
 
-    /// True if the replica has sent a refusal since the last frame arrived.
-    private boolean hasRefused;
-
-    BareQuorumProcess(SimNodeEnv env, SeatPlan.Knowledge knowledge, CellDisk disk, Settings settings) {
+    BareQuorumProcess(
+            SimNodeEnv env, SeatPlan.Knowledge knowledge, CellDisk disk, QuorumAudit audit, Settings settings) {
         this.env = env;
         this.knowledge = knowledge;
         this.disk = disk;
+        this.audit = audit;
         this.settings = settings;
         beganNanos = env.monotonicNanos();
         stamps = newStamps();
@@ -139,8 +140,19 @@ final class BareQuorumProcess implements QuorumProcess, QuorumEnv {
     }
 
     private void tick() {
-        if (replica != null) replica.tick();
+        if (replica != null) {
+            replica.tick();
+            audit(replica);
+        }
         env.life().after(QuorumReplica.TICK_NANOS, this::tick);
+    }
+
+    private void audit(QuorumReplica running) {
+        if (running.isFilled(version())) audit.filled(knowledge.seats(), settings.writers());
+        // Later versions have replicas that adopt the floor of another before their clock follows.
+        if (running.isReady() && running.latestTime() < disk.marks().floor() && version() == 1) {
+            throw new IllegalStateException(env.self() + " may stamp writes below the time that it has promised");
+        }
     }
 
     // ---- Frames ----
@@ -150,28 +162,18 @@ final class BareQuorumProcess implements QuorumProcess, QuorumEnv {
         heard.put(from, env.monotonicNanos());
         if (frame.length <= 1 || replica == null) return;
         QuorumMessage message = QuorumCodec.decode(new ByteSource(frame));
-        hasRefused = false;
-        replica.receive(from, message);
-        if (message instanceof QuorumMessage.Question question && isStale(question) && !hasRefused) {
-            throw new IllegalStateException(env.self() + " does not refuse " + question + " in version " + version());
-        }
+        audit.receive(replica, from, message, env.self().start(), version(), disk.marks());
+        audit(replica);
     }
 
-    /// True if a question was meant for other replica sets, or for another process.
-    private boolean isStale(QuorumMessage.Question question) {
-        return question.version() < version()
-                || switch (question.ask()) {
-                    case QuorumMessage.Ask.Sync sync ->
-                        sync.start() != env.self().start();
-                    case QuorumMessage.Ask.Version _, QuorumMessage.Ask.Floor _ -> question.version() > version();
-                    default -> false;
-                };
+    @Override
+    public void succeeded() {
+        audit.succeeded();
     }
 
     @Override
     public void send(NodeId to, QuorumMessage message) {
-        hasRefused |=
-                message instanceof QuorumMessage.Answer answer && answer.reply() instanceof QuorumMessage.Reply.Refused;
+        audit.sent(to, message);
         var sink = new ByteSink(100);
         QuorumCodec.encode(message, sink);
         env.send(to, sink.toByteArray(), false);

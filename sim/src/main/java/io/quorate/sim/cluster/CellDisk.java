@@ -60,6 +60,7 @@ final class CellDisk {
 
     private static final long SYNC_NANOS_MAX = 1_000_000_000;
 
+    private final NodeId owner;
     private final Chance chance;
     private final Trace trace;
     /// True if a write counts once it is synced.
@@ -79,7 +80,8 @@ final class CellDisk {
     private int generation;
 
     /// @param isSynced true for `durability=fsync`
-    CellDisk(Chance chance, Trace trace, boolean isSynced, BooleanSupplier isFull) {
+    CellDisk(NodeId owner, Chance chance, Trace trace, boolean isSynced, BooleanSupplier isFull) {
+        this.owner = owner;
         this.chance = chance;
         this.trace = trace;
         this.isSynced = isSynced;
@@ -96,6 +98,10 @@ final class CellDisk {
     /// The values that the copy has thrown away.
     List<Discard> discards() {
         return List.copyOf(now.discards);
+    }
+
+    Marks marks() {
+        return now.marks;
     }
 
     /// Number of hints.
@@ -189,6 +195,7 @@ final class CellDisk {
     private final class Draft implements Copy.Cells {
         final List<Consumer<State>> effects = new ArrayList<>();
         private final SortedMap<RowKey, Optional<Cell>> written = new TreeMap<>();
+        private final List<RowKey> noted = new ArrayList<>();
 
         @Override
         public @Nullable Cell get(RowKey row) {
@@ -198,6 +205,13 @@ final class CellDisk {
 
         @Override
         public void put(RowKey row, Cell cell) {
+            if (get(row) instanceof Latest lost
+                    && cell instanceof Latest kept
+                    && !kept.stamp().writer().node().equals(owner)
+                    && lost.isDiscardedBy(kept)
+                    && !noted.contains(row)) {
+                throw new IllegalStateException("a value of " + row + " is thrown away without a note");
+            }
             written.put(row, Optional.of(cell));
             effects.add(state -> state.rows.put(row, cell));
         }
@@ -231,6 +245,7 @@ final class CellDisk {
 
         @Override
         public void note(Discard discard) {
+            noted.add(discard.row());
             effects.add(state -> state.discards.add(discard));
         }
 

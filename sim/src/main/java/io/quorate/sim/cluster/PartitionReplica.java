@@ -23,6 +23,7 @@ import io.quorate.core.log.ReplicaLog;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.ReplicaSets;
 import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.rule.Invariant;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
@@ -79,6 +80,13 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     private final Map<Long, Long> arrivals = new TreeMap<>();
 
     private long toldCommitted;
+
+    /// The newest epoch in which the replica has said that it serves.
+    private long servedEpoch;
+
+    /// Entries whose replies this process has sent before their commit, by offset.
+    private final NavigableMap<Long, Position> early = new TreeMap<>();
+
     /// Last entry covered by the state on the disk.
     private long storedOffset;
     /// True while the replica switches to a snapshot.
@@ -320,7 +328,10 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     private void leave(Reply reply) {
         audit(reply, Objects.requireNonNull(replica.reign()));
         reply.written.ifPresent(position -> {
-            if (position.offset() > replica.log().committed()) surroundings.count("acknowledged before commit");
+            if (position.offset() > replica.log().committed()) {
+                surroundings.count("acknowledged before commit");
+                early.put(position.offset(), position);
+            }
             truth.acknowledged(position, reply.request.dial(), reply.request.key());
         });
         reply.answer.applied(reply.result);
@@ -373,12 +384,19 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         Reign reign = replica.reign();
         if (reign != null && reign.epoch() == entry.epoch()) truth.leads(self, reign.epoch(), reign.assignment());
         if (reign != null) audit.leads(reign);
+        if (reign != null && entry.kind() == Entry.Kind.REPLICA_SET) audit.changesSet(reign);
     }
 
     @Override
     public void cut(long after) {
         if (isSwitching) surroundings.count("a tail is cut for a snapshot");
         surroundings.count("a tail is cut");
+        for (Position lost : early.tailMap(after, false).values()) {
+            Invariant.check(
+                    "the ledger knows each lost reply of its process",
+                    replica.ledger().lost().getOrDefault(lost, false));
+        }
+        early.tailMap(after, false).clear();
         if (historyBefore.epochAt(after + 1) != endBefore.epoch()) {
             surroundings.count("a tail of more than one epoch is cut");
         }
@@ -395,6 +413,8 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     @Override
     public void serving(long epoch) {
+        Invariant.check("a reign says once that it serves", isServing() && epoch > servedEpoch);
+        servedEpoch = epoch;
         Reign reign = replica.reign();
         if (reign == null) return;
         truth.leads(self, epoch, reign.assignment());
@@ -466,6 +486,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     @Override
     public void dropped() {
+        early.clear();
         toldCommitted = 0;
         stored(Position.START);
     }

@@ -16,6 +16,7 @@ import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Replication;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.Zones;
+import io.quorate.sim.fault.QuorumAudit;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
@@ -124,6 +125,7 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         Chance its = chance.split();
         var clocks = new SimClocks(run.time(), its, DRIFT_PPM_MAX, its.oneOf(WALL_OFF_NANOS));
         SeatPlan.Knowledge knowledge = plan.new Knowledge(id);
+        var audit = new QuorumAudit(id, table.isSynced(), run::violate);
         var node = new SimNode<QuorumProcess>(
                 id,
                 run.time(),
@@ -134,7 +136,7 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
                         return isHosted
                                 ? new HostedQuorumProcess(self, life, machine, knowledge, settings, its.split(), run)
                                 : new BareQuorumProcess(
-                                        new SimNodeEnv(self, life, clocks, run), knowledge, disk(id), settings);
+                                        new SimNodeEnv(self, life, clocks, run), knowledge, disk(id), audit, settings);
                     }
 
                     @Override
@@ -145,6 +147,7 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         disks.put(
                 id,
                 new CellDisk(
+                        id,
                         its.split(),
                         run.trace(),
                         table.isSynced(),
@@ -232,6 +235,7 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         }
         run.runUntil(run.nowNanos() + SETTLE_NANOS); // a process may show its rows as they were some time ago
         SortedMap<RowKey, Cell> rows = rows(plan.seats().current().getFirst());
+        reach.checkAnswered(CONVERGE_NANOS_MAX);
         work.check(rows);
         List<Discard> noted = new ArrayList<>();
         for (NodeId node : plan.seats().current()) {

@@ -30,6 +30,9 @@ interface QuorumProcess extends SimProcess {
     /// Version of the replica sets that this process knows.
     long version();
 
+    /// The replica has completed a client's operation.
+    default void succeeded() {}
+
     /// Makes the changes of clients; only where there is a replica.
     Edits edits();
 

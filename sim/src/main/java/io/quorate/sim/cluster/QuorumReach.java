@@ -4,8 +4,10 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.quorum.Seats;
 import io.quorate.sim.machine.Life;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +38,8 @@ final class QuorumReach {
     private final Map<NodeId, State> states = new TreeMap<>();
     /// The time since which each node has had no fault, as far as it was looked at.
     private final Map<NodeId, Long> steadySince = new TreeMap<>();
+
+    private final Set<Attempt> unanswered = new LinkedHashSet<>();
 
     /// @param seats the replica sets at any time
     QuorumReach(ClusterRun<QuorumProcess> run, Supplier<Seats> seats) {
@@ -78,8 +82,15 @@ final class QuorumReach {
     /// @param needed number of replicas that it needs
     Attempt begin(QuorumWork.At at, int needed) {
         var attempt = new Attempt(at, needed);
-        run.after(ANSWER_NANOS_MAX, () -> attempt.failed("no answer"));
+        run.after(ANSWER_NANOS_MAX, () -> attempt.judge("no answer"));
+        unanswered.add(attempt);
         return attempt;
+    }
+
+    /// Checks, after the storm, that every operation gets some answer unless its coordinator has ended.
+    void checkAnswered(long nanosMax) {
+        if (!run.await(() -> unanswered.stream().noneMatch(Attempt::hasCoordinator), nanosMax))
+            run.violate("an operation is never answered");
     }
 
     /// An operation that has no answer yet.
@@ -96,13 +107,27 @@ final class QuorumReach {
 
         void succeeded() {
             isOver = true;
+            unanswered.remove(this);
+            run.fleet().process(at.node()).ifPresent(QuorumProcess::succeeded);
+        }
+
+        void failed(String why) {
+            unanswered.remove(this);
+            judge(why);
+        }
+
+        private boolean hasCoordinator() {
+            return run.fleet()
+                    .process(at.node())
+                    .flatMap(QuorumProcess::replica)
+                    .equals(Optional.of(at.replica()));
         }
 
         /// The operation has failed, which is a violation if enough replicas could be reached all the time.
         ///
         /// Not judged are operations that had their answers, but met a round of forgetting, in which replicas
         /// refuse rows for a moment. The client asks again.
-        void failed(String why) {
+        private void judge(String why) {
             if (isOver) return;
             isOver = true;
             boolean hasAnswers = why.contains("outdated rows")

@@ -33,7 +33,7 @@ final class SeatPlan {
         this.run = run;
         this.chance = chance;
         this.n = n;
-        isMoving = nodes.size() > n && chance.oneIn(2);
+        isMoving = nodes.size() > n && !chance.oneIn(3);
         isHasty = isMoving && chance.oneIn(2);
         seats = new Seats(1, nodes.subList(0, n), List.of());
         seats.all().forEach(node -> since.put(node, 1L));

@@ -36,6 +36,9 @@ final class SessionClient {
 
     private @Nullable Line line;
 
+    /// A token that probably has a lost position, and is sent again for a while; null if there is none.
+    private @Nullable Token lost;
+
     /// Number of keys when the session began.
     private int keyCount;
 
@@ -75,6 +78,7 @@ final class SessionClient {
         for (int count = 1 + chance.below(PIPELINE_MAX); count > 0; count--) {
             Token handed = !isNarrow && chance.oneIn(5) ? chance.oneOf(all).token : null;
             if (handed != null) run.count("a token is handed to another client");
+            if (lost != null && !isNarrow && chance.oneIn(2)) handed = lost;
             List<String> keys = history.keys();
             String key = isNarrow || chance.oneIn(4) ? keys.getLast() : keys.get(chance.below(3));
             boolean isCausal = handed != null || !chance.oneIn(4);
@@ -87,6 +91,7 @@ final class SessionClient {
             else
                 now.read(words, !isNarrow && chance.oneIn(4) ? List.of(key, "a", "b") : List.of(key), isCausal, handed);
         }
+        if (chance.oneIn(4)) lost = null;
         now.finish();
     }
 
@@ -184,6 +189,7 @@ final class SessionClient {
                 if (error.startsWith("SESSIONLOST")) {
                     run.count("a session is told of a loss");
                     history.lost();
+                    if (lost == null) lost = merged == null ? token : merged;
                     past.clear();
                 } else if (merged != null && !error.isEmpty()) {
                     close(); // the request may have been refused before its token was added

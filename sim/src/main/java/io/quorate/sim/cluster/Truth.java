@@ -113,7 +113,9 @@ final class Truth {
                 committed.set((int) offset - 1, entry);
                 continue;
             }
-            if (!known.position().equals(entry.position()) || !Arrays.equals(known.payload(), entry.payload())) {
+            if (!known.position().equals(entry.position())
+                    || known.isEarly() != entry.isEarly()
+                    || !Arrays.equals(known.payload(), entry.payload())) {
                 violate("L2: " + node + " considers " + entry.position() + " committed, but " + known.position()
                         + " was committed at that offset");
                 return;

@@ -50,6 +50,7 @@ public final class ReplicaAudit {
     private Message.@Nullable Fetch awaited;
     private @Nullable SnapshotId offered;
     private long preVoteRound;
+    private boolean isTakingOldOffer;
 
     /// @param replica gives the replica, which is to be made with [#ports()]
     public ReplicaAudit(
@@ -102,7 +103,10 @@ public final class ReplicaAudit {
         switch (message) {
             case Message.Promised promise -> promises(promise);
             case Message.Accepted answer -> accepts(answer);
-            case Message.Fetch fetch -> awaited = fetch;
+            case Message.Fetch fetch -> {
+                check(!isTakingOldOffer, "fetches a snapshot that its log has passed", fetch);
+                awaited = fetch;
+            }
             case Message.Offer offer -> offered = offer.snapshot().id();
             case Message.Chunk chunk ->
                 check(chunk.snapshot().equals(offered), "sends a chunk under the name of a former view", chunk);
@@ -176,6 +180,15 @@ public final class ReplicaAudit {
         check(count >= reign.assignment().majority(), "leads without the promises and logs of a majority", reign);
     }
 
+    /// Checks that a leader which has appended a replica set has committed in its epoch, and all earlier sets.
+    public void changesSet(Reign reign) {
+        ReplicaLog log = replica.get().log();
+        long openCount = log.sets().named().stream()
+                .filter(set -> set.offset() > log.committed())
+                .count();
+        check(reign.isServing() && openCount == 1, "changes the replica set too early", log.sets());
+    }
+
     public void commits(Reign reign, long offset) {
         check(
                 replica.get().log().history().epochAt(offset) == reign.epoch(),
@@ -228,7 +241,14 @@ public final class ReplicaAudit {
         boolean isStale = message instanceof Message.Chunk chunk ? isOld || !takesAwaited(chunk) : isOld;
         if (isStale && !(message instanceof Message.PreVoted)) untouched.add(replica.get());
         String before = untouched.toString();
+        ReplicaLog log = replica.get().log();
+        isTakingOldOffer = message instanceof Message.Offer offer
+                && offer.snapshot().coverage().last().offset() <= log.committed();
         Reception reception = take.get();
+        isTakingOldOffer = false;
+        log.sets()
+                .newest()
+                .ifPresent(set -> check(set.offset() <= log.end().offset(), "keeps a replica set that was cut", set));
         check(before.equals(untouched.toString()), "is changed by a stale message", message);
         return reception;
     }
