@@ -45,6 +45,9 @@ final class Neighbours implements PeerService {
     /// True once this node has wished for events. The end of a wish is repeated, too, because it may be lost.
     private boolean hasWished;
 
+    /// True once a subscription has changed at this node.
+    private boolean hasReported;
+
     private final PeerChannel carriage;
     private final Map<NodeId, Neighbour> neighbours = new TreeMap<>();
     /// Topics whose number of subscribers has changed in this turn.
@@ -165,6 +168,7 @@ final class Neighbours implements PeerService {
                     each.kind(), each.topic(), subscriptions.count(each.kind(), each.topic())));
         }
         changes.clear();
+        hasReported = true;
         for (NodeId node : others.get()) {
             Neighbour its = of(node);
             if (its.reportSent == 0) reportAll(node, its);
@@ -208,8 +212,9 @@ final class Neighbours implements PeerService {
         wish(wishes);
         wished.run(); // a node may have gone with its wishes
         for (NodeId node : all) {
-            long number = of(node).reportSent;
-            if (number > 0) say(node, new PublishMessage.Reported(self.start(), number));
+            Neighbour its = of(node);
+            if (its.reportSent > 0) say(node, new PublishMessage.Reported(self.start(), its.reportSent));
+            else if (hasReported) reportAll(node, its); // the node has joined since the last change
         }
     }
 

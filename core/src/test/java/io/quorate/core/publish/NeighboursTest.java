@@ -76,6 +76,7 @@ class NeighboursTest {
     private final List<Exchange> exchanges = new ArrayList<>();
     private final List<io.quorate.core.rpc.PeerService> passengers = new ArrayList<>();
     private boolean isCut;
+    private boolean areMembers = true;
     private int copies = 1;
 
     private Exchange join(NodeId self, NodeId other, long start) {
@@ -83,7 +84,7 @@ class NeighboursTest {
     }
 
     private Exchange join(Exchange exchange, NodeId self, NodeId other, long start) {
-        exchange.join(new ProcessId(self, start), time, () -> List.of(other), passenger -> {
+        exchange.join(new ProcessId(self, start), time, () -> areMembers ? List.of(other) : List.of(), passenger -> {
             passengers.add(passenger);
             return (to, message) -> {
                 var sink = new ByteSink(64);
@@ -139,6 +140,17 @@ class NeighboursTest {
         time.run(3);
         assertThat(a.receivers(Kind.CHANNEL, CHANNEL)).isEqualTo(2);
         assertThat(a.patternCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aNodeThatJoinsLaterCountsTheSubscribersOfTheOthers() {
+        areMembers = false;
+        subscriber(join(A, B, 1), new ArrayList<>());
+        time.run(1);
+        areMembers = true;
+        Exchange b = join(B, A, 1);
+        time.run(2);
+        assertThat(b.receivers(Kind.CHANNEL, CHANNEL)).isEqualTo(1);
     }
 
     @Test
