@@ -1,5 +1,7 @@
 package io.quorate.sim;
 
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.commitlog.CommitLog;
@@ -8,6 +10,7 @@ import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
@@ -16,11 +19,13 @@ import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimAside;
 import io.quorate.sim.machine.SimClock;
 import io.quorate.sim.machine.SimDisk;
+import io.quorate.sim.machine.SimFiles;
 import io.quorate.sim.machine.SimScripts;
 import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -166,16 +171,20 @@ final class SingleNode {
         }
         recovered.tornTail().ifPresent(_ -> run.count("torn tail cut"));
         var env = new SimulatedEnv(life);
-        var scripts = new SimScripts(env.aside());
+        NodeServices services =
+                new SimScripts(env.aside()).services(life, new SimFiles(), () -> Accounts.OPEN, Rules.ALL);
+        List<Command> commands = new ArrayList<>(DataCommands.all(settings.commands()));
+        commands.addAll(services.commands());
         var started = new Shard(
                 env,
-                scripts.with(DataCommands.all(settings.commands())),
+                commands,
                 store(),
                 log -> new CommitLog(disk(), settings.log(), recovered, rules, log),
                 settings.shard(),
                 rules,
                 (_, _, _, _, _) -> {});
-        scripts.serve(started);
+        services.serve(started);
+        started.longScript().refuseOthersAfter(SimScripts.PATIENCE);
         shard = started;
         started.start(recovered.records(), () -> {
             isServing = true;

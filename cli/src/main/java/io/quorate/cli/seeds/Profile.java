@@ -2,6 +2,7 @@ package io.quorate.cli.seeds;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.Simulation;
+import io.quorate.sim.cluster.AllSimulation;
 import io.quorate.sim.cluster.ClockSimulation;
 import io.quorate.sim.cluster.ClusterSimulation;
 import io.quorate.sim.cluster.CommandSimulation;
@@ -87,7 +88,9 @@ public enum Profile {
             ClockSimulation.RARE_EVENTS,
             Map.of(),
             ClockSimulation::run,
-            ClockSimulation::runWithout);
+            ClockSimulation::runWithout),
+    /// Whole nodes with the real control plane, under all workloads and faults.
+    ALL(AllSimulation.RULES, AllSimulation.RARE_EVENTS, Map.of(), AllSimulation::run, AllSimulation::runWithout);
 
     private final List<Rule> rules;
     private final List<String> rareEvents;

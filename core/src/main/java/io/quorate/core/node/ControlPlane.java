@@ -405,7 +405,7 @@ final class ControlPlane {
             // logged.
             boolean isAllowed = loop.isRead(proposed.change(), system.metadata(), node -> !isAlive(node))
                     && isDue(proposed.change())
-                    && system.metadata().apply(proposed.change(), Rules.ALL) instanceof Metadata.Outcome.Changed;
+                    && system.metadata().apply(proposed.change(), rules) instanceof Metadata.Outcome.Changed;
             // All partitions close at the same time, and these changes do not conflict.
             boolean isInLine = system.isSettled() || proposed.change() instanceof Change.TableClosed;
             if (isAllowed && isInLine) system.append(proposed.change());

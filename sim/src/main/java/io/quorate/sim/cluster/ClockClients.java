@@ -21,8 +21,8 @@ final class ClockClients {
     private static final int REGISTER_CLIENTS = 3;
     private static final List<String> REGISTERS = List.of("plain", "leased:1");
 
-    private final ClusterRun<TableProcess> run;
-    private final ClockCalls calls;
+    private final ClusterRun<NodeProcess> run;
+    private final Callers calls;
     private final Chance chance;
     private final History<Register.Operation, Register.Result> history = new History<>();
     private boolean isCreated;
@@ -36,7 +36,7 @@ final class ClockClients {
     /// The last reply to the increment under `ONCE`.
     private long sum;
 
-    ClockClients(ClusterRun<TableProcess> run, ClockCalls calls) {
+    ClockClients(ClusterRun<NodeProcess> run, Callers calls) {
         this.run = run;
         this.calls = calls;
         chance = run.chance().split();
@@ -74,7 +74,7 @@ final class ClockClients {
         calls.ask(
                 client,
                 reply -> {
-                    if (ClockCalls.isError(reply, "UNCERTAIN")) history.unknown(invocation);
+                    if (Callers.isError(reply, "UNCERTAIN")) history.unknown(invocation);
                     else if (reply instanceof Reply.Error) history.fail(invocation);
                     else if (isRead) history.complete(invocation, new Register.Found(Replies.value(reply)));
                     else history.complete(invocation, new Register.Done());
@@ -102,7 +102,7 @@ final class ClockClients {
         calls.ask(
                 client,
                 reply -> {
-                    if (ClockCalls.isError(reply, "FENCED")) run.count(FENCED);
+                    if (Callers.isError(reply, "FENCED")) run.count(FENCED);
                     else if (reply.equals(Reply.OK)) run.violate("a write with the old token " + old + " is applied");
                 },
                 "FENCED",
@@ -123,7 +123,7 @@ final class ClockClients {
         calls.ask(
                 client,
                 reply -> {
-                    if (ClockCalls.isError(reply, "UNCERTAIN")) run.count(RETRIED);
+                    if (Callers.isError(reply, "UNCERTAIN")) run.count(RETRIED);
                     if (!(reply instanceof Reply.Int(long got))) return;
                     if (got != expected) run.violate("increment " + expected + " under ONCE answers " + got);
                     sum = Math.max(sum, got);

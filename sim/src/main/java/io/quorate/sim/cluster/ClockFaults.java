@@ -5,7 +5,7 @@ import io.quorate.sim.run.Chance;
 
 /// Lets one clock after the other go wrong, beside the faults of the [Nemesis]. Fits any scenario whose bound on the
 /// drift of monotonic clocks is at least 200 ppm.
-final class ClockFaults {
+final class ClockFaults implements ClusterWorkload {
     static final String AHEAD = "a clock is 10 minutes ahead";
     static final String BACK = "a clock is 10 minutes back";
     static final String DRIFTS = "a clock drifts by 17 s a day";
@@ -30,7 +30,8 @@ final class ClockFaults {
     }
 
     /// Begins the faults. The four kinds take turns, so that each run has all of them.
-    void begin() {
+    @Override
+    public void begin() {
         run.after(chance.between(SECOND_NANOS, PAUSE_NANOS_MAX), () -> {
             if (!run.isOpen()) return;
             SimClocks clocks = chance.oneOf(run.fleet().nodes()).clocks();

@@ -19,8 +19,8 @@ final class ClockLeases {
     /// @param reignCount number of reigns that had begun when the request was sent
     private record Grant(long sentNanos, long answeredNanos, long reignCount) {}
 
-    private final ClusterRun<TableProcess> run;
-    private final ClockCalls calls;
+    private final ClusterRun<NodeProcess> run;
+    private final Callers calls;
     private final ClockFaults faults;
     private final Chance chance;
     private long lockNumber;
@@ -28,7 +28,7 @@ final class ClockLeases {
     private @Nullable Grant last;
     private long jumpedNanos;
 
-    ClockLeases(ClusterRun<TableProcess> run, ClockCalls calls, ClockFaults faults) {
+    ClockLeases(ClusterRun<NodeProcess> run, Callers calls, ClockFaults faults) {
         this.run = run;
         this.calls = calls;
         this.faults = faults;
@@ -51,7 +51,7 @@ final class ClockLeases {
     }
 
     private void take(Reply reply, long sentNanos, long reigns) {
-        if (ClockCalls.isError(reply, "UNCERTAIN")) { // the request may take this lock at any time
+        if (Callers.isError(reply, "UNCERTAIN")) { // the request may take this lock at any time
             lockNumber++;
             last = null;
         }

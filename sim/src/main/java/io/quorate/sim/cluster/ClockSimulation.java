@@ -12,10 +12,10 @@ import java.util.function.Function;
 /// | seed modulo 8 | cluster |
 /// | --- | --- |
 /// | 0 | the real commands, on nodes that keep their time as in production ([OutvotedClock]) |
-/// | 4 | the real commands: locks, fences, `ONCE`, `reads=confirmed` and `reads=lease` ([ClockCluster]) |
+/// | 4 | the real commands: locks, fences, `ONCE`, `reads=confirmed` and `reads=lease` ([ClockWorkload]) |
 /// | 1 | the log protocol with each kind of `ack` and `durability`, often with leases ([Cluster]) |
 /// | 2, 3, 5, 6 | no leaders: `lww`, `siblings`, counters, sets ([QuorumCluster]) |
-/// | 7 | watermarks ([WatermarkCluster]) |
+/// | 7 | watermarks ([WatermarkClients]) |
 public final class ClockSimulation {
     /// Number of seeds after which the kinds of clusters repeat.
     public static final int KINDS = 8;
@@ -65,15 +65,17 @@ public final class ClockSimulation {
                 ClockSimulation.<QuorumProcess>withFaults(
                         seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumMembers::new));
             case 7 ->
-                ClockSimulation.<TableProcess>withFaults(
-                        seed, run -> new WatermarkCluster(run, run.faults().in(rules)));
+                ClockSimulation.<NodeProcess>withFaults(
+                        seed, run -> new NodeCluster(run, run.faults().in(rules)).with(new WatermarkClients(run)));
             case 4 ->
-                new ClusterRun<TableProcess>(
-                                seed, run -> new ClockCluster(run, run.faults().in(rules), false))
+                new ClusterRun<NodeProcess>(
+                                seed,
+                                run -> ClockWorkload.cluster(run, run.faults().in(rules), false))
                         .run();
             default ->
-                new ClusterRun<TableProcess>(
-                                seed, run -> new ClockCluster(run, run.faults().in(rules), true))
+                new ClusterRun<NodeProcess>(
+                                seed,
+                                run -> ClockWorkload.cluster(run, run.faults().in(rules), true))
                         .run();
         };
     }

@@ -13,11 +13,14 @@ import io.quorate.sim.run.Run;
 import io.quorate.sim.run.SeedResult;
 import io.quorate.sim.run.Trace;
 import io.quorate.sim.run.VirtualTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// A run of a cluster with its nodes and faults, all drawn from one seed.
@@ -84,7 +87,6 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
     }
 
     private static final long STORM_NANOS_MIN = 60_000_000_000L;
-    private static final long STORM_NANOS_MAX = 75_000_000_000L;
     /// Fewest operations of a run; the storm goes on until then.
     private static final int OPERATIONS_MIN = 1_000;
     /// Longest time that a storm is extended to reach [#OPERATIONS_MIN].
@@ -99,6 +101,9 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final FaultPoints faults;
     private final Map<Integer, Truth> truths = new TreeMap<>();
     private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
+    private BiConsumer<PartitionId, Assignment> onServing = (_, _) -> {};
+    private Consumer<P> onStart = _ -> {};
+    private final List<Consumer<P>> onEnd = new ArrayList<>();
     private final Scenario<P> scenario;
     private final Nemesis<P> nemesis;
     private boolean isOpen = true;
@@ -115,8 +120,13 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
     }
 
     SeedResult run() {
+        return run(STORM_NANOS_MIN, OPERATIONS_MIN);
+    }
+
+    /// Runs with a storm of another size. The storm lasts up to a quarter longer than its least time.
+    SeedResult run(long stormNanosMin, int operationsMin) {
         try {
-            storm();
+            storm(stormNanosMin, operationsMin);
             if (isClean()) calm();
         } catch (RuntimeException e) {
             violate(e.toString());
@@ -132,13 +142,13 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
                 run.trace().counts());
     }
 
-    private void storm() {
+    private void storm(long nanosMin, int operationsMin) {
         fleet.nodes().forEach(this::start);
         scenario.begin();
         nemesis.begin();
         fleet.network().beginReplays();
-        long end = chance.between(STORM_NANOS_MIN, STORM_NANOS_MAX);
-        while (isClean() && (nowNanos() < end || scenario.operationCount() < OPERATIONS_MIN)) {
+        long end = chance.between(nanosMin, nanosMin + nanosMin / 4);
+        while (isClean() && (nowNanos() < end || scenario.operationCount() < operationsMin)) {
             runUntil(nowNanos() + 1_000_000_000);
             if (nowNanos() > end + PATIENCE_NANOS) {
                 violate("the clients have sent only " + scenario.operationCount() + " operations");
@@ -236,6 +246,7 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
             return;
         }
         scenario.started(node);
+        onStart.accept(node.running());
     }
 
     /// Starts a node again after a while.
@@ -304,15 +315,35 @@ final class ClusterRun<P extends SimProcess> implements Surroundings {
         });
     }
 
-    /// Sets the receiver of the entries of all partitions: see [Truth#onCommit].
+    /// Adds a receiver of the entries of all partitions: see [Truth#onCommit].
     void onCommit(BiConsumer<PartitionId, Entry> then) {
-        onCommit = then;
+        onCommit = onCommit.andThen(then);
+    }
+
+    /// Adds a receiver of each leader that begins to serve.
+    void onServing(BiConsumer<PartitionId, Assignment> then) {
+        onServing = onServing.andThen(then);
+    }
+
+    /// Adds a receiver of each process that has started.
+    void onStart(Consumer<P> then) {
+        onStart = onStart.andThen(then);
+    }
+
+    /// Adds a receiver of each process of a whole node that has ended, and its connections with it.
+    void onEnd(Consumer<P> then) {
+        onEnd.add(then);
+    }
+
+    void ended(P process) {
+        List.copyOf(onEnd).forEach(then -> then.accept(process));
     }
 
     @Override
     public void serving(int partition, Assignment assignment) {
         count("a takeover is complete");
         scenario.serving(partition, assignment);
+        onServing.accept(PartitionId.of(partition), assignment);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class CommandClient {
     private static final Pattern LEADER = Pattern.compile("TRYAGAIN node (\\d+) leads .*");
 
     private final int number;
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Connection.Kind kind;
     private final Workload workload;
     private final String tag;
@@ -49,7 +49,7 @@ final class CommandClient {
 
     /// A connection. Replies on a connection that the client has left are ignored.
     private final class Session implements Client {
-        final CommandProcess process;
+        final NodeProcess process;
         final ArrayDeque<Exchange> unanswered = new ArrayDeque<>();
 
         @Nullable
@@ -57,7 +57,7 @@ final class CommandClient {
 
         boolean isSentAway;
 
-        Session(CommandProcess process) {
+        Session(NodeProcess process) {
             this.process = process;
         }
 
@@ -134,7 +134,7 @@ final class CommandClient {
     /// @param meanThinkNanos mean pause between two bursts
     CommandClient(
             int number,
-            ClusterRun<CommandProcess> run,
+            ClusterRun<NodeProcess> run,
             Connection.Kind kind,
             Workload workload,
             String tag,
@@ -143,6 +143,7 @@ final class CommandClient {
             Chance chance) {
         this.number = number;
         this.run = run;
+        run.onEnd(this::ended);
         this.kind = kind;
         this.workload = workload;
         this.tag = tag;
@@ -163,7 +164,7 @@ final class CommandClient {
     }
 
     /// A process has ended, and its connections with it.
-    void ended(CommandProcess process) {
+    private void ended(NodeProcess process) {
         for (Session left : List.copyOf(leaving)) if (left.process == process) left.end();
         if (session == null || session.process != process) return;
         session.leave();

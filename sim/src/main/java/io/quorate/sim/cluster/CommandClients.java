@@ -30,9 +30,10 @@ final class CommandClients {
     /// The database of every second group of plain clients.
     private static final int DATABASE = 7;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final Connection.Kind kind;
+    private final int firstDatabase;
     private final Partitioning partitioning;
     /// The groups by partition number; then perhaps the group of all slots.
     private final List<Group> groups = new ArrayList<>();
@@ -40,7 +41,9 @@ final class CommandClients {
     private final long[] served;
 
     /// @param kind plain if any node serves any key; direct if clients are told who leads
-    CommandClients(ClusterRun<CommandProcess> run, Partitioning partitioning, Connection.Kind kind) {
+    /// @param firstDatabase the database of the first group; 0 for direct clients
+    CommandClients(ClusterRun<NodeProcess> run, Partitioning partitioning, Connection.Kind kind, int firstDatabase) {
+        this.firstDatabase = firstDatabase;
         this.run = run;
         this.kind = kind;
         this.partitioning = partitioning;
@@ -60,7 +63,7 @@ final class CommandClients {
 
     private Group group(Workload workload, int clientCount, String tag, long meanThinkNanos) {
         List<CommandClient> clients = new ArrayList<>();
-        int database = kind == Connection.Kind.DIRECT || groups.size() % 2 == 0 ? 0 : DATABASE;
+        int database = kind == Connection.Kind.DIRECT || groups.size() % 2 == 0 ? firstDatabase : DATABASE;
         for (int number = 0; number < clientCount; number++) {
             clients.add(new CommandClient(number, run, kind, workload, tag, database, meanThinkNanos, chance.split()));
         }
@@ -87,11 +90,6 @@ final class CommandClients {
         return groups.stream()
                 .mapToLong(group -> group.workload().operationCount())
                 .sum();
-    }
-
-    /// A process has ended, and its connections with it.
-    void ended(CommandProcess process) {
-        for (Group group : groups) group.clients().forEach(client -> client.ended(process));
     }
 
     /// No client writes to a partition for a while.

@@ -1,29 +1,25 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.core.command.CommandLimits;
-import io.quorate.core.commitlog.CommitLogConfig;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.route.RouteConfig;
+import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Connection;
-import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.SlotMap;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Ack;
 import io.quorate.sim.machine.SimClocks;
-import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/// A cluster whose nodes run the real commands on real shards, and whose leaders are named by a [SimAuthority].
+/// A cluster of whole nodes whose leaders are named by a [SimAuthority].
 ///
 /// At the end the rows of all replicas must be what the log says.
-final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
+final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
     /// Longest time until the cluster serves, and answers a request, after the last fault: a majority may first need a
     /// snapshot of large collections, in small pieces.
     private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
@@ -37,11 +33,11 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     /// Small enough that keys still expire.
     private static final long WALL_OFF_NANOS_MAX = 5_000_000_000L;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
-    private final Fleet<CommandProcess> fleet;
+    private final Fleet<NodeProcess> fleet;
     private final Partitioning partitioning;
-    private final SimAuthority<CommandProcess> authority;
+    private final SimAuthority<NodeProcess> authority;
     private final CommandClients clients;
     private final NearCaches caches;
     private final Deliveries deliveries;
@@ -49,7 +45,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     private final LeavingWorkers leavers;
     private final List<NodeId> members;
 
-    CommandCluster(ClusterRun<CommandProcess> run, Rules rules) {
+    CommandCluster(ClusterRun<NodeProcess> run, Rules rules) {
         this.run = run;
         chance = run.chance();
         fleet = run.fleet();
@@ -61,58 +57,27 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         members = LongStream.rangeClosed(1, nodeCount).mapToObj(NodeId::new).toList();
         for (NodeId id : members) fleet.add(node(id, map, rules));
         authority = new SimAuthority<>(run, partitioning.count(), replicaCount);
-        clients = new CommandClients(run, partitioning, kind);
+        clients = new CommandClients(run, partitioning, kind, 0);
         caches = new NearCaches(run, partitioning);
         deliveries = new Deliveries(run, partitioning);
         workers = new QueueWorkers(run, partitioning);
         leavers = new LeavingWorkers(run, partitioning);
+        run.onEnd(process -> {
+            if (process.isReceiving()) run.count("snapshot interrupted by a crash of the receiver");
+        });
     }
 
-    private SimNode<CommandProcess> node(NodeId id, SlotMap map, Rules rules) {
+    private SimNode<NodeProcess> node(NodeId id, SlotMap map, Rules rules) {
         Chance its = chance.split();
         var clocks = new SimClocks(run.time(), its.split(), DRIFT_PPM_MAX, WALL_OFF_NANOS_MAX);
-        CommandProcess.Settings settings = settings(its, map, rules);
-        return new SimNode<>(
-                id,
-                run.time(),
-                () -> Machine.empty(run.time(), its, run.trace(), rules, clocks),
-                SimNode.Program.of(
-                        (self, life, machine) -> new CommandProcess(self, life, machine, settings, its.split(), run),
-                        this::ended));
-    }
-
-    private void ended(CommandProcess process) {
-        if (process.isReceiving()) run.count("snapshot interrupted by a crash of the receiver");
-        clients.ended(process);
-        caches.ended(process);
-        workers.ended(process);
-    }
-
-    private CommandProcess.Settings settings(Chance chance, SlotMap map, Rules rules) {
-        CommitLogConfig log = Draws.log(chance);
-        var shard = new ShardConfig(
-                ShardConfig.Durability.FSYNC,
-                chance.oneOf(List.of(0L, 2_000L, 10_000_000L)),
-                chance.oneOf(List.of(20_000L, 10_000_000L)),
-                4L * log.segmentBytes(),
-                Duration.ofSeconds(1));
-        return new CommandProcess.Settings(
-                members,
-                log,
-                Draws.limits(chance),
-                chance.oneOf(List.of(1_000L, 10_000L, 4L * log.segmentBytes())),
-                new CommandLimits(1 << 20, 1_000, 1 << 20),
-                shard,
+        var settings = new NodeProcess.Settings(
+                new NodeProcess.Control.Simulated(map, members),
                 partitioning,
-                map,
-                new RouteConfig(
-                        Duration.ofMillis(chance.between(100, 3_000)),
-                        Duration.ofMillis(chance.between(300, 3_000)),
-                        Duration.ofSeconds(60),
-                        Duration.ofMillis(chance.between(50, 1_000)),
-                        chance.oneOf(List.of(20_000L, 256L << 20)),
-                        chance.oneOf(List.of(1_000L, 64L << 20))),
+                Draws.idleNode(its, QuorumConfig.DEFAULT),
+                Draws.route(its),
+                false,
                 rules);
+        return NodeProcess.node(run, id, settings, clocks, its);
     }
 
     // ---- The storm ----
@@ -122,35 +87,15 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         authority.begin();
         clients.act(1_000_000_000);
         caches.begin();
-        deliveries.act();
+        deliveries.begin();
         workers.begin();
         leavers.begin();
-        trouble();
+        new StoreFaults(run).begin();
     }
 
     @Override
     public long operationCount() {
         return clients.operationCount();
-    }
-
-    /// Faults of clocks and stores.
-    private void trouble() {
-        if (!run.isOpen()) return;
-        SimNode<CommandProcess> node = chance.oneOf(fleet.nodes());
-        SimStore store = node.machine().store();
-        switch (chance.below(6)) {
-            case 0, 1 -> {
-                run.count("a wall clock jumps");
-                node.clocks().setWall();
-            }
-            case 2 -> store.failNext();
-            case 3 -> {
-                store.setFull(true);
-                run.after(chance.between(100_000_000, 5_000_000_000L), () -> store.setFull(false));
-            }
-            default -> {}
-        }
-        run.after(chance.between(100_000_000, 3_000_000_000L), this::trouble);
     }
 
     // ---- The calm ----
@@ -175,12 +120,11 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
         run.runUntil(run.nowNanos() + SETTLE_NANOS);
         clients.readAll(partition -> authority.current(partition).leader().node(), RECOVERY_NANOS_MAX);
         run.runUntil(run.nowNanos() + SETTLE_NANOS);
-        boolean _ = run.await(() -> workers.unanswered().isEmpty(), RECOVERY_NANOS_MAX, COMPARE_NANOS);
-        workers.unanswered().ifPresent(run::violate);
+        workers.check();
         // A key that expires just now may still exist on some nodes, and its elements are deleted after it.
         boolean _ = run.await(() -> difference().isEmpty(), CATCH_UP_NANOS_MAX, COMPARE_NANOS);
         difference().ifPresent(run::violate);
-        for (SimNode<CommandProcess> node : fleet.nodes()) {
+        for (SimNode<NodeProcess> node : fleet.nodes()) {
             node.machine().store().miscount().ifPresent(run::violate);
         }
     }
@@ -188,15 +132,16 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     /// The first replica whose rows are not what its log says, or row that belongs to no key; empty if there is none.
     private Optional<String> difference() {
         for (int i = 0; i < partitioning.count(); i++) {
-            var replayed = new ReplayedRows(run.truth(i).committedEntries());
+            var replayed = new ReplayedRows(run.truth(OneTable.id(i).code()).committedEntries());
             Optional<RowKey> leftover = replayed.leftover();
             if (leftover.isPresent()) {
                 return Optional.of(
                         "partition " + i + ": the row " + leftover.get() + " belongs to no key, and is not swept");
             }
-            for (SimNode<CommandProcess> node : fleet.nodes()) {
+            for (SimNode<NodeProcess> node : fleet.nodes()) {
                 if (!authority.isMember(node.id(), i)) continue;
-                Optional<String> difference = replayed.difference(node.machine().store(), i);
+                Optional<String> difference = replayed.difference(
+                        node.machine().store(), OneTable.id(i).code());
                 if (difference.isEmpty()) continue;
                 return Optional.of(
                         "L5: partition " + i + " of " + node.id() + " differs from the log: " + difference.get());
@@ -213,14 +158,15 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     // ---- The nodes ----
 
     @Override
-    public void started(SimNode<CommandProcess> node) {
+    public void started(SimNode<NodeProcess> node) {
         node.machine().store().miscount().ifPresent(run::violate);
         authority.started(node.id());
         caches.tellLeaders();
     }
 
     @Override
-    public void serving(int partition, Assignment assignment) {
+    public void serving(int code, Assignment assignment) {
+        int partition = PartitionId.of(code).number();
         clients.served(
                 partition, assignment.epoch(), authority.current(partition).epoch());
         authority.serving(partition, assignment);
@@ -229,7 +175,8 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
 
     /// Half of the time nobody writes during the snapshot, so that no later entry tells the receiver the time.
     @Override
-    public void snapshotBegins(int partition) {
+    public void snapshotBegins(int code) {
+        int partition = PartitionId.of(code).number();
         if (!run.isOpen() || chance.oneIn(2)) return;
         run.count("nobody writes while a snapshot comes");
         clients.restUntil(partition, run.nowNanos() + chance.between(200_000_000, 3_000_000_000L));
@@ -237,7 +184,8 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
 
     /// The receiver knows the time from the snapshot only. Often it leads next, with a clock that is far behind.
     @Override
-    public void switchedIn(int partition, NodeId node) {
+    public void switchedIn(int code, NodeId node) {
+        int partition = PartitionId.of(code).number();
         if (!run.isOpen()) return;
         run.after(chance.between(0, 20_000_000), () -> {
             if (!authority.current(partition).replicas().contains(node) || !fleet.isUp(node)) return;
@@ -255,7 +203,7 @@ final class CommandCluster implements ClusterRun.Scenario<CommandProcess> {
     }
 
     @Override
-    public Optional<SimNode<CommandProcess>> usurp() {
+    public Optional<SimNode<NodeProcess>> usurp() {
         int partition = chance.below(partitioning.count());
         return authority.unseat(partition, rivals -> () -> clients.askBoth(partition, rivals));
     }

@@ -103,7 +103,7 @@ public final class CommandSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<CommandProcess>(
+        return new ClusterRun<NodeProcess>(
                         seed, run -> new CommandCluster(run, run.faults().in(rules)))
                 .run();
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// A cluster with its real control plane and with registers above the logs of its partitions. The control plane elects
 /// its leader, detects failures, hands out epochs and moves replicas, while nodes fail, join and leave.
-final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>, Operator.Operated {
+final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess> {
     /// By then the controller's timeout for leaders that do not serve has doubled five times at most.
     private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
     /// Time in which all messages arrive and all writes are synced.
@@ -36,7 +36,7 @@ final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>,
     private final Government<ControlledProcess> government;
     private final Unfinished<ControlledProcess> unfinished;
     private final RegisterClients<ControlledProcess> clients;
-    private final Operator operator;
+    private final Operator<ControlledProcess> operator;
     private final InterruptedMoves moves;
     private final EstablishedSets establishedSets;
     /// The newest epoch in which a process was seen to lead `system`.
@@ -52,7 +52,7 @@ final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>,
         partitionCount = chance.oneOf(List.of(1, 2, 4));
         leaseTerms = chance.oneIn(2)
                 ? LeaseTerms.NONE
-                : new LeaseTerms(chance.between(50_000_000, 300_000_000), ControlledProcess.DRIFT_PPM_MAX);
+                : new LeaseTerms(chance.between(50_000_000, 300_000_000), Draws.DRIFT_PPM_MAX);
         Change.Formed founding = Draws.founding(chance, Draws.nodeCount(chance), partitionCount);
         List<NodeId> founders = founding.founders().stream()
                 .map(founder -> founder.process().node())
@@ -66,7 +66,7 @@ final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>,
                             : SimFolder.empty(node, founders, new Partitioning(partitionCount)));
         }
         clients = new RegisterClients<>(run, partitionCount);
-        operator = new Operator(run, government, this);
+        operator = new Operator<>(run, government, this::join, rules, true);
         moves = new InterruptedMoves(run, government, operator, unfinished);
         establishedSets = new EstablishedSets(id -> run.truth(id.code()).committedEpoch());
     }
@@ -161,7 +161,7 @@ final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>,
     private static SortedSet<Integer> kept(SimNode<ControlledProcess> node) {
         SortedSet<Integer> kept = new TreeSet<>();
         for (int partition : node.machine().states().partitions()) {
-            kept.add(ControlledProcess.id(partition).code());
+            kept.add(OneTable.id(partition).code());
         }
         return kept;
     }
@@ -191,11 +191,11 @@ final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>,
     }
 
     private Truth truth(int partition) {
-        return run.truth(ControlledProcess.id(partition).code());
+        return run.truth(OneTable.id(partition).code());
     }
 
     private static PartitionState state(Metadata metadata, int partition) {
-        return metadata.placements().find(ControlledProcess.id(partition)).orElseThrow();
+        return metadata.placements().find(OneTable.id(partition)).orElseThrow();
     }
 
     @Override
@@ -210,26 +210,10 @@ final class ControlledCluster implements ClusterRun.Scenario<ControlledProcess>,
         return operator.isGone(node);
     }
 
-    @Override
-    public boolean votes(NodeId voter) {
-        return fleet.processes().anyMatch(process -> process.node().voters().contains(voter));
-    }
-
-    @Override
-    public NodeId add() {
+    private NodeId join() {
         var id = new NodeId(fleet.nodes().size() + 1L);
         run.start(add(id, SimFolder.joining(id, fleet.ids())));
         return id;
-    }
-
-    @Override
-    public boolean rots(SimNode<ControlledProcess> node) {
-        return run.rots(node, rules, chance);
-    }
-
-    @Override
-    public void propose(Change change) {
-        fleet.process(fleet.any(chance)).ifPresent(process -> process.propose(change));
     }
 
     // ---- Faults ----

@@ -3,9 +3,6 @@ package io.quorate.sim.cluster;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Standing;
@@ -36,14 +33,6 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
     /// @param storeNanos time between two writes of the states to the disk
     record Settings(SimFolder folder, NodeConfig node, CommitLogConfig log, long storeNanos, Rules rules) {}
 
-    /// The placement of all partitions of the run.
-    private static final int PLACEMENT = 1;
-
-    /// Largest drift of a clock, parts per million: the tolerance of cheap crystals.
-    static final int DRIFT_PPM_MAX = 200;
-    /// Largest error of a wall clock: one hour, as from a wrong time zone or summer time.
-    static final long WALL_OFF_NANOS_MAX = 3_600_000_000_000L;
-
     private final SimNodeEnv env;
     private final Machine machine;
     private final Settings settings;
@@ -73,7 +62,8 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
                 new RegisterReplicas(env, machine.states(), settings.node().logLimits(), settings.rules(), this::touch);
         if (machine.notedLsn() > 0) around.count("a recycled log is recovered");
         recovered = machine.recover(settings.rules());
-        arrival = new SimArrival(env, settings.folder(), newcomer(self.node(), self.start()), random, this::takePart);
+        arrival = new SimArrival(
+                env, settings.folder(), Draws.newcomer(self.node(), self.start()), random, this::takePart);
         settings.folder()
                 .standing()
                 .cluster()
@@ -84,7 +74,10 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
     private void takePart(Standing standing) {
         Standing.Belonging belonging = standing.cluster().orElseThrow();
         var setup = new NodeSetup(
-                newcomer(self().node(), self().start()), belonging.founding(), belonging.contacts(), settings.node());
+                Draws.newcomer(self().node(), self().start()),
+                belonging.founding(),
+                belonging.contacts(),
+                settings.node());
         var made = new Node(
                 setup,
                 env,
@@ -109,7 +102,7 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
             Trace trace,
             Surroundings around,
             Consumer<ControlledProcess> ended) {
-        var clocks = new SimClocks(time, chance.split(), DRIFT_PPM_MAX, WALL_OFF_NANOS_MAX);
+        var clocks = new SimClocks(time, chance.split(), Draws.DRIFT_PPM_MAX, Draws.WALL_OFF_NANOS_MAX);
         return new SimNode<>(
                 id,
                 time,
@@ -119,18 +112,6 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
                                 new ControlledProcess(self, life, machine, settings, chance.next(), around),
                         around,
                         ended));
-    }
-
-    /// The description with which a node joins a cluster.
-    static Newcomer newcomer(NodeId id, long start) {
-        var description =
-                Description.ofThisProgram(id.toString(), SimArrival.addresses(id), "zone" + id.value() % 3, 1);
-        return new Newcomer(new ProcessId(id, start), description);
-    }
-
-    /// The identity of a partition in the metadata.
-    static PartitionId id(int partition) {
-        return new PartitionId(PLACEMENT, partition);
     }
 
     /// Writes the states to the disk, again and again.
@@ -191,19 +172,14 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
             answer.notApplied(leader(request.partition()));
         } else {
             replica.ask(request, answer);
-            touch(id(request.partition()).code());
+            touch(OneTable.id(request.partition()).code());
         }
-    }
-
-    /// Proposes a change of the metadata, in the process's next turn.
-    void propose(Change change) {
-        life().after(0, () -> node().propose(change));
     }
 
     private Optional<NodeId> leader(int partition) {
         return node().metadata()
                 .placements()
-                .find(id(partition))
+                .find(OneTable.id(partition))
                 .flatMap(PartitionState::leader)
                 .map(ProcessId::node);
     }

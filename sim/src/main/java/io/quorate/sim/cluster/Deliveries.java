@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// A client waits for a new list, and another pushes two elements to it. Once both have their replies, a third takes
 /// what is left. Each element must go to exactly one of the two takers. Each delivery has a list of its own, so a
 /// request of unknown outcome excuses the loss of those elements only.
-final class Deliveries {
+final class Deliveries implements ClusterWorkload {
     /// Only these clients use it: others list the keys of theirs.
     private static final int DATABASE = 10;
 
@@ -24,21 +24,22 @@ final class Deliveries {
     /// Longer than most changes of leaders: the reply often comes from the next leader.
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Partitioning partitioning;
     private final Chance chance;
     private long listCount;
 
-    Deliveries(ClusterRun<CommandProcess> run, Partitioning partitioning) {
+    Deliveries(ClusterRun<NodeProcess> run, Partitioning partitioning) {
         this.run = run;
         this.partitioning = partitioning;
         chance = run.chance().split();
     }
 
     /// Begins the next delivery, and goes on as long as the storm lasts.
-    void act() {
+    @Override
+    public void begin() {
         if (!run.isOpen()) return;
-        run.after(chance.between(0, PAUSE_NANOS_MAX), this::act);
+        run.after(chance.between(0, PAUSE_NANOS_MAX), this::begin);
         String tag = CommandClients.tagOf(partitioning, chance.below(partitioning.count()));
         var delivery = new Delivery(tag + "delivery:" + ++listCount);
         long millis = chance.between(100, WAIT_MILLIS_MAX);

@@ -3,16 +3,22 @@ package io.quorate.sim.cluster;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.Description;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.ElectionConfig;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.membership.MembershipConfig;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.quorum.QuorumConfig;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.table.Preset;
+import io.quorate.core.table.Table;
 import io.quorate.sim.run.Chance;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +27,14 @@ import java.util.List;
 /// Configurations of nodes, drawn so that a minute of a run has as many events as a year of a large cluster: small
 /// segments, short logs, short timeouts.
 final class Draws {
+    /// Largest drift of a clock, parts per million: the tolerance of cheap crystals.
+    static final int DRIFT_PPM_MAX = 200;
+    /// Largest error of a wall clock: one hour, as from a wrong time zone or summer time.
+    static final long WALL_OFF_NANOS_MAX = 3_600_000_000_000L;
+
+    /// Largest error of a wall clock that is right.
+    static final long WALL_RIGHT_NANOS = 10_000_000;
+
     private Draws() {}
 
     /// Number of nodes at the start of a run.
@@ -63,9 +77,53 @@ final class Draws {
 
     /// The change that forms a cluster of the nodes 1 to `nodeCount`.
     static Change.Formed founding(Chance chance, int nodeCount, int partitionCount) {
+        return founding(chance, nodeCount, partitionCount, Preset.STRONG.table("default"));
+    }
+
+    /// As above, with other options for the table `default`.
+    static Change.Formed founding(Chance chance, int nodeCount, int partitionCount, Table usual) {
         List<Newcomer> founders = new ArrayList<>();
-        for (long id = 1; id <= nodeCount; id++) founders.add(ControlledProcess.newcomer(new NodeId(id), 1));
-        return Founding.formed(
-                chance.next(), new Partitioning(partitionCount), founders, Preset.STRONG.table("default"));
+        for (long id = 1; id <= nodeCount; id++) founders.add(newcomer(new NodeId(id), 1));
+        return Founding.formed(chance.next(), new Partitioning(partitionCount), founders, usual);
+    }
+
+    /// The description with which a node joins a cluster.
+    static Newcomer newcomer(NodeId id, long start) {
+        var description =
+                Description.ofThisProgram(id.toString(), SimArrival.addresses(id), "zone" + id.value() % 3, 1);
+        return new Newcomer(new ProcessId(id, start), description);
+    }
+
+    static ShardConfig shard(Chance chance) {
+        return new ShardConfig(
+                ShardConfig.Durability.FSYNC,
+                chance.oneOf(List.of(0L, 2_000L, 10_000_000L)),
+                chance.oneOf(List.of(20_000L, 10_000_000L)),
+                1 << 20,
+                Duration.ofSeconds(1));
+    }
+
+    static RouteConfig route(Chance chance) {
+        return new RouteConfig(
+                Duration.ofMillis(chance.between(100, 3_000)),
+                Duration.ofMillis(chance.between(300, 3_000)),
+                Duration.ofSeconds(60),
+                Duration.ofMillis(chance.between(50, 1_000)),
+                chance.oneOf(List.of(20_000L, 256L << 20)),
+                chance.oneOf(List.of(1_000L, 64L << 20)));
+    }
+
+    /// The configuration of a node whose control plane has nothing to do, because the simulator decides in its place.
+    static NodeConfig idleNode(Chance chance, QuorumConfig quorum) {
+        return new NodeConfig(
+                MembershipConfig.DEFAULT,
+                ControllerConfig.DEFAULT,
+                ElectionConfig.DEFAULT,
+                Duration.ofHours(1),
+                Duration.ofHours(2),
+                LeaseTerms.NONE,
+                limits(chance),
+                chance.oneOf(List.of(1_000L, 10_000L, 200_000L)),
+                quorum);
     }
 }

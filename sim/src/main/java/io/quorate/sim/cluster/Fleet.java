@@ -31,6 +31,11 @@ final class Fleet<P extends SimProcess> {
         node.onKilled(this::tellEnded);
     }
 
+    /// Forgets a node that never starts again, so that no client asks it.
+    void remove(SimNode<P> node) {
+        nodes.remove(node);
+    }
+
     /// Lets the other nodes know that a process has ended: soon after, they find its port closed.
     private void tellEnded(ProcessId ended) {
         var chance = new Chance(time.nowNanos());

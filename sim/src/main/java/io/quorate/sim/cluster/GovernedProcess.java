@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.Node;
@@ -18,5 +19,10 @@ interface GovernedProcess extends SimProcess {
                 .replica()
                 .reign();
         return reign == null ? 0 : reign.epoch();
+    }
+
+    /// Proposes a change of the metadata, in the process's next turn.
+    default void propose(Change change) {
+        life().after(0, () -> node().propose(change));
     }
 }

@@ -22,7 +22,7 @@ final class InterruptedMoves {
 
     private final ClusterRun<ControlledProcess> run;
     private final Government<ControlledProcess> government;
-    private final Operator operator;
+    private final Operator<ControlledProcess> operator;
     private final Unfinished<ControlledProcess> unfinished;
     private final Chance chance;
     private final ReturningLearner returning;
@@ -32,7 +32,7 @@ final class InterruptedMoves {
     InterruptedMoves(
             ClusterRun<ControlledProcess> run,
             Government<ControlledProcess> government,
-            Operator operator,
+            Operator<ControlledProcess> operator,
             Unfinished<ControlledProcess> unfinished) {
         this.run = run;
         this.government = government;

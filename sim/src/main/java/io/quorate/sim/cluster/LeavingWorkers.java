@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Workers that leave while they wait for a job, each for a list of its own. A job that is pushed after the worker's
 /// node has seen it leave must stay in the list.
-final class LeavingWorkers {
+final class LeavingWorkers implements ClusterWorkload {
     /// Only these clients use it: others list the keys of theirs.
     private static final int DATABASE = 12;
 
@@ -23,19 +23,20 @@ final class LeavingWorkers {
 
     private static final long PATIENT_NANOS_MAX = 1_000_000_000;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final String tag;
     private int listCount;
 
-    LeavingWorkers(ClusterRun<CommandProcess> run, Partitioning partitioning) {
+    LeavingWorkers(ClusterRun<NodeProcess> run, Partitioning partitioning) {
         this.run = run;
         chance = run.chance().split();
         tag = CommandClients.tagOf(partitioning, chance.below(partitioning.count()));
     }
 
     /// Begins with the next worker after a pause.
-    void begin() {
+    @Override
+    public void begin() {
         run.after(chance.between(0, PAUSE_NANOS_MAX), () -> {
             if (!run.isOpen()) return;
             waitAndLeave(tag + "left" + ++listCount);
@@ -69,14 +70,14 @@ final class LeavingWorkers {
         if (run.isOpen()) onAnyNode(process -> send(process, then, words));
     }
 
-    private void onAnyNode(Consumer<CommandProcess> task) {
+    private void onAnyNode(Consumer<NodeProcess> task) {
         run.fleet()
                 .process(run.fleet().any(chance))
                 .ifPresent(process -> process.life().after(0, () -> task.accept(process)));
     }
 
     /// Sends one request on a connection of its own, which ends after the reply.
-    private static Connection send(CommandProcess process, Consumer<Reply> then, String... words) {
+    private static Connection send(NodeProcess process, Consumer<Reply> then, String... words) {
         var client = new Client() {
             private @Nullable Connection connection;
 

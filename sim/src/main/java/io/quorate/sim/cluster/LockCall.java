@@ -16,15 +16,15 @@ final class LockCall implements Client {
     /// Longer than any wait for a lock.
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
 
-    private final ClusterRun<TableProcess> run;
-    private final TableProcess process;
+    private final ClusterRun<NodeProcess> run;
+    private final NodeProcess process;
     private final Consumer<Optional<Reply>> then;
     private int missingCount;
     private boolean isOver;
     private @Nullable Connection connection;
 
     /// @param then takes the last reply; empty if it is `UNCERTAIN`, or none came in time
-    LockCall(ClusterRun<TableProcess> run, TableProcess process, Consumer<Optional<Reply>> then) {
+    LockCall(ClusterRun<NodeProcess> run, NodeProcess process, Consumer<Optional<Reply>> then) {
         this.run = run;
         this.process = process;
         this.then = then;
@@ -65,12 +65,12 @@ final class LockCall implements Client {
     }
 
     /// True if the request is in a line of waiting requests at that process.
-    boolean waitsAt(TableProcess other) {
+    boolean waitsAt(NodeProcess other) {
         return !isOver && process.equals(other) && connection != null && connection.isBlocked();
     }
 
     /// A process has ended, and its connections with it.
-    void ended(TableProcess other) {
+    void ended(NodeProcess other) {
         if (process.equals(other)) end(Optional.empty());
     }
 

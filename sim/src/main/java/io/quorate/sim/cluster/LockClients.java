@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
 
 /// Clients that take locks through any node, write under their fences, stand still past their leases, and go on with
 /// tokens that are out of date. Their replies are checked against each other and against the [LockLog].
-final class LockClients {
+final class LockClients implements ClusterWorkload {
     private static final long THINK_NANOS_MAX = 250_000_000;
     private static final long STILL_NANOS_MAX = 3_000_000_000L;
     private static final long FLUSH_NANOS_MAX = 8_000_000_000L;
@@ -31,8 +31,9 @@ final class LockClients {
     /// A claim about the committed records, which is judged when all are known.
     private record Claim(BooleanSupplier isTrue, String otherwise) {}
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final LockLog log;
+    private final boolean mayFlush;
     private final Chance chance;
     private final List<LockCall> calls = new ArrayList<>();
     private final List<Waiter> waiters = new ArrayList<>();
@@ -44,14 +45,19 @@ final class LockClients {
     private long operationCount;
     private boolean isCreated;
 
-    LockClients(ClusterRun<TableProcess> run, LockLog log) {
+    /// @param mayFlush false if the keys of other workloads must stay
+    LockClients(ClusterRun<NodeProcess> run, boolean areClocksRight, boolean mayFlush) {
         this.run = run;
-        this.log = log;
+        run.onEnd(this::ended);
+        this.mayFlush = mayFlush;
+        log = new LockLog(run, areClocksRight);
+        run.onStart(process -> process.onWrite(writes -> log.executed(writes, lock -> waitingEpoch(process, lock))));
         chance = run.chance().split();
     }
 
     /// Creates the table. Then the clients begin.
-    void begin() {
+    @Override
+    public void begin() {
         run.after(chance.between(1, THINK_NANOS_MAX), () -> ask(this::created, "TABLE CREATE j durability=buffered"));
     }
 
@@ -66,7 +72,7 @@ final class LockClients {
             new Contender(Lock.TRIED, false).think();
             new Contender(Lock.AWAITED, i % 2 == 0).think();
         }
-        flushLater();
+        if (mayFlush) flushLater();
     }
 
     private void flushLater() {
@@ -78,23 +84,25 @@ final class LockClients {
     }
 
     /// Takes a lock again and again, while a fault is about to strike.
-    void rush() {
+    @Override
+    public void rush() {
         for (int i = 0; i < 10 && isCreated; i++) {
             run.after(chance.between(0, 40_000_000), () -> lock(Lock.RUSHED, 2, 0, _ -> {}));
         }
     }
 
-    long operationCount() {
+    @Override
+    public long operationCount() {
         return operationCount;
     }
 
     /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
+    private void ended(NodeProcess process) {
         List.copyOf(calls).forEach(call -> call.ended(process));
     }
 
     /// The newest reign in which a client began to wait for a lock at a process, and still does; 0 if none waits.
-    long waitingEpoch(TableProcess process, Lock lock) {
+    private long waitingEpoch(NodeProcess process, Lock lock) {
         return waiters.stream()
                 .filter(waiter -> lock == Lock.AWAITED && waiter.call().waitsAt(process))
                 .mapToLong(Waiter::epoch)
@@ -242,14 +250,17 @@ final class LockClients {
     // ---- The calm ----
 
     /// Takes every lock, when all is at rest. All earlier records are committed then.
-    void takeAll(long nanosMax) {
+    @Override
+    public void check() {
+        if (!run.await(() -> isCreated, PATIENCE_NANOS)) run.violate("the table of the locks cannot be created");
         for (Lock lock : Lock.values()) {
             long before = tokensOf(lock).last();
             take(lock, before);
-            if (!run.await(() -> tokensOf(lock).last() > before, nanosMax)) {
+            if (!run.await(() -> tokensOf(lock).last() > before, PATIENCE_NANOS)) {
                 run.violate(lock.key + " cannot be taken in the calm");
             }
         }
+        verdict().ifPresent(run::violate);
     }
 
     private void take(Lock lock, long before) {
@@ -258,7 +269,7 @@ final class LockClients {
     }
 
     /// The first reply that the committed records contradict; empty if there is none.
-    Optional<String> verdict() {
+    private Optional<String> verdict() {
         return claims.stream()
                 .filter(claim -> !claim.isTrue().getAsBoolean())
                 .map(Claim::otherwise)

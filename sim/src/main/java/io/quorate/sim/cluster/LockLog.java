@@ -80,7 +80,7 @@ final class LockLog {
         final Set<Long> tokens = new TreeSet<>();
     }
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final boolean areClocksRight;
     private final Map<Lock, State> states = new EnumMap<>(Lock.class);
     private final Map<RowKey, Lock> locks = new TreeMap<>();
@@ -91,7 +91,7 @@ final class LockLog {
 
     private final Set<String> values = new TreeSet<>();
 
-    LockLog(ClusterRun<TableProcess> run, boolean areClocksRight) {
+    LockLog(ClusterRun<NodeProcess> run, boolean areClocksRight) {
         this.run = run;
         this.areClocksRight = areClocksRight;
         for (Lock lock : Lock.values()) {

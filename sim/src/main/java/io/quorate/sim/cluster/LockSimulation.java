@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
@@ -39,8 +40,17 @@ public final class LockSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(
-                        seed, run -> new LockCluster(run, run.faults().in(rules), seed % 2 == 0))
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> cluster(run, run.faults().in(rules), seed % 2 == 0))
                 .run();
+    }
+
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, boolean areClocksRight) {
+        var clocks = areClocksRight
+                ? new NodeCluster.Clocks(Draws.WALL_RIGHT_NANOS, false, LeaseTerms.NONE)
+                : NodeCluster.Clocks.WRONG;
+        return new NodeCluster(run, rules, Draws.founding(run.chance(), Draws.nodeCount(run.chance()), 2), clocks)
+                .with(new LockClients(run, areClocksRight, true))
+                .with(new LeaseFaults(run));
     }
 }

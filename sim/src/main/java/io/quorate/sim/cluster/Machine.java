@@ -8,6 +8,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.machine.SimDisk;
+import io.quorate.sim.machine.SimFiles;
 import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;
@@ -18,7 +19,7 @@ import io.quorate.sim.run.VirtualTime;
 /// @param disk the disk of the commit log
 /// @param store the store of rows, which also notes how much of the commit log is not needed
 /// @param states the disk of registers, where a run has no rows
-record Machine(SimDisk disk, SimStore store, SimStateDisk states, SimClocks clocks) {
+record Machine(SimDisk disk, SimStore store, SimStateDisk states, SimFiles files, SimClocks clocks) {
     /// A machine with empty disks.
     ///
     /// @param rules rules in force for the store
@@ -28,6 +29,7 @@ record Machine(SimDisk disk, SimStore store, SimStateDisk states, SimClocks cloc
                 new SimDisk(noLife, chance.split(), trace),
                 new SimStore(noLife, chance.split(), trace, rules),
                 new SimStateDisk(noLife, chance.split(), trace),
+                new SimFiles(),
                 clocks);
     }
 

@@ -16,13 +16,13 @@ import java.util.TreeSet;
 ///
 /// They read and increment counters. A counter only grows, so a cached value is old once a client has seen a higher
 /// one.
-final class NearCaches {
+final class NearCaches implements ClusterWorkload {
     private static final int CLIENTS = 4;
     private static final int COUNTERS_PER_PARTITION = 2;
     /// Time between two looks for old values.
     private static final long LOOK_NANOS = 500_000_000;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final List<NearClient> clients = new ArrayList<>();
     /// The highest value of each counter that a client has seen.
@@ -30,7 +30,7 @@ final class NearCaches {
     /// The newest leader of each partition.
     private final SortedMap<Integer, Assignment> leaders = new TreeMap<>();
 
-    NearCaches(ClusterRun<CommandProcess> run, Partitioning partitioning) {
+    NearCaches(ClusterRun<NodeProcess> run, Partitioning partitioning) {
         this.run = run;
         chance = run.chance().split();
         for (int partition = 0; partition < partitioning.count(); partition++) {
@@ -45,7 +45,8 @@ final class NearCaches {
         highest.merge(key, value, Math::max);
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         clients.forEach(NearClient::act);
         look();
     }
@@ -54,11 +55,6 @@ final class NearCaches {
         if (!run.isClean()) return;
         clients.forEach(client -> client.look(highest));
         run.after(LOOK_NANOS, this::look);
-    }
-
-    /// A process has ended, and its connections with it.
-    void ended(CommandProcess process) {
-        clients.forEach(client -> client.ended(process));
     }
 
     /// A leader serves. All nodes learn it from the metadata, which the scenario leaves out.

@@ -31,7 +31,7 @@ final class NearClient {
     /// After this time without a reply the client connects again, with an empty cache.
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final List<String> keys;
     private final ObjLongConsumer<String> seen;
     private final Chance chance;
@@ -53,7 +53,7 @@ final class NearClient {
 
     /// A connection, with the cache that lives as long.
     private final class Session implements Client, Tracker.Inbox {
-        final CommandProcess process;
+        final NodeProcess process;
         final Tracker tracker = new Tracker(this);
         final Map<String, Cached> cache = new TreeMap<>();
         final ArrayDeque<Asked> unanswered = new ArrayDeque<>();
@@ -61,7 +61,7 @@ final class NearClient {
         @Nullable
         Connection connection;
 
-        Session(CommandProcess process) {
+        Session(NodeProcess process) {
             this.process = process;
             process.life().after(0, () -> {
                 Connection open = process.shard().connect(this, Connection.Kind.PLAIN);
@@ -142,8 +142,9 @@ final class NearClient {
 
     /// @param keys the counters
     /// @param seen takes each value that a node has answered
-    NearClient(ClusterRun<CommandProcess> run, List<String> keys, ObjLongConsumer<String> seen, Chance chance) {
+    NearClient(ClusterRun<NodeProcess> run, List<String> keys, ObjLongConsumer<String> seen, Chance chance) {
         this.run = run;
+        run.onEnd(this::ended);
         this.keys = keys;
         this.seen = seen;
         this.chance = chance;
@@ -184,7 +185,7 @@ final class NearClient {
     }
 
     /// A process has ended, and its connections with it.
-    void ended(CommandProcess process) {
+    private void ended(NodeProcess process) {
         if (session != null && session.process == process) session = null;
     }
 }

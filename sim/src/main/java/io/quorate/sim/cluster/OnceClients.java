@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /// - A token that was refused works once the reason is gone.
 /// - An item that is pushed once is popped once, also by a command that waits.
 /// - After the nil of a pop, no attempt with its token takes an item.
-final class OnceClients {
+final class OnceClients implements ClusterWorkload {
     private static final int CLIENTS = 4;
     private static final long THINK_NANOS_MAX = 300_000_000;
     private static final List<String> COUNTERS = List.of("long:{a}", "long:{b}", "long:{c}");
@@ -35,7 +35,7 @@ final class OnceClients {
     /// A request that was carried out, with its reply as text.
     private record Done(String token, String counter, String request, String reply) {}
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final List<OnceSender> senders = new ArrayList<>();
     private final List<Done> done = new ArrayList<>();
@@ -46,24 +46,21 @@ final class OnceClients {
     private long tokenCount;
     private int tableCount;
 
-    OnceClients(ClusterRun<TableProcess> run) {
+    OnceClients(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         for (int i = 0; i < CLIENTS; i++) senders.add(new OnceSender(run));
         run.onCommit(this::committed);
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         senders.forEach(this::think);
     }
 
-    long operationCount() {
+    @Override
+    public long operationCount() {
         return senders.stream().mapToLong(OnceSender::attemptCount).sum();
-    }
-
-    /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
-        senders.forEach(sender -> sender.ended(process));
     }
 
     private void think(OnceSender sender) {
@@ -166,8 +163,9 @@ final class OnceClients {
     }
 
     /// Waits for the last replies, and compares the counters with them, when all is at rest.
-    void check(long nanosMax) {
-        awaitReplies(nanosMax);
+    @Override
+    public void check() {
+        awaitReplies();
         values.forEach((counter, answered) -> {
             if (!run.isClean()) return;
             Consumer<Reply> compare = reply -> {
@@ -179,12 +177,12 @@ final class OnceClients {
                         + " increments, whose highest reply is " + answered.last());
             };
             senders.getFirst().send("GET " + counter, compare);
-            awaitReplies(nanosMax);
+            awaitReplies();
         });
     }
 
-    private void awaitReplies(long nanosMax) {
-        if (run.await(() -> senders.stream().allMatch(OnceSender::isIdle), nanosMax) || !run.isClean()) return;
+    private void awaitReplies() {
+        if (run.await(() -> senders.stream().allMatch(OnceSender::isIdle), PATIENCE_NANOS) || !run.isClean()) return;
         run.violate("no final reply in the calm: "
                 + senders.stream().filter(sender -> !sender.isIdle()).toList());
     }

@@ -22,9 +22,9 @@ final class OnceSender {
 
     /// The beginnings of the errors that faults cause.
     private static final List<String> PASSING =
-            List.of("TRYAGAIN", "CLUSTERDOWN", "UNCERTAIN", "MISCONF", "EXECABORT", "ERR cannot read the data");
+            List.of("TRYAGAIN", "CLUSTERDOWN", "UNCERTAIN", "MISCONF", "BUSY", "EXECABORT", "ERR cannot read the data");
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final TableClient client;
     private long attemptCount;
@@ -34,7 +34,7 @@ final class OnceSender {
 
     private String lastHeard = "nothing";
 
-    OnceSender(ClusterRun<TableProcess> run) {
+    OnceSender(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         client = new TableClient(run, Connection.Kind.PLAIN);
@@ -46,11 +46,6 @@ final class OnceSender {
 
     long attemptCount() {
         return attemptCount;
-    }
-
-    /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
-        client.ended(process);
     }
 
     /// Sends commands that are separated by `;`, on one connection.

@@ -33,8 +33,8 @@ public final class OnceSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(
-                        seed, run -> new OnceCluster(run, run.faults().in(rules)))
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> new NodeCluster(run, run.faults().in(rules)).with(new OnceClients(run)))
                 .run();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Layout;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.shard.SlotMap;
@@ -34,7 +35,7 @@ record OneTable(Partitioning partitioning, Table table) implements SlotMap {
 
     @Override
     public int partitionOf(Table table, int slot) {
-        return partitioning.partitionOf(slot);
+        return id(partitioning.partitionOf(slot)).code();
     }
 
     @Override
@@ -45,7 +46,8 @@ record OneTable(Partitioning partitioning, Table table) implements SlotMap {
     @Override
     public List<Layout.Area> partitions() {
         return IntStream.range(0, partitioning.count())
-                .mapToObj(number -> new Layout.Area(number, partitioning.firstSlot(number), partitioning.slotCount()))
+                .mapToObj(number ->
+                        new Layout.Area(id(number).code(), partitioning.firstSlot(number), partitioning.slotCount()))
                 .toList();
     }
 
@@ -62,5 +64,10 @@ record OneTable(Partitioning partitioning, Table table) implements SlotMap {
     @Override
     public List<TableEntry> underWay(int partition) {
         return List.of();
+    }
+
+    /// The identity of a partition of a cluster's first table.
+    static PartitionId id(int number) {
+        return new PartitionId(1, number);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.Chance;
 import java.util.List;
 import java.util.Map;
@@ -13,35 +14,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /// The person who runs the cluster: adds and removes nodes, replaces a node that runs or that lost its folder, and sets
 /// clocks. All this happens at any time, but never takes a majority of the disks of a replica set.
-final class Operator {
-    /// The cluster as the operator sees it.
-    interface Operated {
-        /// True if a node votes on the log of `system`, as far as any node knows.
-        boolean votes(NodeId node);
-
-        /// Starts a new node with an empty folder.
-        NodeId add();
-
-        /// Ends a node's process, and flips a bit of its commit log.
-        ///
-        /// @return true if the node does not start with that log
-        boolean rots(SimNode<ControlledProcess> node);
-
-        /// Proposes a change to some node.
-        void propose(Change change);
-    }
+final class Operator<P extends GovernedProcess> {
 
     private static final long LOOK_NANOS = 500_000_000;
     private static final int NODES_MAX = 7;
     /// Fewer members could not hold three replicas.
     private static final int MEMBERS_MIN = 3;
 
-    private final ClusterRun<ControlledProcess> run;
-    private final Government<ControlledProcess> government;
-    private final Operated cluster;
+    private final ClusterRun<P> run;
+    private final Government<P> government;
+    private final Supplier<NodeId> newNodes;
+    private final Rules rules;
+    private final boolean losesFolders;
     private final Chance chance;
     /// Mean number of looks until the operator does something.
     private final int whim;
@@ -51,10 +39,15 @@ final class Operator {
     /// New nodes, by the node that each is to replace.
     private final Map<NodeId, NodeId> successors = new TreeMap<>();
 
-    Operator(ClusterRun<ControlledProcess> run, Government<ControlledProcess> government, Operated cluster) {
+    /// @param newNodes starts a node with an empty folder
+    /// @param losesFolders false if tables with fewer than three copies may be created
+    Operator(
+            ClusterRun<P> run, Government<P> government, Supplier<NodeId> newNodes, Rules rules, boolean losesFolders) {
         this.run = run;
         this.government = government;
-        this.cluster = cluster;
+        this.newNodes = newNodes;
+        this.rules = rules;
+        this.losesFolders = losesFolders;
         chance = run.chance().split();
         whim = (int) chance.between(6, 60);
     }
@@ -64,8 +57,29 @@ final class Operator {
     }
 
     /// True if a node never starts again.
-    boolean isGone(SimNode<ControlledProcess> node) {
+    boolean isGone(SimNode<P> node) {
         return gone.contains(node.id());
+    }
+
+    /// Switches a node off for good.
+    void switchOff(SimNode<P> node) {
+        gone.add(node.id());
+        node.kill();
+    }
+
+    private long nodeCount() {
+        return run.fleet().nodes().stream().filter(node -> !isGone(node)).count();
+    }
+
+    private void propose(Change change) {
+        run.fleet().process(run.fleet().any(run.chance())).ifPresent(process -> process.propose(change));
+    }
+
+    /// True if a node votes on the log of `system`, as far as any node knows.
+    private boolean votes(NodeId node) {
+        return run.fleet()
+                .processes()
+                .anyMatch(process -> process.node().voters().contains(node));
     }
 
     private void look() {
@@ -74,17 +88,17 @@ final class Operator {
         for (NodeId node : gone) {
             boolean isForced =
                     !successors.containsKey(node) && metadata.members().isPresent(node);
-            if (isForced) cluster.propose(new Change.Removed(node));
+            if (isForced) propose(new Change.Removed(node));
         }
         for (NodeId node : leaving) {
-            if (is(metadata, node, Member.State.MEMBER)) cluster.propose(new Change.Leaving(node));
+            if (is(metadata, node, Member.State.MEMBER)) propose(new Change.Leaving(node));
         }
         successors.forEach((node, by) -> {
-            if (is(metadata, by, Member.State.SPARE)) cluster.propose(new Change.Replaced(node, by));
+            if (is(metadata, by, Member.State.SPARE)) propose(new Change.Replaced(node, by));
         });
         for (NodeId node : metadata.members().byId().keySet()) {
             boolean isFree = is(metadata, node, Member.State.SPARE) && !successors.containsValue(node);
-            if (isFree) cluster.propose(new Change.Admitted(node));
+            if (isFree) propose(new Change.Admitted(node));
         }
         if (run.isOpen() && chance.oneIn(whim)) act(metadata);
         run.after(LOOK_NANOS, this::look);
@@ -96,22 +110,22 @@ final class Operator {
         List<NodeId> members =
                 metadata.members().takingPart().stream().map(Member::id).toList();
         NodeId member = chance.oneOf(members);
-        boolean hasRoom = run.fleet().nodes().size() - gone.size() < NODES_MAX;
+        boolean hasRoom = nodeCount() < NODES_MAX;
         if (members.size() > MEMBERS_MIN && (!hasRoom || chance.oneIn(3))) {
             leaving.add(member);
             return;
         }
-        NodeId added = cluster.add();
+        NodeId added = newNodes.get();
         if (!hasRoom || chance.oneIn(2)) successors.put(member, added);
     }
 
     private void act(Metadata metadata) {
-        SimNode<ControlledProcess> node = chance.oneOf(run.fleet().nodes());
+        SimNode<P> node = chance.oneOf(run.fleet().nodes());
         switch (chance.below(7)) {
             case 0 -> {
-                if (run.fleet().nodes().size() - gone.size() >= NODES_MAX) return;
+                if (nodeCount() >= NODES_MAX) return;
                 run.count("a node with an empty folder joins");
-                cluster.add();
+                NodeId _ = newNodes.get();
             }
             case 1 -> {
                 if (!isSpare(metadata, node) || !leaving.isEmpty()) return;
@@ -120,22 +134,22 @@ final class Operator {
             }
             case 2, 3 -> {
                 if (!isSpare(metadata, node) || !isReplaceable(metadata, node.id()) || !node.isUp()) return;
-                if (chance.oneIn(2) && !cluster.rots(node)) {
+                if (chance.oneIn(2) && !run.rots(node, rules, run.chance())) {
                     run.startLater(node);
                     return;
                 }
                 run.count("the folder of a node is lost");
                 run.loseFolder(node);
                 gone.add(node.id());
-                NodeId added = cluster.add();
+                NodeId added = newNodes.get();
                 if (chance.oneIn(2)) successors.put(node.id(), added);
             }
             case 4, 5 -> {
                 boolean isFree = is(metadata, node.id(), Member.State.MEMBER) && !leaving.contains(node.id());
                 if (!isFree || successors.containsKey(node.id())) return;
-                if (run.fleet().nodes().size() - gone.size() >= NODES_MAX) return;
+                if (nodeCount() >= NODES_MAX) return;
                 run.count("a node that runs is replaced");
-                successors.put(node.id(), cluster.add());
+                successors.put(node.id(), newNodes.get());
             }
             default -> {
                 run.count("a wall clock jumps");
@@ -149,7 +163,7 @@ final class Operator {
     }
 
     /// True if a node is a member, and enough others are.
-    private boolean isSpare(Metadata metadata, SimNode<ControlledProcess> node) {
+    private boolean isSpare(Metadata metadata, SimNode<P> node) {
         return is(metadata, node.id(), Member.State.MEMBER)
                 && metadata.members().takingPart().size() > MEMBERS_MIN;
     }
@@ -157,8 +171,9 @@ final class Operator {
     /// True if a node's folder may be lost: no other lost folder still counts, and all the node's replica sets are
     /// large enough.
     private boolean isReplaceable(Metadata metadata, NodeId node) {
+        if (!losesFolders) return false;
         for (NodeId lost : gone) {
-            boolean isCounted = metadata.members().isPresent(lost) || metadata.isInvolved(lost) || cluster.votes(lost);
+            boolean isCounted = metadata.members().isPresent(lost) || metadata.isInvolved(lost) || votes(lost);
             if (isCounted) return false;
         }
         return metadata.placements().byId().values().stream()

@@ -5,7 +5,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
-/// Runs seeds of a cluster that loses nodes for good, so that tables lose their majority: see [OutageCluster].
+/// Runs seeds of a cluster that loses nodes for good, so that tables lose their majority: see [OutageWorkload].
 public final class OutageSimulation {
     /// Rare events that must each happen somewhere in a thousand seeds.
     public static final List<String> RARE_EVENTS = List.of(
@@ -30,8 +30,8 @@ public final class OutageSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(
-                        seed, run -> new OutageCluster(run, run.faults().in(rules)))
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> OutageWorkload.cluster(run, run.faults().in(rules)))
                 .run();
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.core.shard.PartitionTimes;
 import io.quorate.core.time.HybridTime;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Watches the time of all partitions, with leaders and without, while clocks go wrong.
@@ -29,13 +28,13 @@ final class OutvotedClock {
     private static final long PATIENCE_NANOS = 30 * SECOND_NANOS;
     private static final List<String> KEYS = List.of("a", "b", "loose:a", "loose:b");
 
-    private final ClusterRun<TableProcess> run;
-    private final ClockCalls calls;
+    private final ClusterRun<NodeProcess> run;
+    private final Callers calls;
     private final Chance chance;
     private boolean isCreated;
     private boolean isWatching = true;
 
-    OutvotedClock(ClusterRun<TableProcess> run, ClockCalls calls) {
+    OutvotedClock(ClusterRun<NodeProcess> run, Callers calls) {
         this.run = run;
         this.calls = calls;
         chance = run.chance().split();
@@ -47,7 +46,7 @@ final class OutvotedClock {
         watch();
     }
 
-    private List<SimNode<TableProcess>> nodes() {
+    private List<SimNode<NodeProcess>> nodes() {
         return run.fleet().nodes();
     }
 
@@ -68,7 +67,7 @@ final class OutvotedClock {
 
     // ---- The storm ----
 
-    private void fail(SimNode<TableProcess> node) {
+    private void fail(SimNode<NodeProcess> node) {
         run.after(chance.between(SECOND_NANOS, 6 * SECOND_NANOS), () -> {
             node.clocks().setWall();
             if (!run.isOpen()) return;
@@ -89,7 +88,7 @@ final class OutvotedClock {
 
     private void watch() {
         if (!isWatching) return;
-        for (SimNode<TableProcess> node : nodes()) {
+        for (SimNode<NodeProcess> node : nodes()) {
             if (!node.isUp()) continue;
             long lead = leadMillis(node);
             if (lead > 0) run.violate("the time of a partition on " + node.id() + " is " + lead + " ms ahead");
@@ -98,7 +97,7 @@ final class OutvotedClock {
     }
 
     /// How far the partitions of a node are ahead of the true time; 0 if that is allowed.
-    private static long leadMillis(SimNode<TableProcess> node) {
+    private static long leadMillis(SimNode<NodeProcess> node) {
         return node.process()
                 .map(process -> process.shard().times().lead(node.clocks().trueMillis(), ALLOWED_MILLIS))
                 .map(PartitionTimes.Lead::millis)
@@ -130,7 +129,7 @@ final class OutvotedClock {
     }
 
     private void rewind() {
-        TableProcess asked = chance.oneOf(nodes()).process().orElseThrow();
+        NodeProcess asked = chance.oneOf(nodes()).process().orElseThrow();
         var wish = new Rearrangement.Rewind(
                 HybridTime.eraMillis(asked.shard().times().rewound()));
         asked.life().after(0, () -> asked.node().members().ask(wish, _ -> run.count(REWOUND)));
@@ -143,15 +142,15 @@ final class OutvotedClock {
     private void expectExpiry(String when) {
         for (String key : KEYS) {
             long nowMillis = nodes().getFirst().clocks().wallMicros() / 1_000;
-            ask("SET", key + ":stays", "v", "PXAT", Long.toString(nowMillis + 3_600_000));
-            ask("SET", key, "v", "PXAT", Long.toString(nowMillis + 1_000));
-            ask("SET", key + ":goes", "v", "PX", "1000");
+            calls.insist("SET", key + ":stays", "v", "PXAT", Long.toString(nowMillis + 3_600_000));
+            calls.insist("SET", key, "v", "PXAT", Long.toString(nowMillis + 1_000));
+            calls.insist("SET", key + ":goes", "v", "PX", "1000");
         }
         pass(3);
         for (String key : KEYS) {
-            if (ask("GET", key + ":stays").equals(Reply.NULL)) run.violate(key + " has expired early " + when);
-            boolean isGone = ask("GET", key).equals(Reply.NULL)
-                    && ask("GET", key + ":goes").equals(Reply.NULL);
+            if (calls.insist("GET", key + ":stays").equals(Reply.NULL)) run.violate(key + " has expired early " + when);
+            boolean isGone = calls.insist("GET", key).equals(Reply.NULL)
+                    && calls.insist("GET", key + ":goes").equals(Reply.NULL);
             if (!isGone) run.violate(key + " does not expire " + when);
         }
     }
@@ -159,23 +158,9 @@ final class OutvotedClock {
     /// The token of a lock that has no row yet.
     private long token() {
         while (run.isClean()) {
-            if (ask("LOCK", "{job}" + run.nowNanos(), "1") instanceof Reply.Int(long token)) return token;
+            if (calls.insist("LOCK", "{job}" + run.nowNanos(), "1") instanceof Reply.Int(long token)) return token;
         }
         return 0;
-    }
-
-    /// Repeats a request until its reply is no error.
-    private Reply ask(String... words) {
-        long until = run.nowNanos() + PATIENCE_NANOS;
-        while (run.isClean()) {
-            List<Reply> replies = new ArrayList<>();
-            calls.ask(new TableClient(run), replies::add, words);
-            if (!run.await(() -> !replies.isEmpty(), PATIENCE_NANOS)) break;
-            if (!(replies.getFirst() instanceof Reply.Error(String text))) return replies.getFirst();
-            if (run.nowNanos() > until) run.violate(String.join(" ", words) + " answers " + text + " in the calm");
-            run.runUntil(run.nowNanos() + LOOK_NANOS);
-        }
-        return Reply.NULL;
     }
 
     private void pass(int seconds) {

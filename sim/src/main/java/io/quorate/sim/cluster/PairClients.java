@@ -21,13 +21,13 @@ final class PairClients {
             new Pair("b:pair", "b:other", true),
             new Pair("a:shared", "b:also-shared", false));
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final List<TableClient> clients = new ArrayList<>();
     private final long thinkNanosMax;
     private long lastValue;
 
-    PairClients(ClusterRun<TableProcess> run) {
+    PairClients(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         thinkNanosMax = chance.between(40_000_000, 300_000_000);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A worker sends `BRPOP` with a timeout, and the next one after the reply. Each request must get a reply as long as
 /// its node runs: else the worker stops for ever.
-final class QueueWorkers {
+final class QueueWorkers implements ClusterWorkload {
     /// Only these clients use it: others list the keys of theirs.
     private static final int DATABASE = 11;
 
@@ -25,14 +25,15 @@ final class QueueWorkers {
     private static final long PAUSE_NANOS_MAX = 600_000_000;
     private static final int WAIT_MILLIS_MAX = 1_000;
 
-    private final ClusterRun<CommandProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final String urgent;
     private final String usual;
     private final List<Asker> askers = new ArrayList<>();
 
-    QueueWorkers(ClusterRun<CommandProcess> run, Partitioning partitioning) {
+    QueueWorkers(ClusterRun<NodeProcess> run, Partitioning partitioning) {
         this.run = run;
+        run.onEnd(this::ended);
         chance = run.chance().split();
         String tag = CommandClients.tagOf(partitioning, chance.below(partitioning.count()));
         urgent = tag + "urgent";
@@ -40,17 +41,24 @@ final class QueueWorkers {
         for (int i = 0; i <= WORKER_COUNT; i++) askers.add(new Asker(i < WORKER_COUNT));
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         askers.forEach(Asker::connect);
     }
 
     /// Learns that a process has ended, and with it its connections.
-    void ended(CommandProcess process) {
+    private void ended(NodeProcess process) {
         for (Asker asker : askers) if (process.equals(asker.process)) asker.connectLater();
     }
 
+    @Override
+    public void check() {
+        if (!run.await(() -> unanswered().isEmpty(), PATIENCE_NANOS))
+            unanswered().ifPresent(run::violate);
+    }
+
     /// Describes a request that has no reply yet; empty if there is none.
-    Optional<String> unanswered() {
+    private Optional<String> unanswered() {
         return askers.stream()
                 .flatMap(asker -> Optional.ofNullable(asker.open).stream())
                 .findFirst();
@@ -58,7 +66,7 @@ final class QueueWorkers {
 
     private final class Asker implements Client {
         private final boolean isWorker;
-        private @Nullable CommandProcess process;
+        private @Nullable NodeProcess process;
         private @Nullable Connection connection;
         /// Describes the request that has no reply yet; null if there is none.
         private @Nullable String open;
@@ -75,7 +83,7 @@ final class QueueWorkers {
 
         void connect() {
             if (!run.isOpen()) return;
-            CommandProcess chosen = run.fleet().process(run.fleet().any(chance)).orElse(null);
+            NodeProcess chosen = run.fleet().process(run.fleet().any(chance)).orElse(null);
             if (chosen == null) {
                 connectLater();
                 return;

@@ -168,12 +168,12 @@ final class QuietCluster implements Surroundings {
 
     /// The replica set and the leader of a partition.
     PartitionState state(int partition) {
-        return metadata().placements().find(ControlledProcess.id(partition)).orElseThrow();
+        return metadata().placements().find(OneTable.id(partition)).orElseThrow();
     }
 
     /// The process that leads a partition; empty before the first leader is named.
     Optional<ProcessId> leader(int partition) {
-        return metadata().placements().find(ControlledProcess.id(partition)).flatMap(PartitionState::leader);
+        return metadata().placements().find(OneTable.id(partition)).flatMap(PartitionState::leader);
     }
 
     /// The longest time without an acknowledged write of any partition, since [#forgetGaps()].

@@ -134,7 +134,7 @@ final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
                     @Override
                     public QuorumProcess start(ProcessId self, Life life, Machine machine) throws DamagedLogException {
                         return isHosted
-                                ? new HostedQuorumProcess(self, life, machine, knowledge, settings, its.split(), run)
+                                ? new SeatedProcess(self, life, machine, knowledge, settings, its.split(), run)
                                 : new BareQuorumProcess(
                                         new SimNodeEnv(self, life, clocks, run), knowledge, disk(id), audit, settings);
                     }

@@ -19,12 +19,18 @@ final class ReplayedRows {
     /// @param committed all entries of the log, in order
     ReplayedRows(List<Entry> committed) {
         for (Entry entry : committed) {
-            if (entry.isOpening()) continue;
+            if (entry.kind() != Entry.Kind.EFFECTS) continue;
             for (WriteSet.Change change :
                     WriteSet.decode(new ByteSource(entry.payload())).changes()) {
                 SimStore.change(rows, change);
             }
         }
+    }
+
+    long keyCount() {
+        return rows.keySet().stream()
+                .filter(row -> row.kind() == RowKey.HEAD_SPACE)
+                .count();
     }
 
     /// A row that belongs to no key; empty if there is none.

@@ -25,7 +25,7 @@ final class SessionClient {
     /// A token, and the writes that it stands for.
     private record Token(String text, BitSet past) {}
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final SessionHistory history;
     private final List<SessionClient> all;
@@ -48,9 +48,10 @@ final class SessionClient {
     /// @param all the clients whose tokens this one may be handed
     /// @param nodes chooses the node of each connection
     SessionClient(
-            ClusterRun<TableProcess> run, SessionHistory history, List<SessionClient> all, Supplier<NodeId> nodes) {
+            ClusterRun<NodeProcess> run, SessionHistory history, List<SessionClient> all, Supplier<NodeId> nodes) {
         this.nodes = nodes;
         this.run = run;
+        run.onEnd(this::ended);
         this.history = history;
         this.all = all;
         chance = run.chance().split();
@@ -89,7 +90,11 @@ final class SessionClient {
             else if (chance.oneIn(2)) words.addAll(List.of("AT", "causal"));
             if (chance.oneIn(3)) now.write(words, key, isCausal, handed);
             else
-                now.read(words, !isNarrow && chance.oneIn(4) ? List.of(key, "a", "b") : List.of(key), isCausal, handed);
+                now.read(
+                        words,
+                        !isNarrow && chance.oneIn(4) ? List.of(key, keys.get(0), keys.get(1)) : List.of(key),
+                        isCausal,
+                        handed);
         }
         if (chance.oneIn(4)) lost = null;
         now.finish();
@@ -121,13 +126,13 @@ final class SessionClient {
     }
 
     /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
+    private void ended(NodeProcess process) {
         if (line != null && line.process == process) line.close();
     }
 
     /// A connection, and the past of its session.
     private final class Line implements Client {
-        final TableProcess process;
+        final NodeProcess process;
         final BitSet past = new BitSet();
 
         /// For each request under way, the receiver of its reply.
@@ -142,7 +147,7 @@ final class SessionClient {
         @Nullable
         Connection connection;
 
-        Line(TableProcess process) {
+        Line(NodeProcess process) {
             this.process = process;
         }
 

@@ -15,8 +15,8 @@ final class SessionHistory {
     private final Consumer<String> violate;
     private final boolean mayLose;
 
-    /// The first two lie in different partitions.
-    private final List<String> keys = new ArrayList<>(List.of("a", "b", "c"));
+    /// Without a prefix the first two lie in different partitions.
+    private final List<String> keys = new ArrayList<>();
 
     /// The numbers of the writes that were sent for each key.
     private final Map<String, BitSet> sent = new TreeMap<>();
@@ -28,7 +28,8 @@ final class SessionHistory {
     private long operationCount;
 
     /// @param mayLose whether a failover may cut acknowledged writes off
-    SessionHistory(Consumer<String> violate, boolean mayLose) {
+    SessionHistory(Consumer<String> violate, String prefix, boolean mayLose) {
+        for (String key : List.of("a", "b", "c")) keys.add(prefix + key);
         this.violate = violate;
         this.mayLose = mayLose;
     }

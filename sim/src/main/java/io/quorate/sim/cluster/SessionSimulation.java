@@ -36,8 +36,8 @@ public final class SessionSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(
-                        seed, run -> new SessionCluster(run, run.faults().in(rules)))
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> SessionWorkload.cluster(run, run.faults().in(rules)))
                 .run();
     }
 }

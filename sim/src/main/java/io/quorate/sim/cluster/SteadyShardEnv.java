@@ -1,29 +1,27 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.clocks.SteadyClock;
-import io.quorate.core.node.Node;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.runtime.NodeRuntime;
 import io.quorate.core.shard.Aside;
 import io.quorate.core.shard.Event;
 import io.quorate.core.shard.ShardEnv;
 
 /// The environment of a shard whose time is that of a [SteadyClock].
 record SteadyShardEnv(SimShardEnv machine, SteadyClock clock) implements ShardEnv {
-    /// An environment whose clock begins to look at those of a node's peers.
-    static SteadyShardEnv of(SimShardEnv machine, Node node, NodeConfig config, Rules rules) {
+    static SteadyShardEnv of(SimShardEnv machine, NodeConfig config, Rules rules) {
         var clock = new SteadyClock(
                 machine.clocks()::wallMicros,
                 machine::monotonicNanos,
                 config.quorum().skewMax(),
                 rules);
-        var env = new SteadyShardEnv(machine, clock);
-        env.look(node);
-        return env;
+        return new SteadyShardEnv(machine, clock);
     }
 
-    private void look(Node node) {
-        clock.look(node.membership().peerClocks());
+    /// Compares the clock with those of a node's peers, again and again.
+    void look(NodeRuntime node) {
+        clock.look(node.peerClocks());
         schedule(SteadyClock.LOOK_NANOS, () -> look(node));
     }
 

@@ -21,30 +21,34 @@ import org.jspecify.annotations.Nullable;
 /// A client that sends one request at a time, each on its own connection, to the node that it takes for the leader of
 /// the key.
 final class TableClient {
-    private static final Pattern LEADER = Pattern.compile("TRYAGAIN node (\\d+) leads .*");
+    private static final Pattern LEADER =
+            Pattern.compile("(?:TRYAGAIN node |MOVED \\d+ 10\\.0\\.0\\.)(\\d+)(?: leads |:).*");
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final Connection.Kind kind;
     /// The node that answered last, by key.
     private final Map<String, NodeId> leaders = new TreeMap<>();
 
     private @Nullable Asked underWay;
+    private User user = User.DEFAULT;
 
-    TableClient(ClusterRun<TableProcess> run) {
+    TableClient(ClusterRun<NodeProcess> run) {
         this(run, Connection.Kind.DIRECT);
     }
 
-    TableClient(ClusterRun<TableProcess> run, Connection.Kind kind) {
+    TableClient(ClusterRun<NodeProcess> run, Connection.Kind kind) {
         this.kind = kind;
         this.run = run;
+        run.onEnd(this::ended);
         chance = run.chance().split();
     }
 
     /// A request, with its connection.
     private final class Asked implements Client {
-        final TableProcess process;
+        final NodeProcess process;
         final String about;
+        final User askingUser = user;
         final Consumer<Optional<Reply>> then;
         /// Number of replies before the one that counts: those to `MULTI` and to the commands that it queues.
         int before;
@@ -52,7 +56,7 @@ final class TableClient {
         @Nullable
         Connection connection;
 
-        Asked(TableProcess process, String about, int before, Consumer<Optional<Reply>> then) {
+        Asked(NodeProcess process, String about, int before, Consumer<Optional<Reply>> then) {
             this.process = process;
             this.about = about;
             this.before = before;
@@ -81,7 +85,7 @@ final class TableClient {
 
         @Override
         public User user() {
-            return User.DEFAULT;
+            return askingUser;
         }
 
         void end(Optional<Reply> reply) {
@@ -93,6 +97,11 @@ final class TableClient {
             });
             then.accept(reply);
         }
+    }
+
+    /// Sends later requests as another user.
+    void logIn(User other) {
+        user = other;
     }
 
     /// True if the request is unanswered.
@@ -120,9 +129,11 @@ final class TableClient {
 
     /// Sends requests on one connection. The reply to the last one counts.
     boolean askAll(String about, long timeoutNanos, Consumer<Optional<Reply>> then, List<String[]> requests) {
-        NodeId leader = leaders.get(about);
+
+        NodeId leader = leaders.computeIfPresent(
+                about, (_, known) -> run.fleet().find(known).isPresent() ? known : null);
         NodeId node = leader == null || chance.oneIn(30) ? run.fleet().any(chance) : leader;
-        Optional<TableProcess> process = run.fleet().process(node);
+        Optional<NodeProcess> process = run.fleet().process(node);
         if (process.isEmpty()) {
             leaders.remove(about);
             return false;
@@ -137,12 +148,12 @@ final class TableClient {
 
     private static byte[][] bytes(String[] words) {
         byte[][] request = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) request[i] = words[i].getBytes(StandardCharsets.UTF_8);
+        for (int i = 0; i < words.length; i++) request[i] = words[i].getBytes(StandardCharsets.ISO_8859_1);
         return request;
     }
 
     /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
+    private void ended(NodeProcess process) {
         Asked asked = underWay;
         if (asked != null && asked.process == process) asked.end(Optional.empty());
     }

@@ -31,7 +31,7 @@ final class TableClients {
     private static final List<String> PARTITION = List.of("partition=one", "partition=hash");
     private static final List<String> ZONES = List.of("zones=any", "zones=any", "zones=spread");
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final List<TableClient> keyClients = new ArrayList<>();
     private final List<TableClient> tableClients = new ArrayList<>();
@@ -41,7 +41,7 @@ final class TableClients {
     private long lastValue;
     private long operationCount;
 
-    TableClients(ClusterRun<TableProcess> run) {
+    TableClients(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance();
         int clientCount = 3 + chance.below(4);
@@ -61,11 +61,6 @@ final class TableClients {
 
     long operationCount() {
         return operationCount;
-    }
-
-    /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
-        all().forEach(client -> client.ended(process));
     }
 
     boolean isAnyWaiting() {

@@ -55,8 +55,8 @@ public final class TableSimulation {
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<TableProcess>(
-                        seed, run -> new TableCluster(run, run.faults().in(rules)))
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> new NodeCluster(run, run.faults().in(rules)).with(new TableWorkload(run)))
                 .run();
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaLog;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.quorum.CellRow;
 import io.quorate.core.table.Zones;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class Unfinished<P extends GovernedProcess> {
     private static final int VOTERS_MAX = 5;
     private static final long LOOK_NANOS = 500_000_000;
 
+    /// The store's entry for the unneeded part of the commit log, which is no partition.
+    private static final int RECYCLING = -1;
+
     private final Fleet<P> fleet;
     private final Government<P> government;
     /// The partitions that a node's disks hold anything of, by their codes in the commit log.
@@ -41,6 +45,20 @@ final class Unfinished<P extends GovernedProcess> {
         this.fleet = fleet;
         this.government = government;
         this.kept = kept;
+    }
+
+    /// The unfinished work of whole nodes.
+    static Unfinished<NodeProcess> of(Fleet<NodeProcess> fleet) {
+        return new Unfinished<>(fleet, new Government<>(fleet), node -> {
+            SortedSet<Integer> stored = node.machine().store().partitions();
+            stored.remove(RECYCLING);
+            // A dismissed leaderless copy drops its cells, and keeps its mark.
+            stored.removeIf(code -> code > 0
+                    && PartitionId.of(code).isLeaderless()
+                    && node.machine().store().rows(code).keySet().stream()
+                            .noneMatch(row -> row.kind() == CellRow.SPACE));
+            return stored;
+        });
     }
 
     /// Lets time pass until no work is left; a violation if that takes longer than `nanosMax`.
@@ -154,6 +172,9 @@ final class Unfinished<P extends GovernedProcess> {
         newest.placements().forEach((id, state) -> {
             if (state.involves(node.id())) left.remove(id.code());
         });
+        newest.leaderless().forEach((id, seating) -> {
+            if (seating.of(node.id()).isPresent()) left.remove(id.code());
+        });
         return left.isEmpty()
                 ? Optional.empty()
                 : Optional.of(node.id() + " keeps something of the partitions " + left
@@ -161,8 +182,7 @@ final class Unfinished<P extends GovernedProcess> {
     }
 
     private static boolean holdsAnything(Hosted hosted) {
-        boolean hasLog = hosted instanceof HostedReplica copy
-                && !copy.replica().log().end().equals(Position.START);
-        return hasLog || hosted.storedOffset() > 0;
+        return hosted instanceof HostedReplica copy
+                && (!copy.replica().log().end().equals(Position.START) || copy.storedOffset() > 0);
     }
 }

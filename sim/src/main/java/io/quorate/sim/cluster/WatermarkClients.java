@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /// Clients that write to a table, alter it, and ask for its watermark. Every write is checked at the moment when it is
 /// committed: it must be stamped above all watermarks that clients have got.
-final class WatermarkClients {
+final class WatermarkClients implements ClusterWorkload {
     private static final String TABLE = "w";
     private static final List<String> KEYS = List.of("w:1", "w:2", "w:3");
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
@@ -39,7 +39,7 @@ final class WatermarkClients {
             "ack=leader read=eventual",
             "ack=majority");
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final List<RowKey> rows = KEYS.stream()
             .map(key -> Key.of(key.getBytes(StandardCharsets.UTF_8)).head())
@@ -60,26 +60,23 @@ final class WatermarkClients {
     /// The last answer to `WATERMARK`.
     private Reply last = Reply.NULL;
 
-    WatermarkClients(ClusterRun<TableProcess> run) {
+    WatermarkClients(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         run.onCommit(this::committed);
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         repeat(THINK_NANOS_MAX, this::write);
         repeat(THINK_NANOS_MAX, this::askWatermark);
         repeat(THINK_NANOS_MAX, this::askWatermark);
         repeat(ALTER_NANOS_MAX, this::define);
     }
 
-    long operationCount() {
+    @Override
+    public long operationCount() {
         return operationCount;
-    }
-
-    /// A process has ended, and its connections with it.
-    void ended(TableProcess process) {
-        clients.forEach(client -> client.ended(process));
     }
 
     private void repeat(long thinkNanosMax, Consumer<TableClient> act) {
@@ -165,8 +162,9 @@ final class WatermarkClients {
     }
 
     /// Asks until the watermark moves again, when all is at rest.
-    void awaitMoving(long nanosMax) {
-        long deadline = run.nowNanos() + nanosMax;
+    @Override
+    public void check() {
+        long deadline = run.nowNanos() + PATIENCE_NANOS;
         int before = movedCount;
         TableClient client = clients.getFirst();
         while (run.isClean() && movedCount == before) {

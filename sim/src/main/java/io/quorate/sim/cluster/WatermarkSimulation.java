@@ -59,9 +59,9 @@ public final class WatermarkSimulation {
                 ? new ClusterRun<QuorumProcess>(
                                 seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumEvents::new))
                         .run()
-                : new ClusterRun<TableProcess>(
+                : new ClusterRun<NodeProcess>(
                                 seed,
-                                run -> new WatermarkCluster(run, run.faults().in(rules)))
+                                run -> new NodeCluster(run, run.faults().in(rules)).with(new WatermarkClients(run)))
                         .run();
     }
 }

@@ -6,8 +6,8 @@
 ///
 /// | | registers | the real commands |
 /// | --- | --- | --- |
-/// | a [SimAuthority] names leaders, badly | [Cluster], [ReplicaProcess] | [CommandCluster], [CommandProcess] |
-/// | the real control plane names leaders | [ControlledCluster], [ControlledProcess] | [TableCluster], [TableProcess] |
+/// | a [SimAuthority] names leaders, badly | [Cluster], [ReplicaProcess] | [CommandCluster], [NodeProcess] |
+/// | the real control plane names leaders | [ControlledCluster], [ControlledProcess] | [TableWorkload], [NodeProcess] |
 ///
 /// Each kind of state has clients of its own: [RegisterClients], [CommandClients], [TableClients]. A node is a
 /// [SimNode], and its processes see the run as [Surroundings]. [Truth] knows all replicas of a partition, and checks

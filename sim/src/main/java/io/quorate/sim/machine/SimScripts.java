@@ -1,116 +1,42 @@
 package io.quorate.sim.machine;
 
-import io.quorate.core.command.Command;
-import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.NodeId;
-import io.quorate.core.rpc.PeerChannel;
-import io.quorate.core.rpc.PeerService;
+import io.quorate.core.publish.Exchange;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.script.Calls;
 import io.quorate.core.script.Interpreter;
-import io.quorate.core.script.Libraries;
 import io.quorate.core.script.Library;
 import io.quorate.core.script.Script;
-import io.quorate.core.script.ScriptCache;
-import io.quorate.core.script.ScriptCommands;
-import io.quorate.core.script.ScriptSpread;
-import io.quorate.core.script.Surroundings;
-import io.quorate.core.shard.LongScript;
-import io.quorate.core.shard.Rights;
-import io.quorate.core.shard.Shard;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.tracking.Tracking;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/// The scripts of a simulated process: the product's commands, with a small language in place of Lua.
+/// The interpreter of a simulated process: a small language in place of Lua.
 ///
 /// Each line of a script is a command. In it `K1` stands for the first key, and `A1` for the first argument. The script
 /// returns the last reply, or the first error. The line `SLOW` takes longer than a turn of the shard's thread.
-public final class SimScripts implements Interpreter, Surroundings {
+public final class SimScripts implements Interpreter {
     /// Time after which other requests are refused while a slow script runs.
-    private static final Duration PATIENCE = Duration.ofMillis(100);
+    public static final Duration PATIENCE = Duration.ofMillis(100);
 
     private final SimAside aside;
-    private final ScriptCache cache = new ScriptCache();
-    private final Libraries libraries = new Libraries(this, (_, _) -> true);
-    private final ScriptSpread spread = new ScriptSpread(cache, this::forgetAll, () -> libraries, this::longScript);
-    private final ScriptCommands scripts = new ScriptCommands(this, this, cache, spread);
-    private @Nullable Shard shard;
 
     /// @param aside runs slow scripts
     public SimScripts(SimAside aside) {
         this.aside = aside;
     }
 
-    private void forgetAll() {
-        scripts.forgetAll();
+    /// The services of a process, with this interpreter.
+    public NodeServices services(Life life, SimFiles files, NodeServices.Host host, Rules rules) {
+        return new NodeServices(
+                host, this, files.libraries(this), new Exchange(), new Tracking(task -> life.after(0, task), rules));
     }
-
-    /// Other commands and those for scripts.
-    public List<Command> with(List<Command> others) {
-        List<Command> all = new ArrayList<>(others);
-        all.addAll(scripts.commands());
-        return all;
-    }
-
-    /// Gives the scripts their shard, before its first request.
-    public void serve(Shard its) {
-        shard = its;
-        its.longScript().refuseOthersAfter(PATIENCE);
-    }
-
-    /// Brings loaded scripts to other nodes: [ScriptSpread#join].
-    public void join(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<PeerService, PeerChannel> carriage) {
-        spread.join(env, others, carriage);
-    }
-
-    // ---- What scripts need ----
-
-    private Shard shard() {
-        Shard its = shard;
-        if (its == null) throw new IllegalStateException("a script runs before the shard");
-        return its;
-    }
-
-    @Override
-    public CommandTable commands() {
-        return shard().commands();
-    }
-
-    @Override
-    public boolean isIn(int partition, byte[] key) {
-        return shard().isIn(partition, key);
-    }
-
-    @Override
-    public boolean isWhole(int partition) {
-        return shard().isWhole(partition);
-    }
-
-    @Override
-    public Rights rights() {
-        return shard().rights();
-    }
-
-    @Override
-    public LongScript longScript() {
-        return shard().longScript();
-    }
-
-    @Override
-    public boolean isShown() {
-        return false; // nobody monitors
-    }
-
-    @Override
-    public void show(int database, byte[][] arguments) {}
 
     // ---- The language ----
 
@@ -119,8 +45,12 @@ public final class SimScripts implements Interpreter, Surroundings {
 
     @Override
     public Reply run(Script script, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
+        return run(script.code(), keys, arguments, calls);
+    }
+
+    private Reply run(byte[] code, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
         Reply last = Reply.NULL;
-        for (String line : new String(script.code(), StandardCharsets.UTF_8).split("\n", -1)) {
+        for (String line : new String(code, StandardCharsets.UTF_8).split("\n", -1)) {
             if (line.equals("SLOW")) {
                 aside.look();
                 continue;
@@ -149,16 +79,18 @@ public final class SimScripts implements Interpreter, Surroundings {
     @Override
     public void forget(Script script) {}
 
-    // ---- Functions, which simulations do not use ----
+    // ---- Libraries: each is one function of the same name ----
 
     @Override
     public Library load(String name, byte[] source) {
-        throw new UnsupportedOperationException("simulated nodes have no functions");
+        SortedMap<String, Library.Function> functions = new TreeMap<>();
+        functions.put(name, new Library.Function(name, Optional.empty(), EnumSet.noneOf(Script.Flag.class)));
+        return new Library(name, source, functions);
     }
 
     @Override
     public Reply call(Library library, String function, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
-        throw new UnsupportedOperationException("simulated nodes have no functions");
+        return run(Library.codeOf(library.source()), keys, arguments, calls);
     }
 
     @Override

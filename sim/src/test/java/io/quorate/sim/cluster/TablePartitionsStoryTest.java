@@ -32,8 +32,8 @@ class TablePartitionsStoryTest {
     private static final NodeId LEADER = new NodeId(1);
     private static final NodeId OTHER = new NodeId(2);
 
-    private final ClusterRun<TableProcess> run = new ClusterRun<>(1, its -> new TableCluster(its, Rules.ALL));
-    private final Government<TableProcess> government = new Government<>(run.fleet());
+    private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> new NodeCluster(its, Rules.ALL));
+    private final Government<NodeProcess> government = new Government<>(run.fleet());
 
     @Test
     void whatALeaderSentBeforeItHeardOfTheEndOfItsPartitionIsDroppedWhereItArrivesLate() {
@@ -52,7 +52,7 @@ class TablePartitionsStoryTest {
         var opening = new Entry(new Position(1, 1), Entry.Kind.OPENING, false, new byte[0]);
         var late = new ByteSink(64);
         MessageCodec.encode(partition.code(), new Message.Append(1, Position.START, List.of(opening), 1), late);
-        TableProcess receiver = run.fleet().process(OTHER).orElseThrow();
+        NodeProcess receiver = run.fleet().process(OTHER).orElseThrow();
         assertThat(hasHeardOf(partition, receiver)).isFalse();
         run.send(LEADER, OTHER, late.toByteArray());
         await(() -> hasHeardOf(partition, receiver));
@@ -77,11 +77,11 @@ class TablePartitionsStoryTest {
                         dropped -> assertThat(dropped).contains("table early was not open yet"));
     }
 
-    private static boolean hasHeardOf(PartitionId partition, TableProcess process) {
+    private static boolean hasHeardOf(PartitionId partition, NodeProcess process) {
         return process.node().replicas().partitions().containsKey(partition.code());
     }
 
-    private boolean hasDroppedWhatEnded(TableProcess process) {
+    private boolean hasDroppedWhatEnded(NodeProcess process) {
         return process.hasDroppedWhatEnded(placements());
     }
 

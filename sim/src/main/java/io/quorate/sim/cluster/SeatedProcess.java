@@ -1,18 +1,11 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.DamagedLogException;
-import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.log.Assignment;
-import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.merge.Cell;
-import io.quorate.core.node.host.LeaderlessCopy;
-import io.quorate.core.node.host.LeaderlessPorts;
-import io.quorate.core.node.host.Recycling;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.Partitioning;
@@ -21,34 +14,25 @@ import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Discard;
 import io.quorate.core.quorum.Edits;
 import io.quorate.core.quorum.Found;
-import io.quorate.core.quorum.QuorumConfig;
-import io.quorate.core.quorum.QuorumMessage;
 import io.quorate.core.quorum.QuorumReplica;
-import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.ClusterShard;
-import io.quorate.core.shard.Elsewhere;
+import io.quorate.core.route.RouteConfig;
 import io.quorate.core.shard.LeaderlessPartition;
-import io.quorate.core.shard.ReplicatedPartition;
-import io.quorate.core.shard.ShardConfig;
-import io.quorate.core.shard.SlotRange;
 import io.quorate.core.store.RowKey;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A process whose replica has the real shard below it: commit log, rows, store and recovery.
-final class HostedQuorumProcess implements QuorumProcess, ReplicatedPartition.Surroundings {
+/// A whole node as a [QuorumProcess]: a [SeatPlan] names the replicas, and the checks see the copy's rows.
+final class SeatedProcess implements QuorumProcess {
     private static final int PARTITION = new PartitionId(PartitionId.LEADERLESS_MIN, 0).code();
     private static final long BEAT_NANOS = 200_000_000;
     /// Silence after which a node counts as down.
@@ -62,8 +46,7 @@ final class HostedQuorumProcess implements QuorumProcess, ReplicatedPartition.Su
     private final SimStore store;
     private final SeatPlan.Knowledge knowledge;
     private final Replicas replicas;
-    private final ClusterShard shard;
-    private final QuorumConfig config;
+    private final NodeProcess process;
     private final Map<NodeId, Long> heard = new TreeMap<>();
     private final long beganNanos;
     private @Nullable LeaderlessPartition partition;
@@ -71,7 +54,7 @@ final class HostedQuorumProcess implements QuorumProcess, ReplicatedPartition.Su
     private List<Discard> discards = List.of();
 
     /// @throws DamagedLogException never while the simulated disk keeps what it has synced
-    HostedQuorumProcess(
+    SeatedProcess(
             ProcessId self,
             Life life,
             Machine machine,
@@ -83,95 +66,28 @@ final class HostedQuorumProcess implements QuorumProcess, ReplicatedPartition.Su
         env = new SimNodeEnv(self, life, machine.clocks(), around);
         this.knowledge = knowledge;
         store = machine.store();
-        config = settings.config();
+
         beganNanos = env.monotonicNanos();
-        Recovered recovered = machine.recover(Rules.ALL);
-        var logConfig = Draws.log(chance);
-        List<CommitLog> log = new ArrayList<>(1);
-        replicas = new Replicas(
-                self,
+        var whole = new Partitioning(1);
+        var control = new NodeProcess.Control.Simulated(new OneTable(whole, settings.table()), List.of());
+        process = new NodeProcess(
                 env,
-                LeaseTerms.NONE,
-                settings.rules(),
-                ports -> {
-                    throw new IllegalStateException("partition " + ports.partition() + " has a leader");
-                },
-                listener -> {
-                    log.add(new CommitLog(machine.disk(), logConfig, recovered, Rules.ALL, listener));
-                    return log.getFirst();
-                });
-        var shardConfig = new ShardConfig(
-                ShardConfig.Durability.FSYNC,
-                chance.oneOf(List.of(0L, 2_000L, 10_000_000L)),
-                chance.oneOf(List.of(20_000L, 10_000_000L)),
-                4L * logConfig.segmentBytes(),
-                Duration.ofSeconds(1));
-        shard = new ClusterShard(
-                new SimShardEnv(self, life, machine.clocks(), chance, around),
-                List.of(),
-                machine.store(),
-                log.getFirst(),
-                shardConfig,
-                settings.rules(),
-                (_, _, _, _, _) -> {},
-                new OneTable(new Partitioning(1), settings.table()),
-                this,
-                Elsewhere.NONE);
-        replicas.onLeaderless(this::host);
+                machine,
+                new NodeProcess.Settings(
+                        control,
+                        whole,
+                        Draws.idleNode(chance, settings.config()),
+                        RouteConfig.DEFAULT,
+                        false,
+                        settings.rules()),
+                chance);
+        replicas = process.node().replicas();
         replicas.reachedIf(this::isReachable);
-        for (int known : machine.store().applied().keySet()) if (known == PARTITION) replicas.host(known);
-        replicas.recover(recovered.records());
-        long everyBytes = chance.oneOf(List.of(1_000L, 10_000L, 4L * logConfig.segmentBytes()));
-        new Recycling(env, machine.store(), replicas, everyBytes).begin();
-        shard.start();
+        partition = (LeaderlessPartition) replicas.find(PARTITION);
         knowledge.restart();
         learn();
         beat();
         look();
-    }
-
-    private LeaderlessCopy host(LeaderlessPorts ports) {
-        LeaderlessPartition made = shard.host(new SlotRange(0, HashSlot.COUNT), new Configured(ports, config));
-        partition = made;
-        return made;
-    }
-
-    /// The ports of a copy, with the times of this run.
-    private record Configured(LeaderlessPorts ports, QuorumConfig config) implements LeaderlessPorts {
-        @Override
-        public ProcessId self() {
-            return ports.self();
-        }
-
-        @Override
-        public int partition() {
-            return ports.partition();
-        }
-
-        @Override
-        public void send(NodeId to, QuorumMessage message) {
-            ports.send(to, message);
-        }
-
-        @Override
-        public boolean isReachable(NodeId node) {
-            return ports.isReachable(node);
-        }
-
-        @Override
-        public boolean isGone(NodeId node) {
-            return ports.isGone(node);
-        }
-
-        @Override
-        public OptionalLong skewMillis() {
-            return ports.skewMillis();
-        }
-
-        @Override
-        public void touch() {
-            ports.touch();
-        }
     }
 
     @Override
@@ -250,7 +166,8 @@ final class HostedQuorumProcess implements QuorumProcess, ReplicatedPartition.Su
     private void learn() {
         Seating seating = knowledge.learn();
         if (seating.of(env.self().node()).isPresent()) {
-            ((LeaderlessCopy) replicas.host(PARTITION)).seated(seating);
+            partition = (LeaderlessPartition) replicas.host(PARTITION);
+            partition.seated(seating);
         } else if (partition != null) {
             partition.dismiss();
         }
@@ -267,22 +184,10 @@ final class HostedQuorumProcess implements QuorumProcess, ReplicatedPartition.Su
     @Override
     public void receive(NodeId from, byte[] frame) {
         heard.put(from, env.monotonicNanos());
-        if (frame.length > BEAT.length) replicas.receive(from, frame);
+        if (frame.length > BEAT.length) process.receive(from, frame);
     }
 
     private boolean isReachable(NodeId node) {
         return env.monotonicNanos() - heard.getOrDefault(node, beganNanos) < SILENCE_NANOS;
-    }
-
-    // ---- Callbacks of the shard ----
-
-    @Override
-    public void touch(int number) {
-        replicas.touch(number);
-    }
-
-    @Override
-    public void serving(int number, Assignment assignment) {
-        throw new IllegalStateException("partition " + number + " has a leader");
     }
 }

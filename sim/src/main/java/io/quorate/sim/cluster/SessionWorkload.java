@@ -2,13 +2,11 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Change;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Table;
+import io.quorate.core.table.TableName;
 import io.quorate.core.table.TableOptions;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
@@ -17,63 +15,77 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster with the real control plane, commands and routers, for [SessionClient]s. Table `default` has
-/// `read=causal`. Further tables, with partitions of their own, are created during the storm.
-final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
-    /// Longest time until the cluster serves, and each session reads, after the last fault.
-    private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
+/// [SessionClient]s, which read causally at any node.
+final class SessionWorkload implements ClusterWorkload {
 
     private static final long CREATE_NANOS_MAX = 15_000_000_000L;
     private static final long CUT_NANOS = 8_000_000_000L;
     private static final int CLIENTS = 4;
     private static final int TABLES_MAX = 4;
 
-    /// The options of `default`. Only under the first no acknowledged write is ever lost.
+    /// The options of the table. Only under the first no acknowledged write is ever lost.
     private static final List<String> OPTIONS =
             List.of("AS causal", "AS causal ack=leader", "AS fast read=causal", "AS causal durability=buffered");
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
-    private final Government<TableProcess> government;
     private final SessionHistory history;
     private final List<SessionClient> clients = new ArrayList<>();
     private final TableClient creator;
-
-    /// Table `default`.
-    private final Table usual;
+    private final Callers callers;
+    private final String table;
+    private final String options;
 
     private int tableCount;
 
     /// The node that is cut off while a table is created; null at other times.
     private @Nullable NodeId cutOff;
 
-    SessionCluster(ClusterRun<TableProcess> run, Rules rules) {
+    /// @param table `default` if the cluster was founded with the options; else a table to create with them
+    private SessionWorkload(ClusterRun<NodeProcess> run, String table, String options) {
         this.run = run;
+        this.table = table;
+        this.options = options;
         chance = run.chance().split();
-        government = new Government<>(run.fleet());
         creator = new TableClient(run);
-        String options = chance.oneOf(OPTIONS);
-        usual = TableOptions.created("default", List.of(options.split(" ", -1)));
-        history = new SessionHistory(run::violate, !options.equals(OPTIONS.getFirst()));
-        List<Newcomer> founders = new ArrayList<>();
-        int nodeCount = Draws.nodeCount(chance);
-        for (long id = 1; id <= nodeCount; id++) founders.add(ControlledProcess.newcomer(new NodeId(id), 1));
-        Change.Formed founding = Founding.formed(chance.between(1, 1L << 60), new Partitioning(2), founders, usual);
-        for (Newcomer founder : founders) {
-            run.fleet().add(TableProcess.node(run, founder.process().node(), founding, rules, true, this::ended));
-        }
-        for (int i = 0; i < CLIENTS; i++) clients.add(new SessionClient(run, history, clients, this::nextNode));
+        callers = new Callers(run);
+        history =
+                new SessionHistory(run::violate, isInDefault() ? "" : table + ":", !options.equals(OPTIONS.getFirst()));
     }
 
-    private void ended(TableProcess process) {
-        creator.ended(process);
-        clients.forEach(client -> client.ended(process));
+    /// Sessions in a table of their own, beside other workloads.
+    SessionWorkload(ClusterRun<NodeProcess> run) {
+        this(run, "causal", run.chance().oneOf(OPTIONS));
+    }
+
+    /// A cluster for sessions alone. Table `default` has `read=causal`, and further tables are created in the storm.
+    static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        var sessions = new SessionWorkload(run, TableName.DEFAULT, run.chance().oneOf(OPTIONS));
+        Change.Formed founding = Draws.founding(run.chance(), Draws.nodeCount(run.chance()), 2, sessions.definition());
+        return new NodeCluster(run, rules, founding, NodeCluster.Clocks.WRONG).with(sessions);
+    }
+
+    private Table definition() {
+        return TableOptions.created(table, List.of(options.split(" ", -1)));
+    }
+
+    private boolean isInDefault() {
+        return table.equals(TableName.DEFAULT);
     }
 
     @Override
     public void begin() {
+        if (isInDefault()) {
+            beginSessions();
+            run.after(chance.between(0, CREATE_NANOS_MAX), this::createTable);
+        } else {
+            callers.create(table + " " + options, this::beginSessions);
+        }
+    }
+
+    private void beginSessions() {
+        for (int i = 0; i < CLIENTS; i++) clients.add(new SessionClient(run, history, clients, this::nextNode));
         clients.forEach(SessionClient::begin);
-        run.after(chance.between(0, CREATE_NANOS_MAX), this::createTable);
     }
 
     private void createTable() {
@@ -102,7 +114,7 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
             run.count("a table is created while sessions run");
             // A deposed leader that acknowledges alone may take the new table's keys for its own:
             // docs/guides/sessions.md.
-            if (usual.ack() != Ack.LEADER) history.addKey(name + ":k");
+            if (definition().ack() != Ack.LEADER) history.addKey(name + ":k");
         };
         creator.ask(name, CREATE_NANOS_MAX, then, "TABLE", "CREATE", name, "AS", "causal", "partition=one");
     }
@@ -118,31 +130,12 @@ final class SessionCluster implements ClusterRun.Scenario<TableProcess> {
     }
 
     @Override
-    public Optional<SimNode<TableProcess>> usurp() {
-        return government.usurp(run.trace());
-    }
-
-    @Override
-    public long recoveryNanosMax() {
-        return RECOVERY_NANOS_MAX;
-    }
-
-    @Override
-    public boolean isServing() {
-        return government.isServing();
-    }
-
-    @Override
     public void check() {
+        callers.awaitIdle();
         for (SessionClient client : clients) {
-            if (!run.await(client::hasReadAll, RECOVERY_NANOS_MAX) && run.isClean()) {
+            if (!run.await(client::hasReadAll, PATIENCE_NANOS) && run.isClean()) {
                 run.violate("a session cannot read its keys in the calm");
             }
         }
-    }
-
-    @Override
-    public Optional<String> verdict() {
-        return Optional.empty();
     }
 }

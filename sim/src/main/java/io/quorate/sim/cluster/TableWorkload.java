@@ -1,48 +1,33 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Placements;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Sight;
-import io.quorate.core.rule.Rules;
-import io.quorate.sim.run.Chance;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 
-/// A cluster with the real control plane and the real commands: tables are created, altered and dropped while clients
-/// use their keys, leaders change and nodes restart.
-final class TableCluster implements ClusterRun.Scenario<TableProcess> {
-    /// Longest time until the cluster serves, and completes all changes of tables, after the last fault.
-    private static final long RECOVERY_NANOS_MAX = 90_000_000_000L;
+/// Tables that are created, altered and dropped while clients use their keys.
+final class TableWorkload implements ClusterWorkload {
     /// Longest time until all replica sets are as they should be, changed one after the other, and every node has
     /// dropped the replicas that moved away.
     private static final long UPKEEP_NANOS_MAX = 240_000_000_000L;
 
-    /// The store's entry for the unneeded part of the commit log, which is no partition.
-    private static final int RECYCLING = -1;
-
-    private final ClusterRun<TableProcess> run;
-    private final Chance chance;
-    private final Government<TableProcess> government;
-    private final Unfinished<TableProcess> unfinished;
+    private final ClusterRun<NodeProcess> run;
+    private final Government<NodeProcess> government;
+    private final Unfinished<NodeProcess> unfinished;
     private final TableClients clients;
 
-    TableCluster(ClusterRun<TableProcess> run, Rules rules) {
+    TableWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
-        chance = run.chance();
-        government = new Government<>(run.fleet());
-        unfinished = new Unfinished<>(run.fleet(), government, TableCluster::kept);
-        Change.Formed founding = Draws.founding(chance, Draws.nodeCount(chance), chance.oneOf(List.of(2, 4)));
-        founding.founders()
-                .forEach(founder -> run.fleet().add(node(founder.process().node(), founding, rules)));
-        clients = new TableClients(run);
-    }
 
-    private SimNode<TableProcess> node(NodeId id, Change.Formed founding, Rules rules) {
-        return TableProcess.node(run, id, founding, rules, false, process -> clients.ended(process));
+        government = new Government<>(run.fleet());
+        unfinished = Unfinished.of(run.fleet());
+        run.onServing((_, _) -> {
+            boolean isUnderWay = government.newest().tables().byName().values().stream()
+                    .anyMatch(entry -> entry.phase().isClosing());
+            if (isUnderWay) run.count("a takeover while a table comes or goes");
+        });
+        clients = new TableClients(run);
     }
 
     // ---- The storm ----
@@ -62,35 +47,21 @@ final class TableCluster implements ClusterRun.Scenario<TableProcess> {
         clients.rush();
     }
 
-    @Override
-    public Optional<SimNode<TableProcess>> usurp() {
-        return government.usurp(run.trace());
-    }
-
     // ---- The calm ----
 
     @Override
-    public long recoveryNanosMax() {
-        return RECOVERY_NANOS_MAX;
-    }
-
-    @Override
-    public boolean isServing() {
-        return government.isServing();
-    }
-
-    @Override
     public void check() {
-        if (!run.await(this::isSettled, RECOVERY_NANOS_MAX)) {
-            run.violate("changes of tables are not complete " + RECOVERY_NANOS_MAX / 1_000_000_000
+        if (!run.await(this::isSettled, PATIENCE_NANOS)) {
+            run.violate("changes of tables are not complete " + PATIENCE_NANOS / 1_000_000_000
                     + " s after the last fault: " + government.newest().tables());
         }
         countPlacements(government.newest().placements());
         define("TABLE", "CREATE", "c");
         define("TABLE", "ALTER", "c", "ack=all");
         define("TABLE", "DROP", "c");
-        clients.readAll(RECOVERY_NANOS_MAX);
+        clients.readAll(PATIENCE_NANOS);
         unfinished.await(run, UPKEEP_NANOS_MAX);
+        if (run.isClean()) clients.verdict().ifPresent(run::violate);
     }
 
     private boolean isSettled() {
@@ -121,12 +92,6 @@ final class TableCluster implements ClusterRun.Scenario<TableProcess> {
                         .allMatch(process -> process.hasDroppedWhatEnded(newest.placements()));
     }
 
-    private static SortedSet<Integer> kept(SimNode<TableProcess> node) {
-        SortedSet<Integer> kept = node.machine().store().partitions();
-        kept.remove(RECYCLING);
-        return kept;
-    }
-
     private void countPlacements(Placements placements) {
         if (placements.lastId() > 1) run.count("a table has partitions of its own");
         if (placements.lastId() > placements.byId().size()) run.count("partitions that no table needs are dropped");
@@ -134,7 +99,7 @@ final class TableCluster implements ClusterRun.Scenario<TableProcess> {
 
     /// Changes a table when all is at rest. Since every node is heard, all must know the change when it is answered.
     private void define(String... words) {
-        clients.defineAtRest(RECOVERY_NANOS_MAX, () -> checkKnown(words), words);
+        clients.defineAtRest(PATIENCE_NANOS, () -> checkKnown(words), words);
     }
 
     private void checkKnown(String... words) {
@@ -144,10 +109,5 @@ final class TableCluster implements ClusterRun.Scenario<TableProcess> {
                 .allMatch(process ->
                         process.node().metadata().tables().find(words[2]).equals(decided));
         if (!isKnown) run.violate(String.join(" ", words) + " is answered before every node knows it");
-    }
-
-    @Override
-    public Optional<String> verdict() {
-        return clients.verdict();
     }
 }

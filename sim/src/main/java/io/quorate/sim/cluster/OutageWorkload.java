@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Ring;
@@ -22,8 +21,8 @@ import java.util.function.BooleanSupplier;
 ///
 /// The operator drops one table, and gives the nodes up unless they return. Then every table must serve again. A write
 /// may be missing only if the operator was told so for its table, and no key of the dropped table may come back.
-final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
-    private static final long PATIENCE_NANOS = 240_000_000_000L;
+final class OutageWorkload implements ClusterWorkload {
+    private static final long STEP_NANOS_MAX = 240_000_000_000L;
     private static final long REPLY_NANOS = 70_000_000_000L;
     private static final long WRITE_NANOS = 100_000_000;
     private static final long LOOK_NANOS = 200_000_000;
@@ -42,12 +41,12 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
             List.of("lone", "replication=quorum", "n=1", "r=1", "w=1"),
             List.of("pair", "replication=quorum", "n=2", "r=1", "w=2"));
 
-    private final ClusterRun<TableProcess> run;
+    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
-    private final Government<TableProcess> government;
+    private final Government<NodeProcess> government;
     private final TableClient operator;
     private final List<TableClient> writers = new ArrayList<>();
-    private final List<SimNode<TableProcess>> lost = new ArrayList<>();
+    private final List<SimNode<NodeProcess>> lost = new ArrayList<>();
     /// The keys whose writes were acknowledged. Each is written once.
     private final SortedSet<String> written = new TreeSet<>();
     /// The lines that the operator was told about losses.
@@ -56,21 +55,24 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
     private boolean isWriting = true;
     private long operationCount;
 
-    OutageCluster(ClusterRun<TableProcess> run, Rules rules) {
+    /// A cluster for this workload alone: others would lose their data.
+    static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        var outage = new OutageWorkload(run);
+        var cluster = new NodeCluster(
+                run,
+                rules,
+                Draws.founding(run.chance(), run.chance().oneOf(List.of(3, 5, 5)), 2),
+                NodeCluster.Clocks.WRONG);
+        cluster.goneIf(outage.lost::contains);
+        return cluster.with(outage);
+    }
+
+    private OutageWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance();
         government = new Government<>(run.fleet());
-        Change.Formed founding = Draws.founding(chance, chance.oneOf(List.of(3, 5, 5)), 2);
-        founding.founders()
-                .forEach(founder -> run.fleet()
-                        .add(TableProcess.node(run, founder.process().node(), founding, rules, true, this::ended)));
         operator = new TableClient(run, Connection.Kind.PLAIN);
         for (int i = 0; i < WRITER_COUNT; i++) writers.add(new TableClient(run, Connection.Kind.PLAIN));
-    }
-
-    private void ended(TableProcess process) {
-        operator.ended(process);
-        writers.forEach(writer -> writer.ended(process));
     }
 
     // ---- The storm ----
@@ -121,30 +123,7 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
         return operationCount;
     }
 
-    @Override
-    public void rush() {}
-
-    @Override
-    public Optional<SimNode<TableProcess>> usurp() {
-        return government.usurp(run.trace());
-    }
-
     // ---- The outage ----
-
-    @Override
-    public long recoveryNanosMax() {
-        return PATIENCE_NANOS;
-    }
-
-    @Override
-    public boolean isServing() {
-        return government.isServing();
-    }
-
-    @Override
-    public boolean isGone(SimNode<TableProcess> node) {
-        return lost.contains(node);
-    }
 
     @Override
     public void check() {
@@ -192,8 +171,8 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
     }
 
     private void loseNodes() {
-        List<SimNode<TableProcess>> left = new ArrayList<>(run.fleet().nodes());
-        SimNode<TableProcess> behind = left.remove(chance.below(left.size()));
+        List<SimNode<NodeProcess>> left = new ArrayList<>(run.fleet().nodes());
+        SimNode<NodeProcess> behind = left.remove(chance.below(left.size()));
         pass(2_000_000_000L);
         run.fleet().cutOff(behind.id(), true, true);
         pass(chance.between(1_000_000_000L, 5_000_000_000L));
@@ -203,11 +182,11 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
         run.fleet().network().healCuts();
     }
 
-    private void giveUp(SimNode<TableProcess> node) {
+    private void giveUp(SimNode<NodeProcess> node) {
         run.count("a lost node is given up");
         var wish = new Rearrangement.GiveUp(node.id().toString(), Optional.empty());
         await("the removal of " + node.id(), () -> {
-            TableProcess asked = chance.oneOf(run.fleet().processes().toList());
+            NodeProcess asked = chance.oneOf(run.fleet().processes().toList());
             // The words of an attempt count even if its reply is lost.
             if (wish.judge(government.newest(), run.fleet()::isUp) instanceof Rearrangement.Answer.Make make) {
                 forecast.addAll(make.words().lines().toList());
@@ -220,7 +199,7 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
     }
 
     private void startLost() {
-        List<SimNode<TableProcess>> nodes = List.copyOf(lost);
+        List<SimNode<NodeProcess>> nodes = List.copyOf(lost);
         lost.clear();
         nodes.forEach(run::start);
     }
@@ -228,7 +207,7 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
     /// The simulated network does not refuse removed nodes, so the epochs alone must fence their copies.
     private void letLostNodesTry() {
         run.count("a node that was given up returns");
-        List<SimNode<TableProcess>> nodes = List.copyOf(lost);
+        List<SimNode<NodeProcess>> nodes = List.copyOf(lost);
         startLost();
         pass(5_000_000_000L);
         lost.addAll(nodes);
@@ -263,7 +242,7 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
     }
 
     private void await(String what, BooleanSupplier attempt) {
-        long until = run.nowNanos() + PATIENCE_NANOS;
+        long until = run.nowNanos() + STEP_NANOS_MAX;
         while (run.isClean() && !attempt.getAsBoolean()) {
             if (run.nowNanos() > until) run.violate(what + " has not ended: " + government.newest());
             pass(LOOK_NANOS);
@@ -272,10 +251,5 @@ final class OutageCluster implements ClusterRun.Scenario<TableProcess> {
 
     private void pass(long nanos) {
         run.runUntil(run.nowNanos() + nanos);
-    }
-
-    @Override
-    public Optional<String> verdict() {
-        return Optional.empty(); // the reads have judged
     }
 }

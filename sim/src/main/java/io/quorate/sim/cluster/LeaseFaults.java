@@ -1,0 +1,30 @@
+package io.quorate.sim.cluster;
+
+import io.quorate.sim.run.Chance;
+
+/// Pauses and jumps of clocks in the middle of leases, more often than the [Nemesis] has them.
+final class LeaseFaults implements ClusterWorkload {
+
+    private static final long TROUBLE_NANOS_MAX = 3_000_000_000L;
+
+    private final ClusterRun<NodeProcess> run;
+    private final Chance chance;
+
+    LeaseFaults(ClusterRun<NodeProcess> run) {
+        this.run = run;
+        chance = run.chance().split();
+    }
+
+    @Override
+    public void begin() {
+        if (!run.isOpen()) return;
+        SimNode<NodeProcess> node = chance.oneOf(run.fleet().nodes());
+        if (chance.oneIn(3)) {
+            run.count("a wall clock jumps");
+            node.clocks().setWall();
+        } else {
+            node.life().ifPresent(life -> life.pauseUntil(run.nowNanos() + chance.between(50_000_000, 500_000_000)));
+        }
+        run.after(chance.between(1, TROUBLE_NANOS_MAX), this::begin);
+    }
+}
