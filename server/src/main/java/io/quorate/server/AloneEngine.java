@@ -4,9 +4,10 @@ import io.quorate.core.backup.Gaps;
 import io.quorate.core.command.Command;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.WholeCluster;
-import io.quorate.core.shard.OwnTables;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.RowForm;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.command.Membership;
@@ -21,13 +22,13 @@ import java.util.function.Consumer;
 /// A single node, with a commit log of its own.
 final class AloneEngine implements Engine {
     private final Storage storage;
-    private final OwnTables tables;
+    private final StandaloneTables tables;
     private final Shard shard;
 
     /// @param division that of the table `default` in a cluster that this node may form later
     AloneEngine(Storage storage, Division division, ShardTerms terms) {
         this.storage = storage;
-        tables = new OwnTables(division, terms.observer()::allowsKeptRows);
+        tables = new StandaloneTables(division, () -> terms.observer().prepareFor(RowForm.KEPT));
         List<Command> commands = new ArrayList<>(terms.commands());
         commands.addAll(terms.services().commands());
         shard = new Shard(

@@ -1,8 +1,8 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;

@@ -3,7 +3,7 @@ package io.quorate.server;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Standing;
-import io.quorate.core.shard.Adoption;
+import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Table;
 import io.quorate.server.log.NodeLog;

@@ -16,11 +16,13 @@ import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.script.Libraries;
 import io.quorate.core.script.ScriptPromises;
-import io.quorate.core.shard.Connection;
-import io.quorate.core.shard.Event;
+import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.RowForm;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
@@ -59,9 +61,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -102,13 +106,9 @@ final class ShardHost implements Figures {
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
     private boolean isDiskFull;
-    /// True once a stream was changed since this process started.
-    private boolean hasStreams;
-    /// True once a row was stamped with its arrival since this process started.
-    private boolean hasArrivals;
+    /// The forms of rows that the data folder is marked for.
+    private final Set<RowForm> preparedForms = EnumSet.noneOf(RowForm.class);
 
-    /// True once the data folder is marked for locks and tokens of `ONCE`.
-    private boolean hasKeptRows;
     /// Commands that run longer are kept in the slow log.
     private long slowNanos;
     private volatile Configuration configuration;
@@ -264,7 +264,7 @@ final class ShardHost implements Figures {
     }
 
     /// Observes every run of a command.
-    private final class Observed implements Shard.Observer {
+    private final class Observed implements CommandObserver {
         @Override
         public void executed(Connection connection, Command command, byte[][] arguments, long nanos, Reply reply) {
             ShardHost.this.executed(connection, command, arguments, nanos, reply);
@@ -276,21 +276,16 @@ final class ShardHost implements Figures {
         }
 
         @Override
-        public boolean allowsStreams() {
-            if (!hasStreams) hasStreams = storage.changesStreams();
-            return hasStreams;
-        }
-
-        @Override
-        public boolean allowsArrivals() {
-            if (!hasArrivals) hasArrivals = storage.stampsArrivals();
-            return hasArrivals;
-        }
-
-        @Override
-        public boolean allowsKeptRows() {
-            if (!hasKeptRows) hasKeptRows = storage.keepsRows();
-            return hasKeptRows;
+        public boolean prepareFor(RowForm form) {
+            if (preparedForms.contains(form)) return true;
+            boolean isPrepared = switch (form) {
+                case STREAM -> storage.changesStreams();
+                case ARRIVAL -> storage.stampsArrivals();
+                case KEPT -> storage.keepsRows();
+                case FIELD_TIMES -> true;
+            };
+            if (isPrepared) preparedForms.add(form);
+            return isPrepared;
         }
     }
 

@@ -2,7 +2,7 @@ package io.quorate.server;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.runtime.NodeServices;
-import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.server.net.EventLoopEnv;
 import java.util.List;
@@ -12,4 +12,8 @@ import java.util.List;
 /// @param commands all but those of the shard itself and of the services
 /// @param observer notified of each command that ran
 record ShardTerms(
-        EventLoopEnv env, List<Command> commands, NodeServices services, ShardConfig config, Shard.Observer observer) {}
+        EventLoopEnv env,
+        List<Command> commands,
+        NodeServices services,
+        ShardConfig config,
+        CommandObserver observer) {}

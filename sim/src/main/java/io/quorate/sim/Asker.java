@@ -2,7 +2,7 @@ package io.quorate.sim;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Client;
+import io.quorate.core.shard.request.Client;
 import io.quorate.sim.workload.Exchange;
 
 /// A client that sends one request.

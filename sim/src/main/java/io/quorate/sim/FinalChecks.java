@@ -1,8 +1,8 @@
 package io.quorate.sim;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.RowKey;
 import io.quorate.sim.machine.Leftovers;
 import io.quorate.sim.run.Run;

@@ -2,9 +2,10 @@ package io.quorate.sim;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Client;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
 import io.quorate.sim.workload.Exchange;
@@ -72,7 +73,7 @@ final class SimClient {
         /// Closes the connection, even if requests are unanswered.
         void leave() {
             if (session != this) return;
-            if (connection.isInTransaction()) run.count("a client leaves in the middle of MULTI");
+            if (MultiState.isOpen(connection)) run.count("a client leaves in the middle of MULTI");
             if (connection.unansweredCount() > 0) run.count("a client leaves before it is answered");
             shard.disconnect(connection);
             disconnected();

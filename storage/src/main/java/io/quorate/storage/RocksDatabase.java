@@ -1,7 +1,7 @@
 package io.quorate.storage;
 
 import io.quorate.core.quorum.CellRow;
-import io.quorate.core.shard.KeptCells;
+import io.quorate.core.shard.standalone.KeptCells;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.MalformedException;

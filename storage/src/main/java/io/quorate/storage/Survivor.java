@@ -15,7 +15,7 @@ import io.quorate.core.log.ReplicaDamage;
 import io.quorate.core.log.StoppedLog;
 import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Adoption;
+import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.quorate.core.node.host.Recycling;
 import io.quorate.core.node.host.RowSnapshots;
 import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Adoption;
+import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore.Applied;
 import io.quorate.core.store.OrderedStore.Batch;

@@ -5,8 +5,8 @@ import io.quorate.core.backup.Section.Part;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.host.RowPieces;
-import io.quorate.core.shard.OwnTables;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
@@ -356,7 +356,7 @@ final class BackupRun {
     private void finish() {
         tables.putAll(cluster.tables());
         List<WriteSet.Change> last = new ArrayList<>(erasing);
-        last.add(OwnTables.row(tables));
+        last.add(StandaloneTables.row(tables));
         if (!others.equals(DatabaseCounts.NONE)) last.add(others.row());
         write(last, () -> end(new OrderedStore.Outcome.Done()));
     }

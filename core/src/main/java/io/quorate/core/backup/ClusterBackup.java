@@ -6,7 +6,7 @@ import io.quorate.core.node.host.Replicas;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSource;
 import java.util.function.Consumer;

@@ -8,7 +8,7 @@ import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.LeaderlessCopy;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.node.host.RowPieces;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import java.util.Comparator;

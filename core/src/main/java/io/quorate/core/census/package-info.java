@@ -8,7 +8,8 @@
 /// ```
 ///
 /// Holds: each partition is counted once, and a report never replaces a newer one. Reports may be lost, repeated, late
-/// and out of order. May use `identity`, `rpc`, `shard`, `store`, `wire`. Used by `server`.
+/// and out of order. May use `identity`, `rpc`, `shard.env`, `shard.partition`, `shard.replicated`, `store`, `wire`.
+/// Used by `server`.
 @NullMarked
 package io.quorate.core.census;
 

@@ -83,8 +83,10 @@ public record Command(
         MOVABLEKEYS,
         /// Allowed while a script runs for too long.
         ALLOW_BUSY,
-        /// Precedes another command and changes its terms: see [Modified].
-        PREFIX;
+        /// Precedes another command and changes how it runs.
+        PREFIX,
+        /// Sent by nodes only: clients are told that there is no such command.
+        INTERNAL;
 
         /// The flag as `COMMAND` prints it.
         public String printed() {
@@ -336,6 +338,11 @@ public record Command(
         public Declaration unlisted() {
             isListed = false;
             return this;
+        }
+
+        /// Keeps the command for requests between nodes, and hides it.
+        public Declaration internal() {
+            return flags(Flag.INTERNAL).unlisted();
         }
 
         /// Lets a cluster split the command by partition: it promises no atomicity over several keys.

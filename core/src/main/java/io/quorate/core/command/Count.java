@@ -13,7 +13,7 @@ public enum Count {
     ALL;
 
     /// The count for a word in lower case; empty if it is none.
-    static Optional<Count> of(String word) {
+    public static Optional<Count> of(String word) {
         for (Count each : values()) if (each.word().equals(word)) return Optional.of(each);
         return Optional.empty();
     }

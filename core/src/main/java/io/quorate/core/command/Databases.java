@@ -4,6 +4,7 @@ import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.STALE;
 
+import io.quorate.core.feature.Feature;
 import java.util.Arrays;
 
 /// `SELECT`, and the database of a request that another node forwards.
@@ -39,9 +40,7 @@ public final class Databases {
     /// @param what the beginning of Redis's refusal
     public static void requireOthers(Caller caller, String what) {
         refuseInClusterMode(caller, what);
-        caller.whyOneDatabase().ifPresent(why -> {
-            throw new Refusal(why);
-        });
+        caller.require(Feature.DATABASES);
     }
 
     /// The part of [#requireOthers] that precedes the check of the arguments, as in Redis. The rest may raise the

@@ -3,9 +3,7 @@ package io.quorate.core.lock;
 import static io.quorate.core.command.Command.Flag.BLOCKING;
 import static io.quorate.core.command.Command.Flag.DENYOOM;
 import static io.quorate.core.command.Command.Flag.FAST;
-import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
-import static io.quorate.core.command.Command.Flag.PREFIX;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.command.Command;
@@ -85,18 +83,11 @@ public final class LockCommands {
                         .summary("Releases a lock. Returns 1, or 0 if the token does not hold it.")
                         .syntax("name token")
                         .does(this::unlock),
-                LockListing.command(env, leases),
-                named("fenced", -4)
-                        .flags(MOVABLEKEYS, PREFIX)
-                        .keys(KeyRange.one(1, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.VARIABLE_FLAGS))
-                        .complexity("That of the command")
-                        .summary("Runs a command only if the token is the newest one of the lock, which has to lie in"
-                                + " the partition of the command's keys.")
-                        .syntax("name token command [arg [arg ...]]")
-                        .does(_ -> Reply.error(Errors.wrongArity("fenced"))));
+                LockListing.command(env, leases));
     }
 
-    static Command.Declaration named(String name, int arity) {
+    /// Starts the declaration of a command about locks.
+    public static Command.Declaration named(String name, int arity) {
         return Command.named(name).arity(arity).flags(NOSCRIPT).group(GROUP).since("0.1.0");
     }
 

@@ -1,13 +1,7 @@
 package io.quorate.core.once;
 
-import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
-import static io.quorate.core.command.Command.Flag.NOSCRIPT;
-import static io.quorate.core.command.Command.Flag.PREFIX;
-
 import io.quorate.core.acl.Account;
-import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
-import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
@@ -29,18 +23,6 @@ import java.util.Optional;
 ///
 /// The user `default` is left out, with its id. A release without ids writes none, and skips those of others.
 public final class OnceToken {
-    /// The prefix, for the command table.
-    public static final Command COMMAND = Command.named("once")
-            .arity(-3)
-            .flags(NOSCRIPT, MOVABLEKEYS, PREFIX)
-            .keys(KeyRange.one(3, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.VARIABLE_FLAGS))
-            .group("levels")
-            .since("0.1.0")
-            .complexity("That of the command")
-            .summary("Carries a write out the first time that its token comes, and repeats the first reply afterwards,"
-                    + " for as long as the table's option `once` says.")
-            .syntax("token command [arg [arg ...]]")
-            .does(_ -> Reply.error(Errors.wrongArity("once")));
 
     /// Largest reply that is kept: it is copied several times on its way into the log.
     public static final int REPLY_BYTES_MAX = 8 << 20;

@@ -4,7 +4,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayDeque;
 import java.util.Collection;

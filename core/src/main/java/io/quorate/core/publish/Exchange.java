@@ -5,7 +5,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.KeyEvents;
 import java.util.Collection;
 import java.util.LinkedHashSet;

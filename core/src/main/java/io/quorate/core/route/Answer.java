@@ -2,10 +2,9 @@ package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
-import io.quorate.core.shard.Receipt;
+import io.quorate.core.shard.request.Receipt;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import io.quorate.core.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
-import io.quorate.core.shard.Route;
+import io.quorate.core.shard.forwarding.Route;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -64,7 +64,7 @@ final class Inlet {
         return !isClosed && !router.isLost(name.origin()) && !questions.isOverdue(router.nowNanos());
     }
 
-    /// See [io.quorate.core.shard.Client#isPresent]. An older program would not answer, and is not asked.
+    /// See [io.quorate.core.shard.request.Client#isPresent]. An older program would not answer, and is not asked.
     boolean isPresent(long moment, Runnable then) {
         boolean isAsked =
                 rules.hold(Rule.WAITER_IS_PRESENT) && router.level(name.origin().node()) >= FeatureLevel.PRESENCE;

@@ -51,7 +51,7 @@ public interface Leaders {
         return FeatureLevel.NEWEST;
     }
 
-    /// See [io.quorate.core.shard.Elsewhere#outage()].
+    /// See [io.quorate.core.shard.forwarding.RemoteLeaders#outage()].
     default Optional<String> outage() {
         return Optional.empty();
     }

@@ -2,7 +2,7 @@ package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Route;
+import io.quorate.core.shard.forwarding.Route;
 import java.util.List;
 
 /// An unanswered request of a client.

@@ -29,7 +29,7 @@ final class PresenceQuestions {
         this.send = send;
     }
 
-    /// See [io.quorate.core.shard.Client#isPresent].
+    /// See [io.quorate.core.shard.request.Client#isPresent].
     boolean isAnswered(long moment, long nowNanos, Runnable then) {
         if (moment <= answeredMoment) return true;
         if (open.isEmpty() || open.getLast().moment() < moment) {

@@ -5,9 +5,10 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Client;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.session.SessionState;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
@@ -133,7 +134,8 @@ final class RemoteSession implements Client {
             tellOutcome(reply, isNotDone);
             return;
         }
-        var answer = new Answer(id, number, isNotDone, reply, connection.receipt());
+        var answer = new Answer(
+                id, number, isNotDone, reply, SessionState.of(connection).receipt());
         long bytes = answer.bytes();
         underWayMax = Math.clamp(inlet.bytesMax() / SHARE / Math.max(1, bytes), 1, UNDER_WAY_MAX);
         say(answer, bytes);
@@ -145,7 +147,8 @@ final class RemoteSession implements Client {
         } else if (isNotDone || Errors.isNothingDone(reply) || Errors.isUncertain(reply)) {
             say(Answer.askAgain(id), 0);
         } else {
-            Answer answer = Answer.unasked(id, ticket, reply, connection.receipt());
+            Answer answer = Answer.unasked(
+                    id, ticket, reply, SessionState.of(connection).receipt());
             say(answer, answer.bytes());
         }
     }

@@ -10,9 +10,9 @@ import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Elsewhere;
-import io.quorate.core.shard.Route;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.forwarding.RemoteLeaders;
+import io.quorate.core.shard.forwarding.Route;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayDeque;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Forwards requests to the leaders of their partitions, and carries out requests that other nodes forward.
 ///
 /// All methods are called on the shard's thread, and none blocks.
-public final class Router implements Elsewhere, PeerService {
+public final class Router implements RemoteLeaders, PeerService {
     /// Callbacks to the node.
     public interface Env {
         /// Monotonic time in nanoseconds from an arbitrary start.

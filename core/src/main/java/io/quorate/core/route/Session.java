@@ -1,6 +1,6 @@
 package io.quorate.core.route;
 
-import io.quorate.core.shard.Route;
+import io.quorate.core.shard.forwarding.Route;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// The requests of one client that one process carries out: it keeps their order and the client's watched keys.
-final class Session {
+public final class Session {
     private final long id;
     private final Link link;
     private final ClientRoute route;

@@ -2,10 +2,10 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Client;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
 import java.util.function.Consumer;
 
 /// A single command that another node has this one carry out, on a connection of its own. That node has admitted the

@@ -9,7 +9,7 @@ import io.quorate.core.control.Seat;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
-import io.quorate.core.shard.SlotMap;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Table;
 import java.util.Comparator;
 import java.util.List;

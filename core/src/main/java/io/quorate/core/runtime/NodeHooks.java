@@ -9,7 +9,7 @@ import io.quorate.core.log.Snapshots;
 import io.quorate.core.route.Leaders;
 import io.quorate.core.route.RouteEvent;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.SlotMap;
+import io.quorate.core.shard.slots.SlotMap;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,7 +2,7 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.node.transport.NodeEnv;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.users.ClusterUsers;
 import java.util.function.Function;

@@ -28,13 +28,14 @@ import io.quorate.core.route.RouteEvent;
 import io.quorate.core.route.Router;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.ClusterShard;
-import io.quorate.core.shard.ReplicatedPartition;
+import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
-import io.quorate.core.shard.ShardEnv;
-import io.quorate.core.shard.SlotMap;
-import io.quorate.core.shard.SlotRange;
-import io.quorate.core.shard.TableMap;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.replicated.ReplicatedPartition;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.shard.slots.TableMap;
 import io.quorate.core.users.ClusterUsers;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -58,7 +59,7 @@ public final class NodeRuntime {
             RouteConfig route,
             ShardConfig shard,
             List<Command> commands,
-            Shard.Observer observer,
+            CommandObserver observer,
             Rules rules) {}
 
     private final Settings settings;

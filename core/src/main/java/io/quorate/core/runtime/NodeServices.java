@@ -14,11 +14,11 @@ import io.quorate.core.script.ScriptCache;
 import io.quorate.core.script.ScriptCommands;
 import io.quorate.core.script.ScriptSpread;
 import io.quorate.core.script.Surroundings;
-import io.quorate.core.shard.Connection;
-import io.quorate.core.shard.LongScript;
-import io.quorate.core.shard.Rights;
 import io.quorate.core.shard.Shard;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.auth.Authorizer;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.core.tracking.Tracking;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ public final class NodeServices {
         }
 
         @Override
-        public Rights rights() {
+        public Authorizer rights() {
             return shard().rights();
         }
 

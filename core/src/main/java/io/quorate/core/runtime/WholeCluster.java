@@ -1,7 +1,7 @@
 package io.quorate.core.runtime;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.KeyCounts;
+import io.quorate.core.shard.partition.KeyCounts;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -4,7 +4,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.LibraryList;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.LibraryRequests.Outcome;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;

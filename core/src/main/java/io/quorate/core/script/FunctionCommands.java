@@ -16,7 +16,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.FunctionDump;
-import io.quorate.core.shard.LongScript;
+import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.wire.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

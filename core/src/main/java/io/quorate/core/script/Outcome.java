@@ -1,7 +1,7 @@
 package io.quorate.core.script;
 
 import io.quorate.core.command.Execution;
-import io.quorate.core.shard.LongScript;
+import io.quorate.core.shard.script.LongScript;
 
 /// The fate of the run that a script is part of: the run counts, or it is dropped.
 ///

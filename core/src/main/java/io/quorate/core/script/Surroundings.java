@@ -1,8 +1,8 @@
 package io.quorate.core.script;
 
 import io.quorate.core.command.CommandTable;
-import io.quorate.core.shard.LongScript;
-import io.quorate.core.shard.Rights;
+import io.quorate.core.shard.auth.Authorizer;
+import io.quorate.core.shard.script.LongScript;
 
 /// What scripts need from their node.
 public interface Surroundings {
@@ -10,7 +10,7 @@ public interface Surroundings {
     CommandTable commands();
 
     /// The rights of users.
-    Rights rights();
+    Authorizer rights();
 
     /// True if a script that runs in a partition may use a key.
     boolean isIn(int partition, byte[] key);

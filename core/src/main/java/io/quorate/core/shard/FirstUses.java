@@ -1,6 +1,16 @@
 package io.quorate.core.shard;
 
+import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
+
 import io.quorate.core.command.Reply;
+import io.quorate.core.feature.Feature;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Scheduler;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.store.RowForm;
 import io.quorate.core.store.Transaction;
 import java.util.EnumMap;
@@ -25,14 +35,16 @@ final class FirstUses {
             Reply.error("MISCONF the file FORMAT cannot be written: nothing was done; the node's log says more");
 
     private final ShardEnv env;
+    private final Scheduler scheduler;
     private final Partitions partitions;
-    private final Shard.Observer observer;
+    private final CommandObserver observer;
     /// When the last wait for each feature began.
     private final Map<Feature, Long> beganNanos = new EnumMap<>(Feature.class);
 
-    FirstUses(ShardEnv env, Partitions partitions, Shard.Observer observer) {
-        this.env = env;
-        this.partitions = partitions;
+    FirstUses(ShardContext shard, CommandObserver observer) {
+        env = shard.env();
+        scheduler = shard.scheduler();
+        partitions = shard.partitions();
         this.observer = observer;
     }
 
@@ -50,9 +62,9 @@ final class FirstUses {
         if (transaction.has(RowForm.FIELD_TIMES) && !partitions.isRaisedFor(Feature.FIELD_TIMES)) {
             return Reply.error(Feature.FIELD_TIMES.refusal());
         }
-        boolean isMarked = (!hasKept || observer.allowsKeptRows())
-                && (!transaction.has(RowForm.ARRIVAL) || observer.allowsArrivals())
-                && (!hasStream || observer.allowsStreams());
+        boolean isMarked = (!hasKept || observer.prepareFor(RowForm.KEPT))
+                && (!transaction.has(RowForm.ARRIVAL) || observer.prepareFor(RowForm.ARRIVAL))
+                && (!hasStream || observer.prepareFor(RowForm.STREAM));
         return isMarked ? null : UNMARKED;
     }
 
@@ -66,5 +78,17 @@ final class FirstUses {
             return now - began < PATIENCE_NANOS;
         }
         return false;
+    }
+
+    /// Has a routed request wait for the level that it has asked for.
+    Verdict awaitLevel(Request request) {
+        return scheduler.delay(request, WaitReason.LEVEL, PAUSE_NANOS);
+    }
+
+    /// Refuses a request that could not be routed, unless the refusal is worth waiting out.
+    Verdict pauseOrRefuse(Request request, Reply refusal) {
+        if (!isWorthWaiting(refusal)) return Verdict.refuse(refusal);
+        env.schedule(PAUSE_NANOS, scheduler.pause(request));
+        return TAKEN;
     }
 }

@@ -1,59 +1,54 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.command.Command;
-import io.quorate.core.command.CommandTable;
-import io.quorate.core.command.Databases;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.command.RequestOptions;
-import io.quorate.core.store.Key;
-import java.util.Iterator;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Request;
 
 /// Has the store read the keys of queued requests while a request before them waits for the disk. Otherwise each
 /// request of a pipeline would wait for its own read, one after the other.
 ///
 /// Only a hint: each request later reads its rows as usual, and finds them in the store's memory.
-final class LookAhead {
+record LookAhead(RequestParser parser, RequestRouter router) {
+    private static final Tag<Progress> STATE = new Tag<>();
     /// Most queued requests of a connection that are looked at, and most keys of each.
     static final int REQUESTS_MAX = 64;
 
     private static final int KEYS_MAX = 16;
 
-    private final CommandTable commands;
-    private final Targets targets;
-
-    LookAhead(CommandTable commands, Targets targets) {
-        this.commands = commands;
-        this.targets = targets;
+    private static final class Progress {
+        /// The [Connection#dequeuedCount()] at which all requests that were looked at have begun.
+        private long seenCount;
     }
 
     /// Looks at the queued requests of a connection that were not looked at yet.
     ///
     /// @param waiting the request that waits for rows
-    void behind(Connection connection, Request waiting) {
-        if (connection.isInTransaction()) return;
-        Iterator<Connection.Incoming> queued = connection.incoming.iterator();
-        for (int i = 0; i < REQUESTS_MAX && queued.hasNext(); i++) {
-            Connection.Incoming next = queued.next();
-            if (i < connection.lookedAheadCount) continue;
-            connection.lookedAheadCount++;
-            boolean isRemote = connection.kind() == Connection.Kind.REMOTE;
-            byte[][] sent = next.arguments();
-            int database = isRemote ? Databases.of(sent) : waiting.terms.database();
-            look(connection, isRemote ? Databases.without(sent) : sent, database, next.partition());
+    void behind(Request waiting) {
+        Connection connection = waiting.connection();
+        if (MultiState.isOpen(connection)) return;
+        Progress progress = connection.state(STATE, Progress::new);
+        long number = connection.dequeuedCount();
+        for (Connection.Incoming next : connection.incoming()) {
+            if (++number > connection.dequeuedCount() + REQUESTS_MAX) return;
+            if (number <= progress.seenCount) continue;
+            progress.seenCount = number;
+            look(connection, next);
         }
     }
 
-    private void look(Connection connection, byte[][] arguments, int database, int partition) {
-        Command named = commands.find(arguments[0]);
-        Command command = named == null ? null : CommandTable.resolve(named, arguments);
-        if (command == null || command.keys().isEmpty() || !command.accepts(arguments.length)) return;
+    private void look(Connection connection, Connection.Incoming next) {
         try {
-            Partition its = targets.find(connection, command, arguments, RequestOptions.USUAL.in(database), partition)
-                    .partition();
+            Request request = parser.parse(connection, next.words(), next.partition(), 0);
+            if (request.command().keys().isEmpty() || !request.command().accepts(request.arguments().length)) return;
+            if (!request.options().prefixes().isEmpty()) return; // a prefix must not act before admission
+            Partition its = router.targetOf(request).partition();
             if (!its.log().isServing()) return;
-            command.keysOf(arguments).stream()
+            request.invocation().keys().stream()
                     .limit(KEYS_MAX)
-                    .forEach(key -> its.rows().expect(Key.of(database, key).head()));
+                    .forEach(key -> its.rows().expect(key.head()));
         } catch (Refusal refused) {
             // The request is refused in its turn.
         }

@@ -1,6 +1,11 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.commitlog.Room;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.leaderless.LeaderlessPartition;
+import io.quorate.core.shard.partition.Backpressure;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
@@ -44,8 +49,8 @@ public final class PartitionTimes {
         return new Lead(count, most);
     }
 
-    private long latestOf(Partition partition) {
-        LeaderlessPartition copy = partitions.leaderless(partition.number());
+    private static long latestOf(Partition partition) {
+        LeaderlessPartition copy = LeaderlessPartition.of(partition);
         return Math.max(partition.latestTime(), copy == null ? 0 : copy.latestTime());
     }
 
@@ -68,12 +73,12 @@ public final class PartitionTimes {
 
     /// True if a single node's log can take the record of a rewind now.
     public boolean canRewindAlone() {
-        return Sweep.isServed(only()) && backpressure.room(rewindRecord()) == Room.READY;
+        return only().takesWrites() && backpressure.room(rewindRecord()) == Room.READY;
     }
 
     /// True if a single node's log will soon have room for that record, as just after a start.
     public boolean isRoomComing() {
-        return Sweep.isServed(only()) && backpressure.room(rewindRecord()) == Room.COMING;
+        return only().takesWrites() && backpressure.room(rewindRecord()) == Room.COMING;
     }
 
     /// Rewinds the time of a single node, where [#canRewindAlone()]. The record is durable after the next checkpoint.

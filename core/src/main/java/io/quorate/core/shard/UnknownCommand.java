@@ -1,7 +1,11 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Secrets;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Shortcut;
+import io.quorate.core.shard.request.Verdict;
 import java.nio.charset.StandardCharsets;
 
 /// The reply to a command that does not exist, in Redis's words.
@@ -9,9 +13,17 @@ final class UnknownCommand {
     /// Most characters of the name, and of all arguments together, that the reply repeats.
     private static final int REPEATED_CHARACTERS_MAX = 128;
 
+    /// Stands for the command of such a request.
+    static final Command COMMAND =
+            Command.named("").internal().does(new Shortcut(UnknownCommand::refuse, _ -> Reply.OK));
+
     private UnknownCommand() {}
 
-    static Reply reply(byte[][] request) {
+    static Verdict refuse(Request request) {
+        return Verdict.refuse(reply(request.arguments()));
+    }
+
+    private static Reply reply(byte[][] request) {
         byte[][] arguments = Secrets.hiddenInUnknown(request);
         var beginning = new StringBuilder();
         for (int i = 1; i < arguments.length && beginning.length() < REPEATED_CHARACTERS_MAX; i++) {

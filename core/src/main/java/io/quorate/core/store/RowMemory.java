@@ -55,7 +55,7 @@ public final class RowMemory {
 
     /// Most bytes of rows that a command may write. Up to three copies are in memory at the same time: in the
     /// newest state, on the way to the log, and on the way to the store.
-    long writeBytesMax() {
+    public long writeBytesMax() {
         return writeBytesMax;
     }
 

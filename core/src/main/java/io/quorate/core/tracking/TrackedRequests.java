@@ -2,10 +2,10 @@ package io.quorate.core.tracking;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
-import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.request.Connection;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +26,7 @@ final class TrackedRequests {
         Tracker.Reading reading = tracker.next();
         List<byte[]> added = new ArrayList<>();
         List<byte[]> unsafe = remember(shard, connection, tracker, request, added);
-        boolean isFirst = connection.unansweredCount() == 0 && !connection.isInTransaction();
+        boolean isFirst = connection.unansweredCount() == 0 && !MultiState.isOpen(connection);
         long scriptsWithoutReads = connection.scriptsWithoutReads();
         shard.receive(connection, request);
         // A client may send its next request from inside the reply.
@@ -47,9 +47,9 @@ final class TrackedRequests {
         byte[][] arguments = request;
         Command command = shard.commands().find(request[0]);
         boolean isUsual = true;
-        if (command != null && Modified.isModifier(command)) {
+        if (command != null && command.is(Command.Flag.PREFIX)) {
             try {
-                arguments = Modified.of(shard.commands(), request).arguments();
+                arguments = shard.parser().parse(request, 0).arguments();
             } catch (Refusal _) {
                 return List.of(); // the request will be refused
             }
@@ -59,13 +59,14 @@ final class TrackedRequests {
         if (command == null) return List.of();
         command = CommandTable.resolve(command, arguments);
         boolean isExec = command.name().equals("exec");
-        boolean isInTransaction = connection.isInTransaction() || command.name().equals("multi");
+        boolean isInTransaction =
+                MultiState.isOpen(connection) || command.name().equals("multi");
         if (command.name().startsWith("client|") || isInTransaction && !isExec) return List.of();
         if (!tracker.takesNext()) return List.of();
         boolean reads = isExec || command.is(Command.Flag.READONLY) || command.is(Command.Flag.MAY_REPLICATE);
         if (!reads || !command.accepts(arguments.length)) return List.of();
         List<byte[]> unsafe = new ArrayList<>();
-        for (byte[] key : isExec ? connection.queuedKeys() : command.keysOf(arguments)) {
+        for (byte[] key : isExec ? MultiState.of(connection).keys() : command.keysOf(arguments)) {
             if (!isUsual || !shard.readsNewest(connection, key)) unsafe.add(key);
             else if (keys.read(tracker, key)) added.add(key);
         }

@@ -7,7 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.UserList;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.admin.UserRequests;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

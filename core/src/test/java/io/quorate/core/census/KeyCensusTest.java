@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.HandNetwork;
-import io.quorate.core.shard.CopyCounts;
-import io.quorate.core.shard.KeyCounts;
+import io.quorate.core.shard.partition.KeyCounts;
+import io.quorate.core.shard.replicated.CopyCounts;
 import io.quorate.core.store.DatabaseCounts;
 import java.time.Duration;
 import java.util.ArrayList;

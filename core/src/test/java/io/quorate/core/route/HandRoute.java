@@ -5,7 +5,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Route;
+import io.quorate.core.shard.forwarding.Route;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.nio.charset.StandardCharsets;

@@ -18,6 +18,7 @@ import io.quorate.core.node.host.Recycling;
 import io.quorate.core.node.host.RowSnapshots;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.KeptRows;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.partition.Fetches;
 import io.quorate.core.store.Head;
 import java.util.ArrayList;
 import java.util.List;

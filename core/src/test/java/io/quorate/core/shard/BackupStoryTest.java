@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;

@@ -2,6 +2,8 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.request.WaitReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +136,7 @@ class BlockingStoryTest {
     void aClientIsUnblockedByAnother() {
         Node.Session first = waiting("BLPOP list 0");
         Node.Session second = waiting("BLPOP list 0");
-        assertThat(first.connection.isBlocked()).isTrue();
+        assertThat(BlockingRequests.isBlocked(first.connection)).isTrue();
         assertThat(node.shard.blockedCount()).isEqualTo(2);
         node.shard.unblock(first.connection, false);
         node.shard.unblock(second.connection, true);
@@ -215,7 +217,7 @@ class BlockingStoryTest {
         Node.Session waiting = waiting("BLPOP missing list 0");
         node.store.isWarm = false;
         Node.Session other = node.connect().say("RPUSH list a").say("LPOP list");
-        while (waiting.connection.waitsFor != Waiting.Reason.ROWS)
+        while (waiting.connection.waitsFor() != WaitReason.ROWS)
             assertThat(node.store.step()).isTrue();
         waiting.leave();
         node.rest();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.time.HybridTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

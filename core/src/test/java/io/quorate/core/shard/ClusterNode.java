@@ -33,6 +33,10 @@ import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
 import io.quorate.core.route.Router;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.replicated.CopyCounts;
+import io.quorate.core.shard.replicated.ReplicatedPartition;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -77,9 +81,9 @@ final class ClusterNode {
             new ShardConfig(ShardConfig.Durability.FSYNC, 1 << 20, 1 << 20, 1 << 20, Duration.ofSeconds(1));
 
     /// A client's end of a connection to the node.
-    final class Session {
+    public final class Session {
         final Talker talker = new Talker();
-        final Connection connection;
+        public final Connection connection;
 
         Session(Connection.Kind kind) {
             connection = shard.connect(talker, kind);
@@ -185,6 +189,7 @@ final class ClusterNode {
                     env.aside.look();
                     return execution.transaction().exists(execution.key(1)) ? Reply.ONE : Reply.ZERO;
                 }));
+        all.add(PrefixTest.DRY_RUN);
         return all;
     }
 

@@ -3,6 +3,10 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.RowStats;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.session.SessionState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -14,20 +18,23 @@ class ConnectionFiguresTest {
     void aTransactionIsCountedUntilItEnds() {
         Node.Session client = node.connect();
         Connection connection = client.connection;
-        assertThat(connection.queuedCount()).isEqualTo(-1);
+        assertThat(MultiState.of(connection).queuedCount()).isEqualTo(-1);
         client.say("WATCH a b").say("MULTI");
-        assertThat(connection.isInTransaction()).isTrue();
-        assertThat(connection.queuedCount()).isZero();
-        assertThat(connection.watchedCount()).isEqualTo(2);
+        assertThat(MultiState.isOpen(connection)).isTrue();
+        assertThat(MultiState.of(connection).queuedCount()).isZero();
+        assertThat(MultiState.of(connection).watchedCount()).isEqualTo(2);
         client.say("GET a");
-        assertThat(connection.hasQueued((command, _) -> command.mayWrite())).isFalse();
+        assertThat(MultiState.of(connection).queued())
+                .noneMatch(part -> part.command().mayWrite());
         client.say("SET a 1");
-        assertThat(connection.queuedCount()).isEqualTo(2);
-        assertThat(connection.hasQueued((command, _) -> command.mayWrite())).isTrue();
+        assertThat(MultiState.of(connection).queuedCount()).isEqualTo(2);
+        assertThat(MultiState.of(connection).queued())
+                .anyMatch(part -> part.command().mayWrite());
         node.shard.reset(connection);
-        assertThat(connection.isInTransaction()).isFalse();
-        assertThat(connection.hasQueued((command, _) -> command.mayWrite())).isFalse();
-        assertThat(connection.watchedCount()).isZero();
+        assertThat(MultiState.isOpen(connection)).isFalse();
+        assertThat(MultiState.of(connection).queued())
+                .noneMatch(part -> part.command().mayWrite());
+        assertThat(MultiState.of(connection).watchedCount()).isZero();
     }
 
     @Test
@@ -55,12 +62,12 @@ class ConnectionFiguresTest {
         var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
         ClusterNode.Session client = cluster.node(1).connect().say("CONSISTENCY eventual", "SET k v");
         cluster.settle();
-        client.connection.readCopies(true);
-        assertThat(client.connection.readsCopies()).isTrue();
-        assertThat(client.connection.receipt()).isPresent();
+        SessionState.of(client.connection).readCopies(true);
+        assertThat(SessionState.of(client.connection).readsCopies()).isTrue();
+        assertThat(SessionState.of(client.connection).receipt()).isPresent();
         cluster.node(1).shard.reset(client.connection);
-        assertThat(client.connection.readsCopies()).isFalse();
-        assertThat(client.connection.receipt()).isEmpty();
+        assertThat(SessionState.of(client.connection).readsCopies()).isFalse();
+        assertThat(SessionState.of(client.connection).receipt()).isEmpty();
         assertThat(client.say("CONSISTENCY").lastHeard()).isEqualTo("table");
     }
 
@@ -75,7 +82,7 @@ class ConnectionFiguresTest {
         cached.rest();
         client.say("GET a");
         cached.settle();
-        RowFigures rows = cached.shard.rows();
+        RowStats rows = cached.shard.rows();
         assertThat(rows.keyCount()).isEqualTo(3);
         assertThat(rows.expiringCount()).isEqualTo(2);
         assertThat(rows.ledKeyCount()).isEqualTo(3);
@@ -90,8 +97,8 @@ class ConnectionFiguresTest {
         var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
         cluster.node(1).connect().say("SET k v", "SET l v EX 100");
         cluster.rest();
-        RowFigures leader = cluster.node(1).shard.rows();
-        RowFigures follower = cluster.node(2).shard.rows();
+        RowStats leader = cluster.node(1).shard.rows();
+        RowStats follower = cluster.node(2).shard.rows();
         assertThat(leader.ledKeyCount()).isEqualTo(2);
         assertThat(leader.ledExpiringCount()).isEqualTo(1);
         assertThat(follower.keyCount()).isEqualTo(2);

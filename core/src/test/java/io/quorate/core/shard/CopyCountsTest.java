@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.KeyCounts;
+import io.quorate.core.shard.replicated.CopyCounts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,6 +6,12 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.replicated.LeaderStats;
+import io.quorate.core.shard.replicated.Standstill;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.standalone.WriteSamples;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.Preset;
@@ -67,14 +73,15 @@ class FiguresTest {
     }
 
     private Target target(Demand demand, String tables) {
-        Partition partition = node.shard.home().partitions().all().iterator().next();
+        Partition partition =
+                node.shard.provider().partitions().all().iterator().next();
         return new Target(partition, 0, demand, true, false, 0, tables);
     }
 
     // ---- A leader ----
 
     private final Tables tables = new Tables();
-    private final LeaderFigures figures = new LeaderFigures(env, tables, 0);
+    private final LeaderStats figures = new LeaderStats(env, tables, 0);
 
     private TableFigures of(String table) {
         var sum = new TableFigures();

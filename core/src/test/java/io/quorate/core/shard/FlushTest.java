@@ -2,6 +2,8 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.shard.partition.ApplyQueue;
+import io.quorate.core.shard.partition.StoreBatch;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Records;
 import io.quorate.core.store.WriteSet;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.gc.WaiterReplies;
+import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.store.KeptRows;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +22,7 @@ class ForwardedWaitTest {
         ClusterNode.Session client = cluster.node(node).connectPlain().say(line);
         cluster.settle();
         assertThat(client.heard()).isEmpty();
-        assertThat(client.connection.isBlocked()).isTrue();
+        assertThat(BlockingRequests.isBlocked(client.connection)).isTrue();
         return client;
     }
 
@@ -392,7 +395,7 @@ class ForwardedWaitTest {
             count += cluster.node(1)
                     .store
                     .rows(partition)
-                    .subMap(Outcomes.FROM, KeptRows.FROM)
+                    .subMap(WaiterReplies.FROM, KeptRows.FROM)
                     .size();
         }
         return count;
@@ -410,9 +413,9 @@ class ForwardedWaitTest {
         cluster.settle();
         var reader = leader.connectPlain().say("ZCARD {scores}");
         cluster.settle();
-        assertThat(reader.connection.waitsFor)
+        assertThat(reader.connection.waitsFor())
                 .as(reader.heard() + " " + waiting.heard() + leader.store.waiting())
-                .isEqualTo(Waiting.Reason.KEYS);
+                .isEqualTo(WaitReason.KEYS);
         cluster.rest(Duration.ofMillis(150));
         leader.store.letGo();
         cluster.settle();

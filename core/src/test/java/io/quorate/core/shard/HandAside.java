@@ -1,11 +1,13 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.CutShort;
+import io.quorate.core.shard.env.ScriptExecutor;
+import io.quorate.core.shard.env.ShardEnv;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Work beside the shard's thread, which runs when the test says so, and in one turn.
-final class HandAside implements Aside {
+final class HandAside implements ScriptExecutor {
     private record Started(Runnable work, BooleanSupplier mayGoOn, Runnable then) {}
 
     private final ShardEnv env;

@@ -1,5 +1,8 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.env.ScriptExecutor;
+import io.quorate.core.shard.env.ShardEnv;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,7 +70,7 @@ final class HandEnv implements ShardEnv {
     }
 
     @Override
-    public Aside aside() {
+    public ScriptExecutor aside() {
         return aside;
     }
 

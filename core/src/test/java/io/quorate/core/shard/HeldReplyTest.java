@@ -6,6 +6,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.Event;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.OrderedStore;
 import java.util.ArrayList;

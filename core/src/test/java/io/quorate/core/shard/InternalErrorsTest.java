@@ -7,6 +7,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.env.Event;
 import io.quorate.core.store.Head;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;

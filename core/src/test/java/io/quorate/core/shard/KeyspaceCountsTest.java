@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.shard.partition.KeyspaceCounts;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -13,6 +13,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.TableMap;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;

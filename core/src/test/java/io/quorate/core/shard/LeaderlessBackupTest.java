@@ -12,6 +12,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Definition;

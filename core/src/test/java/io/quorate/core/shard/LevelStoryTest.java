@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.session.SessionState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,7 +167,7 @@ class LevelStoryTest {
         given("SET k v", "SET fast:k w");
         var client = at(2).say("GET k", "GET fast:k");
         assertThat(client.heard()).allMatch(reply -> reply.startsWith("TRYAGAIN node 1 leads"));
-        client.connection.readCopies(true);
+        SessionState.of(client.connection).readCopies(true);
         client.say("GET k", "GET fast:k", "SET k x", "AT linearizable GET k");
         assertThat(client.heard().subList(2, 4)).containsExactly("v", "w");
         assertThat(client.heard().subList(4, 6)).allMatch(reply -> reply.startsWith("TRYAGAIN node 1 leads"));

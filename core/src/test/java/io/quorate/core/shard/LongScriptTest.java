@@ -6,6 +6,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.script.LongScript;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

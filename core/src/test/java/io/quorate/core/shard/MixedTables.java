@@ -4,6 +4,8 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.PlacementClass;

@@ -11,6 +11,9 @@ import io.quorate.core.commitlog.HandDisk;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Division;
@@ -19,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A single node's shard, and its clients. The test controls its disk, store and clock.
-final class Node {
+public final class Node {
     /// Small limits: a few values of one kilobyte fill a segment, and one value fills a batch.
     private static final CommitLogConfig SMALL_LOG = new CommitLogConfig(8192, 1024, 2);
     /// More steps than any test takes. A node that still has tasks after these never comes to rest.
@@ -36,9 +39,9 @@ final class Node {
             new ShardConfig(ShardConfig.Durability.FSYNC, 0, 2_000, 1 << 20, Duration.ofSeconds(1));
 
     /// A client's end of a connection to the node.
-    final class Session {
+    public final class Session {
         final Talker talker = new Talker();
-        final Connection connection = shard.connect(talker);
+        public final Connection connection = shard.connect(talker);
 
         /// Sends a request.
         Session say(String line) {
@@ -64,8 +67,8 @@ final class Node {
     final HandDisk disk;
     final HandStore store;
     final HandEnv env;
-    final Shard shard;
-    final OwnTables tables = new OwnTables(Division.HASH);
+    public final Shard shard;
+    final StandaloneTables tables = new StandaloneTables(Division.HASH);
     private final Recovered recovered;
 
     /// A node that has not replayed its log yet.
@@ -101,7 +104,7 @@ final class Node {
         return node;
     }
 
-    static Node serving() {
+    public static Node serving() {
         return serving(CONFIG);
     }
 
@@ -121,7 +124,7 @@ final class Node {
         return this;
     }
 
-    Session connect() {
+    public Session connect() {
         return new Session();
     }
 

@@ -6,6 +6,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
+import io.quorate.core.shard.request.Receipt;
 import io.quorate.core.table.LeaderlessFigures;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.wire.ByteSink;

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.forwarding.ReplicaWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.shard.env.Event;
 import io.quorate.core.store.OrderedStore;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.shard.session.SessionMark;
+import io.quorate.core.shard.session.SessionToken;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

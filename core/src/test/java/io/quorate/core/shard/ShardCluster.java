@@ -8,6 +8,8 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;

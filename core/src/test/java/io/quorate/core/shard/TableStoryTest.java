@@ -6,6 +6,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;

@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
+import io.quorate.core.shard.request.Client;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// A client that records its replies, and may react to them at once.
-final class Talker implements Client {
+public final class Talker implements Client {
     /// All replies in order, as text.
     final List<String> heard = new ArrayList<>();
     /// Runs when the shard drops the client.
@@ -23,7 +24,7 @@ final class Talker implements Client {
     private Consumer<String> onReply = _ -> {};
 
     /// Sets a reaction to replies. It runs from inside the reply, after the reply was recorded.
-    void onReply(Consumer<String> action) {
+    public void onReply(Consumer<String> action) {
         onReply = action;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.request.Connection;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,10 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Waiting.Reason;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Ticket;
+import io.quorate.core.shard.request.WaitReason;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +32,11 @@ class WaitingTest {
     private record Story(Shard shard, Connection client, List<String> heard, Runnable wakes) {}
 
     @ParameterizedTest
-    @EnumSource(Reason.class)
-    void aRequestIsAnsweredOnceItHasWhatItWaitsFor(Reason reason) {
+    @EnumSource(WaitReason.class)
+    void aRequestIsAnsweredOnceItHasWhatItWaitsFor(WaitReason reason) {
         Story story = storyOf(reason);
-        assertThat(story.client.waitsFor).isEqualTo(reason);
-        assertThat(story.shard.waiting().count(reason)).isEqualTo(1);
+        assertThat(story.client.waitsFor()).isEqualTo(reason);
+        assertThat(story.shard.scheduler().count(reason)).isEqualTo(1);
         assertThat(story.heard).isEmpty();
         story.wakes.run();
         assertThat(story.heard).hasSize(1);
@@ -42,22 +45,23 @@ class WaitingTest {
 
     /// A script goes on without its client: see [LongScriptTest].
     @ParameterizedTest
-    @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = "ASIDE")
-    void aClientThatDisconnectsDoesNotWaitAnyMore(Reason reason) {
+    @EnumSource(value = WaitReason.class, mode = EnumSource.Mode.EXCLUDE, names = "ASIDE")
+    void aClientThatDisconnectsDoesNotWaitAnyMore(WaitReason reason) {
         Story story = storyOf(reason);
         story.shard.disconnect(story.client);
-        assertThat(story.shard.waiting().count(reason)).isZero();
+        assertThat(story.shard.scheduler().count(reason)).isZero();
         story.wakes.run();
         assertThat(story.heard).isEmpty();
         assertNobodyWaits(story.shard);
     }
 
     private static void assertNobodyWaits(Shard shard) {
-        assertThat(Reason.values())
-                .allSatisfy(reason -> assertThat(shard.waiting().count(reason)).isZero());
+        assertThat(WaitReason.values())
+                .allSatisfy(
+                        reason -> assertThat(shard.scheduler().count(reason)).isZero());
     }
 
-    private static Story storyOf(Reason reason) {
+    private static Story storyOf(WaitReason reason) {
         return switch (reason) {
             case ROWS -> {
                 Node node = Node.serving();
@@ -89,12 +93,12 @@ class WaitingTest {
             }
             case PLACE -> {
                 Node node = withKeys();
-                after(node, Reason.TURN, node.connect().say("KEYS *"));
+                after(node, WaitReason.TURN, node.connect().say("KEYS *"));
                 yield waiting(node, after(node, reason, node.connect().say("KEYS *")));
             }
             case KEYS -> {
                 Node node = withKeys();
-                after(node, Reason.TURN, node.connect().say("COPY set copy"));
+                after(node, WaitReason.TURN, node.connect().say("COPY set copy"));
                 yield waiting(node, node.connect().say("SADD set new"));
             }
             case SCRIPT -> {
@@ -201,8 +205,8 @@ class WaitingTest {
     }
 
     /// Runs operations of the store until a client waits for a reason.
-    private static Node.Session after(Node node, Reason reason, Node.Session client) {
-        while (client.connection.waitsFor != reason)
+    private static Node.Session after(Node node, WaitReason reason, Node.Session client) {
+        while (client.connection.waitsFor() != reason)
             assertThat(node.store.step()).isTrue();
         return client;
     }

@@ -6,6 +6,8 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.TableSite;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;

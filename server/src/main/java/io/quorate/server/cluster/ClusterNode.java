@@ -33,9 +33,10 @@ import io.quorate.core.runtime.NodeHooks;
 import io.quorate.core.runtime.NodePorts;
 import io.quorate.core.runtime.NodeRuntime;
 import io.quorate.core.runtime.NodeServices;
+import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
@@ -88,7 +89,7 @@ public final class ClusterNode implements PeerListener, Membership {
             NodeServices services,
             ShardConfig config,
             Duration clockSkewMax,
-            Shard.Observer observer) {}
+            CommandObserver observer) {}
 
     /// Between two rounds of recycling the commit log holds at most this fraction of the heap. Up to one and a half
     /// times as much is in memory, where small entries take two to three times their size: less than half of the

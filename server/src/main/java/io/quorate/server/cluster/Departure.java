@@ -6,7 +6,7 @@ import io.quorate.core.log.Reign;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.HostedReplica;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

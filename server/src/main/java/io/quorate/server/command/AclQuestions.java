@@ -8,9 +8,9 @@ import io.quorate.core.command.Command.Category;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
-import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.request.Invocation;
 import io.quorate.server.stats.DenialLog;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +95,8 @@ final class AclQuestions {
                 .find(Arguments.text(execution, 2))
                 .orElseThrow(() -> new Refusal("ERR User '" + Errors.quoted(execution.argument(2)) + "' not found"));
         CommandTable commands = host.shard().commands();
-        Modified request = Modified.of(commands, Arrays.copyOfRange(execution.arguments(), 3, execution.count()));
+        Invocation request =
+                host.shard().parser().parse(Arrays.copyOfRange(execution.arguments(), 3, execution.count()), 0);
         byte[][] arguments = request.arguments();
         Command named = commands.find(arguments[0]);
         Command command = named == null || !named.isListed() ? null : CommandTable.resolve(named, arguments);
@@ -103,7 +104,7 @@ final class AclQuestions {
             throw new Refusal("ERR Command '" + Errors.quoted(arguments[0]) + "' not found");
         }
         if (!command.accepts(arguments.length)) throw new Refusal(Errors.wrongArity(command.name()));
-        Denial denial = host.shard().rights().denial(account, command, arguments, request.terms());
+        Denial denial = host.shard().rights().denial(account, request);
         if (denial == null) return Reply.OK;
         var text = new ByteArrayOutputStream();
         text.writeBytes(denial.beforeObject().getBytes(StandardCharsets.UTF_8));

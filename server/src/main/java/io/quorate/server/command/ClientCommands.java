@@ -11,6 +11,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.Pause;
 import io.quorate.server.net.ReplySwitch;
@@ -335,7 +336,7 @@ final class ClientCommands {
         Optional<Reply> elsewhere = ClientNodes.passOn(host, execution, id);
         if (elsewhere.isPresent()) return elsewhere.get();
         ClientConnection client = host.clients().find(id);
-        if (client != null && client.connection().isBlocked()) {
+        if (client != null && BlockingRequests.isBlocked(client.connection())) {
             execution.effect(() -> host.shard().unblock(client.connection(), asError));
             return Reply.ONE;
         }

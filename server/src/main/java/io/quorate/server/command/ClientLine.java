@@ -3,6 +3,7 @@ package io.quorate.server.command;
 import io.quorate.core.command.Command;
 import io.quorate.core.identity.User;
 import io.quorate.core.publish.Kind;
+import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.ClientState;
@@ -27,8 +28,8 @@ final class ClientLine {
                 + " sub=" + client.subscriber().count(Kind.CHANNEL)
                 + " psub=" + client.subscriber().count(Kind.PATTERN)
                 + " ssub=" + client.subscriber().count(Kind.SHARD_CHANNEL)
-                + " multi=" + client.connection().queuedCount()
-                + " watch=" + client.connection().watchedCount()
+                + " multi=" + MultiState.of(client.connection()).queuedCount()
+                + " watch=" + MultiState.of(client.connection()).watchedCount()
                 + " qbuf=" + client.requestBytes()
                 + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=" + client.replyBytes()
                 + " tot-mem=" + total
@@ -48,7 +49,7 @@ final class ClientLine {
         var flags = new StringBuilder();
         if (host.clients().monitors().has(client)) flags.append('O');
         if (client.subscriber().isSubscribed()) flags.append('P');
-        if (client.connection().isInTransaction()) flags.append('x');
+        if (MultiState.isOpen(client.connection())) flags.append('x');
         if (client.connection().lacksData()) flags.append('b');
         Tracker.Mode mode = client.nearCache().tracker().mode();
         if (mode != null) flags.append('t');

@@ -5,7 +5,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.runtime.WholeCluster;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.net.ClientConnection;
 import java.util.Optional;
 

@@ -15,7 +15,8 @@ import io.quorate.core.command.keyspace.KeyWalk;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.session.SessionState;
 import io.quorate.server.command.Topology.Place;
 import io.quorate.server.command.Topology.Run;
 import io.quorate.server.peer.PeerLink;
@@ -153,12 +154,12 @@ final class ClusterCommands {
                         new Command.Flag[] {FAST, LOADING, STALE},
                         "Lets this node answer reads from its replicas of slots that other nodes lead, at the level"
                                 + " eventual.",
-                        connection -> connection.readCopies(true)),
+                        connection -> SessionState.of(connection).readCopies(true)),
                 ofConnection(
                         "readwrite",
                         new Command.Flag[] {FAST, LOADING, STALE},
                         "Ends `READONLY`.",
-                        connection -> connection.readCopies(false)),
+                        connection -> SessionState.of(connection).readCopies(false)),
                 ofConnection(
                         "asking",
                         new Command.Flag[] {FAST},
@@ -206,7 +207,7 @@ final class ClusterCommands {
     }
 
     private Reply slots(Topology topology, Execution execution) {
-        boolean withCopies = ((Connection) execution.caller()).readsCopies();
+        boolean withCopies = SessionState.of(((Connection) execution.caller())).readsCopies();
         boolean isTls = isTls(execution);
         List<Reply> all = new ArrayList<>();
         for (Run run : withCopies ? leadersFirst(topology.runsWithCopies()) : topology.runs()) {

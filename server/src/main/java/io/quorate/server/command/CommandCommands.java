@@ -10,7 +10,6 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
-import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import java.nio.charset.StandardCharsets;
@@ -179,7 +178,7 @@ final class CommandCommands {
     private Reply keys(Execution execution, boolean withUses) {
         CommandTable commands = host.shard().commands();
         byte[][] asked = Arrays.copyOfRange(execution.arguments(), 2, execution.count());
-        byte[][] request = Modified.of(commands, asked).arguments();
+        byte[][] request = host.shard().parser().parse(asked, 0).arguments();
         Command named = commands.find(request[0]);
         Command command = named == null ? null : CommandTable.resolve(named, request);
         boolean isSubcommandMissing =

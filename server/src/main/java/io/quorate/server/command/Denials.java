@@ -1,8 +1,9 @@
 package io.quorate.server.command;
 
 import io.quorate.core.acl.Denial;
-import io.quorate.core.shard.Connection;
-import io.quorate.core.shard.Rights;
+import io.quorate.core.shard.auth.Authorizer;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.AclKeys;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Origin;
@@ -11,7 +12,7 @@ import io.quorate.server.stats.DenialLog;
 import java.nio.charset.StandardCharsets;
 
 /// Records the commands and logins that this node refuses.
-public final class Denials implements Rights.Listener {
+public final class Denials implements Authorizer.Listener {
     private final Host host;
     private final DenialLog log = new DenialLog();
 
@@ -41,7 +42,8 @@ public final class Denials implements Rights.Listener {
     ///
     /// @param command the command that has sent it, `AUTH` or `HELLO`
     void refusedLogin(ClientConnection client, String user, String command) {
-        Denial.Context context = client.connection().isInTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
+        Denial.Context context =
+                MultiState.isOpen(client.connection()) ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
         byte[] object = command.getBytes(StandardCharsets.UTF_8);
         add(new DenialLog.Event("auth", context.printed(), object, user), ClientLine.of(host, client));
     }

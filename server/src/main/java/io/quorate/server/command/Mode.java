@@ -1,7 +1,7 @@
 package io.quorate.server.command;
 
 import io.quorate.core.command.Caller;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import java.util.Locale;
 
 /// The mode that a port reports. Tools choose by it how they send requests.

@@ -16,7 +16,9 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.net.ClientConnection;
 import java.nio.file.InvalidPathException;
@@ -164,10 +166,13 @@ final class ServerCommands {
         long millis = Arguments.integer(execution, 2, "ERR timeout is not an integer or out of range");
         if (millis < 0) throw new Refusal("ERR timeout is negative");
         // A script does not wait, as in Redis. It may run for a client of another node.
-        if (execution.isInScript()) return Reply.integer(((Connection) execution.caller()).copyCount());
+        if (execution.isInScript())
+            return Reply.integer(
+                    SessionState.of(((Connection) execution.caller())).writes().copyCount());
         Connection connection = ClientConnection.of(execution.caller()).connection();
         // A transaction does not wait, as in Redis.
-        if (connection.isInTransaction()) return Reply.integer(connection.copyCount());
+        if (MultiState.isOpen(connection))
+            return Reply.integer(SessionState.of(connection).writes().copyCount());
         return waits.begin(connection, wanted, millis);
     }
 

@@ -5,7 +5,7 @@ import io.quorate.core.control.Rearrangement;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.admin.MemberRequests.Outcome;
 import io.quorate.core.shard.PartitionTimes;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.time.HybridTime;
 import io.quorate.server.config.Keys;

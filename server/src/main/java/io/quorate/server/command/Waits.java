@@ -1,8 +1,8 @@
 package io.quorate.server.command;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.Connection;
-import io.quorate.core.shard.ReplicaWait;
+import io.quorate.core.shard.forwarding.ReplicaWait;
+import io.quorate.core.shard.request.Connection;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,9 +2,9 @@ package io.quorate.server.net;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.clocks.SteadyClock;
-import io.quorate.core.shard.Aside;
-import io.quorate.core.shard.Event;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.env.ScriptExecutor;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.CacheBlocks;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
@@ -24,7 +24,7 @@ public final class EventLoopEnv implements ShardEnv {
     private final SteadyClock clock;
     private final Consumer<Event> events;
     private final Consumer<Throwable> bugs;
-    private final Aside aside;
+    private final ScriptExecutor aside;
     private final CacheBlocks cacheBlocks;
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
 
@@ -36,7 +36,7 @@ public final class EventLoopEnv implements ShardEnv {
             SteadyClock clock,
             Consumer<Event> events,
             Consumer<Throwable> bugs,
-            Aside aside,
+            ScriptExecutor aside,
             CacheBlocks cacheBlocks) {
         this.loop = loop;
         this.clock = clock;
@@ -95,7 +95,7 @@ public final class EventLoopEnv implements ShardEnv {
     }
 
     @Override
-    public Aside aside() {
+    public ScriptExecutor aside() {
         return aside;
     }
 

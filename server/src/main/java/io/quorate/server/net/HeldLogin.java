@@ -1,7 +1,7 @@
 package io.quorate.server.net;
 
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.stats.Traffic;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.quorate.server.net;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.resp.ReplyEncoder;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package io.quorate.server.net;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.resp.Input;
 import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.resp.RequestDecoder;
@@ -57,7 +57,7 @@ final class Intake {
         keyByKey = clients.keyByKey()
         .new Watcher(() -> ClientConnection.of(connection).state().address());
         decoder = new RequestDecoder(clients.limits().requests(), clients.isOpen());
-        paused = new PausedRequest(clients.pause(), shard.commands(), connection);
+        paused = new PausedRequest(clients.pause(), shard, connection);
     }
 
     // ---- Requests ----

@@ -2,9 +2,9 @@ package io.quorate.server.net;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.Connection;
-import io.quorate.core.shard.Rights;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.auth.Authorizer;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.core.tracking.Tracking;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +96,7 @@ public final class NearCache implements Tracker.Inbox {
     /// Names only keys to which the user has access: a prefix may cover others, and so may a refused read.
     @Override
     public void drop(List<byte[]> keys) {
-        Rights rights = shard.rights();
+        Authorizer rights = shard.rights();
         Account its = rights.accountOf(connection);
         List<byte[]> known = its.hasAllRights()
                 ? keys

@@ -3,9 +3,10 @@ package io.quorate.server.net;
 import io.netty.channel.EventLoop;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
-import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.request.Connection;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 
@@ -66,26 +67,28 @@ public final class Pause {
     }
 
     /// True if the pause holds a request back. Invalid requests are refused at once, as in Redis.
-    boolean holds(CommandTable commands, Connection connection, byte[][] request) {
+    boolean holds(Shard shard, Connection connection, byte[][] request) {
         byte[][] arguments;
         try {
-            arguments = Modified.of(commands, request).arguments();
+            arguments = shard.parser().parse(request, 0).arguments();
         } catch (Refusal _) {
             return false;
         }
-        Command named = commands.find(arguments[0]);
+        Command named = shard.commands().find(arguments[0]);
         if (named == null) return false;
         Command command = CommandTable.resolve(named, arguments);
         if (!command.accepts(arguments.length)) return false;
         connection.client().asksFor(command);
-        return connection.isAllowed(command, arguments) && holds(command, arguments, connection);
+        return shard.rights().allows(connection, command, arguments) && holds(command, arguments, connection);
     }
 
     private boolean holds(Command command, byte[][] arguments, Connection connection) {
         return isActive
                 && (scope == Scope.ALL
                         || isOfWrites(command, arguments)
-                        || command.name().equals("exec") && connection.hasQueued(this::isOfWrites));
+                        || command.name().equals("exec")
+                                && MultiState.of(connection).queued().stream()
+                                        .anyMatch(part -> isOfWrites(part.command(), part.arguments())));
     }
 
     private boolean isOfWrites(Command command, byte[][] arguments) {

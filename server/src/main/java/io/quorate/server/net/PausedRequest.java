@@ -1,19 +1,19 @@
 package io.quorate.server.net;
 
-import io.quorate.core.command.CommandTable;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.request.Connection;
 import org.jspecify.annotations.Nullable;
 
 /// The request of a client that `CLIENT PAUSE` holds back. The requests behind it are not read.
 final class PausedRequest {
     private final Pause pause;
-    private final CommandTable commands;
+    private final Shard shard;
     private final Connection connection;
     private byte @Nullable [][] held;
 
-    PausedRequest(Pause pause, CommandTable commands, Connection connection) {
+    PausedRequest(Pause pause, Shard shard, Connection connection) {
         this.pause = pause;
-        this.commands = commands;
+        this.shard = shard;
         this.connection = connection;
     }
 
@@ -27,7 +27,7 @@ final class PausedRequest {
     }
 
     private boolean isHeld(byte[][] request) {
-        return pause.isActive() && pause.holds(commands, connection, request);
+        return pause.isActive() && pause.holds(shard, connection, request);
     }
 
     /// True if a request is kept.

@@ -3,7 +3,7 @@ package io.quorate.server.net;
 import io.quorate.core.acl.Account;
 import io.quorate.core.command.Command.Category;
 import io.quorate.core.publish.Kind;
-import io.quorate.core.shard.Rights;
+import io.quorate.core.shard.auth.Authorizer;
 
 /// Applies changed rights to the clients that get messages without asking for them.
 public final class Revocations {
@@ -11,7 +11,7 @@ public final class Revocations {
 
     /// Disconnects the subscribers that may not hear one of their channels, and the monitors that may not monitor.
     /// Clients that track keys drop their caches if their rights have changed.
-    public static void apply(Clients clients, Rights rights) {
+    public static void apply(Clients clients, Authorizer rights) {
         for (ClientConnection client : clients.all()) {
             Account account = rights.accountOf(client.connection());
             client.nearCache().rightsAre(account);

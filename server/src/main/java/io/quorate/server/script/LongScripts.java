@@ -4,7 +4,7 @@ import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Reply;
 import io.quorate.core.script.Calls;
 import io.quorate.core.script.Outcome;
-import io.quorate.core.shard.Aside;
+import io.quorate.core.shard.env.ScriptExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The code of Lua runs beside the shard's thread. All else that such a request does uses the shard's state, and so
 /// happens in turns, in which the shard's thread waits. A turn covers as many calls of commands as fit into it, since
 /// each change between the threads costs more than most commands.
-public final class LongScripts implements Aside {
+public final class LongScripts implements ScriptExecutor {
     /// Longest turn that covers several calls. In between, the shard's thread does what it has to.
     private static final long TURN_NANOS = 2_000_000;
 
@@ -41,7 +41,7 @@ public final class LongScripts implements Aside {
     }
 
     @Override
-    public Aside.Work start(Runnable work, BooleanSupplier mayGoOn, Runnable then) {
+    public ScriptExecutor.Work start(Runnable work, BooleanSupplier mayGoOn, Runnable then) {
         Work started = new Work(work, mayGoOn, then);
         last = started;
         started.setDaemon(true);
@@ -69,7 +69,7 @@ public final class LongScripts implements Aside {
     }
 
     /// A thread with the work of one request.
-    final class Work extends Thread implements Aside.Work {
+    final class Work extends Thread implements ScriptExecutor.Work {
         private final Runnable work;
         private final BooleanSupplier mayGoOn;
         private final Runnable then;

@@ -15,10 +15,10 @@ import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Aside;
-import io.quorate.core.shard.Connection;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
+import io.quorate.core.shard.env.ScriptExecutor;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.CacheBlocks;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
@@ -103,7 +103,7 @@ class ClientConnectionTest {
                 channel.eventLoop(), configuration, users, new Guard(configuration, audit), new Traffic(), bugs);
         var disk = new NoDisk();
         Recovered recovered = Recovery.run(disk, 0, Rules.ALL);
-        Aside noScripts = (_, _, _) -> {
+        ScriptExecutor noScripts = (_, _, _) -> {
             throw new AssertionError("there are no scripts");
         };
         var shard = new Shard(

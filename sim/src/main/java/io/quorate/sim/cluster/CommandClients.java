@@ -3,7 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Workload;

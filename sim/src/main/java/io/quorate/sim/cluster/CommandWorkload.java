@@ -2,7 +2,7 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.control.Metadata;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 
 /// [CommandClients] under the real control plane: commands of all types, transactions, watches and scripts.
 final class CommandWorkload implements ClusterWorkload {

@@ -2,8 +2,9 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Client;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -66,7 +67,7 @@ final class LockCall implements Client {
 
     /// True if the request is in a line of waiting requests at that process.
     boolean waitsAt(NodeProcess other) {
-        return !isOver && process.equals(other) && connection != null && connection.isBlocked();
+        return !isOver && process.equals(other) && connection != null && BlockingRequests.isBlocked(connection);
     }
 
     /// A process has ended, and its connections with it.

@@ -2,8 +2,8 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
-import io.quorate.core.shard.Client;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;

@@ -2,7 +2,7 @@ package io.quorate.sim.cluster;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.SlotMap;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.LeaderProof;

@@ -7,7 +7,7 @@ import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.shard.Connection;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.quorate.core.quorum.Edits;
 import io.quorate.core.quorum.Found;
 import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.route.RouteConfig;
-import io.quorate.core.shard.LeaderlessPartition;
+import io.quorate.core.shard.leaderless.LeaderlessPartition;
 import io.quorate.core.store.RowKey;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStore;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.shard.Event;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimAside;
 import io.quorate.sim.machine.SimClocks;

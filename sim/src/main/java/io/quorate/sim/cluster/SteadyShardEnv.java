@@ -4,9 +4,9 @@ import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.NodeRuntime;
-import io.quorate.core.shard.Aside;
-import io.quorate.core.shard.Event;
-import io.quorate.core.shard.ShardEnv;
+import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.env.ScriptExecutor;
+import io.quorate.core.shard.env.ShardEnv;
 
 /// The environment of a shard whose time is that of a [SteadyClock].
 record SteadyShardEnv(SimShardEnv machine, SteadyClock clock) implements ShardEnv {
@@ -56,7 +56,7 @@ record SteadyShardEnv(SimShardEnv machine, SteadyClock clock) implements ShardEn
     }
 
     @Override
-    public Aside aside() {
+    public ScriptExecutor aside() {
         return machine.aside();
     }
 }

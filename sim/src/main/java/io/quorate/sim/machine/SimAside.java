@@ -1,13 +1,13 @@
 package io.quorate.sim.machine;
 
 import io.quorate.core.command.CutShort;
-import io.quorate.core.shard.Aside;
+import io.quorate.core.shard.env.ScriptExecutor;
 import io.quorate.sim.run.Chance;
 import java.util.function.BooleanSupplier;
 
 /// Work beside a simulated shard's thread. It does all it has to in one turn, some time after its start and some time
 /// before its end is noticed. In both intervals the shard goes on, and may do something that it must not.
-public final class SimAside implements Aside {
+public final class SimAside implements ScriptExecutor {
     private static final long LONGEST_NANOS = 100_000_000;
 
     private final Life life;

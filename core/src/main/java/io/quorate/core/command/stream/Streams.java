@@ -19,6 +19,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.feature.Feature;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
@@ -133,9 +134,7 @@ public final class Streams {
 
     /// Refuses to create a stream in a cluster with nodes that do not know streams.
     public static void requireStreams(Execution execution) {
-        execution.caller().whyNoStreams().ifPresent(why -> {
-            throw new Refusal(why);
-        });
+        execution.caller().require(Feature.STREAMS);
     }
 
     private static Reply add(Execution execution, Encodings encodings) {

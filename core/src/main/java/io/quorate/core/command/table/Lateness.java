@@ -84,9 +84,7 @@ public final class Lateness {
     }
 
     private static LatenessPiece.Result read(Execution execution, LatenessPiece piece, CommandLimits limits) {
-        execution.caller().whyNoArrivals(piece.table(), execution.partition()).ifPresent(why -> {
-            throw new Refusal(why);
-        });
+        execution.caller().requireArrivals(piece.table(), execution.partition());
         return new RowLateness(execution, piece, limits.rowsPerTurnMax()).read();
     }
 

@@ -7,7 +7,6 @@ import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.MemoryStore;
-import io.quorate.core.command.Modified;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Transcript;
@@ -97,7 +96,7 @@ class TableCommandsTest {
         byte[][] arguments = List.of(line.split(" ")).stream()
                 .map(word -> word.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
-        Command sub = Objects.requireNonNull(Modified.commandOf(commands, arguments));
+        Command sub = CommandTable.resolve(Objects.requireNonNull(commands.find(arguments[0])), arguments);
         if (!sub.accepts(arguments.length)) return Reply.error(Errors.wrongArity(sub.name()));
         var rows = new Rows(new MemoryStore(true), 0, new RowMemory(0), Rules.ALL);
         var execution = new Execution(arguments, new Transaction(rows, Fetched.NOTHING, 1, Rules.ALL), () -> 1, 1);

@@ -1,0 +1,7 @@
+/// The features that a request may use only from some feature level on, and the gate that checks that.
+///
+/// May use `identity`.
+@NullMarked
+package io.quorate.core.feature;
+
+import org.jspecify.annotations.NullMarked;

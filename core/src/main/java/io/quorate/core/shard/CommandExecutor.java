@@ -1,0 +1,198 @@
+package io.quorate.core.shard;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Continuation;
+import io.quorate.core.command.CutShort;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.PartObserver;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.partition.Fetches;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.request.Prefix;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.script.LongScript;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.TooLargeException;
+import io.quorate.core.store.Transaction;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// The stage *execute*: runs a request's command, inside its prefixes, in a transaction on its partition.
+///
+/// A run has no effect before the [Committer] applies all of it or nothing. So a run that misses rows is dropped, and
+/// the request runs again later. A request with more work than fits into one turn runs in [Pieces], and each piece
+/// follows the same rules. A script that takes longer than a turn is dropped as well, and runs again beside the shard's
+/// thread ([LongScript]).
+final class CommandExecutor {
+    private final ShardContext shard;
+    private final Features features;
+    private final LongScript longScript;
+    private final LookAhead lookAhead;
+    private final Committer committer;
+    /// True for the keys whose values are stamped with their arrival.
+    private final Predicate<Key> stamped;
+
+    private final PartObserver inTurn;
+    private final PartObserver aside;
+
+    CommandExecutor(
+            ShardContext shard, Features features, LookAhead lookAhead, Committer committer, CommandObserver observer) {
+        this.shard = shard;
+        this.features = features;
+        this.lookAhead = lookAhead;
+        this.committer = committer;
+        longScript = features.longScript;
+        stamped = key -> shard.partitions().keepsArrivals(key.bytes());
+        inTurn = new Parts(shard.env(), observer, longScript::begins);
+        aside = new Parts(shard.env(), observer, longScript::runs);
+    }
+
+    /// Runs a request, or its next piece, unless another request keeps its keys.
+    Verdict execute(Request request) {
+        if (longScript.isOf(request.connection())) return resumeAside(request);
+        Verdict verdict = longScript.holdUp(request);
+        if (verdict.goesOn()) verdict = features.pieces.holdUp(request);
+        if (verdict.goesOn()) verdict = features.blocking.holdUp(request);
+        if (!verdict.goesOn()) return verdict;
+        long beganNanos = shard.env().monotonicNanos();
+        Execution execution = executionOf(request, inTurn);
+        return settle(request, execution, () -> run(request, execution), beganNanos);
+    }
+
+    private Execution executionOf(Request request, PartObserver parts) {
+        var execution = new Execution(
+                request.arguments(),
+                begin(request),
+                request.connection(),
+                request.seed(),
+                request.options().database());
+        execution.runsIn(request.target().number());
+        execution.observeParts(parts);
+        return execution;
+    }
+
+    private Transaction begin(Request request) {
+        Partition partition = request.target().partition();
+        if (!request.readsNewest()) return partition.beginReading(request.fetched(), request.shownOffset());
+        // Beside a long script nothing may write, be it only the deletion of an expired key that WATCH has found.
+        boolean mayWrite = !longScript.keeps(request.target().number()) || longScript.isOf(request.connection());
+        return mayWrite
+                ? partition.begin(request.fetched()).stamping(stamped)
+                : partition.beginReading(request.fetched(), Long.MAX_VALUE);
+    }
+
+    // ---- The run ----
+
+    private Reply run(Request request, Execution execution) {
+        Reply known = features.blocking.remote().knownReply(request, execution);
+        if (known != null) return known;
+        if (BlockingRequests.mayHaveWaited(request)) features.authorizer.checkWoken(request, execution);
+        List<Prefix> prefixes = features.parser.prefixesOf(request);
+        // EXEC ends its transaction even if a prefix answers in its place.
+        if (request.isExec() && !prefixes.isEmpty())
+            execution.effect(() -> features.transactions.end(request.connection()));
+        Reply reply = prefixes.isEmpty() ? runCommand(request, execution) : runInside(prefixes, request, execution);
+        features.blocking.remote().keepReply(request, execution, reply);
+        return reply;
+    }
+
+    private Reply runInside(List<Prefix> prefixes, Request request, Execution execution) {
+        if (prefixes.isEmpty()) return runCommand(request, execution);
+        List<Prefix> inner = prefixes.subList(1, prefixes.size());
+        return prefixes.getFirst().run(request, execution, () -> runInside(inner, request, execution));
+    }
+
+    private Reply runCommand(Request request, Execution execution) {
+        Command command = request.command();
+        Continuation rest = features.pieces.restOf(request);
+        if (rest != null) return command.run(execution, () -> rest.run(execution));
+        if (command.keyPlaces(request.arguments()).length > 1) { // the command itself asks for a single key
+            if (command.readsValues())
+                execution.transaction().require(request.invocation().keys());
+            else execution.transaction().requirePrefixes(request.invocation().keys());
+        }
+        return command.run(execution);
+    }
+
+    /// Commits a run, or drops it and has the request wait.
+    ///
+    /// @param run returns the reply, or throws the reason why there is none
+    private Verdict settle(Request request, Execution execution, Supplier<Reply> run, long beganNanos) {
+        Reply reply;
+        try {
+            reply = shard.errors()
+                    .guard(request.command(), run, () -> features.transactions.takeBack(request, execution));
+        } catch (Refusal refused) {
+            reply = refused.reply();
+            boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
+            if (waits) return features.firstUses.awaitLevel(request);
+        } catch (TooLargeException tooLarge) {
+            features.transactions.takeBack(request, execution);
+            reply = Reply.error(Errors.tooLarge(request.command().name(), String.valueOf(tooLarge.getMessage())));
+        } catch (NotResidentException missing) {
+            return awaitRows(request, missing);
+        } catch (CutShort cut) {
+            request.requireLeader();
+            if (!request.readsNewest()) return shard.scheduler().delay(request, WaitReason.TURN, 0);
+            return longScript.take(request, cut) ? beginAside(request) : new Verdict.Wait(WaitReason.SCRIPT);
+        }
+        Verdict verdict = features.pieces.takePlace(request, reply);
+        if (verdict.goesOn()) verdict = features.blocking.remote().awaitPresence(request, execution, reply);
+        if (verdict.goesOn()) verdict = committer.commit(request, execution, reply, beganNanos);
+        return verdict;
+    }
+
+    private Verdict awaitRows(Request request, NotResidentException missing) {
+        if (longScript.isOf(request.connection())) longScript.startAnew();
+        return new Verdict.Wait(WaitReason.ROWS, () -> {
+            Fetches fetches = request.target().partition().fetches();
+            fetches.fetch(
+                    request.reader(),
+                    missing,
+                    error -> shard.scheduler().wake(request, error == null ? null : Reply.error(error)));
+            lookAhead.behind(request);
+        });
+    }
+
+    // ---- Beside the shard's thread ----
+
+    private Verdict beginAside(Request request) {
+        Execution execution = executionOf(request, aside);
+        return longScript.prepare(request, execution, () -> run(request, execution));
+    }
+
+    private Verdict resumeAside(Request request) {
+        if (longScript.isUnderWay()) return new Verdict.Wait(WaitReason.ASIDE);
+        LongScript.Attempt ended = longScript.ended();
+        return ended == null ? beginAside(request) : settle(request, ended.execution, ended::outcome, ended.beganNanos);
+    }
+
+    /// Reports the scripts and commands within a run.
+    private record Parts(ShardEnv env, CommandObserver observer, BiConsumer<Boolean, String> scripts)
+            implements PartObserver {
+        @Override
+        public void scriptBegins(boolean isFunction, String name) {
+            scripts.accept(isFunction, name);
+        }
+
+        @Override
+        public long nowNanos() {
+            return env.monotonicNanos();
+        }
+
+        @Override
+        public void executed(Command command, long nanos, boolean hasFailed) {
+            observer.executedWithin(command, nanos, hasFailed);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.core.shard;
+
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.commitlog.Room;
+import io.quorate.core.shard.partition.Backpressure;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+
+/// The stage *commit*: appends the writes of a run to its partition's log, as one record.
+///
+/// The record is part of the newest state at once. All records of a turn share one write and one sync.
+record Committer(Backpressure backpressure, RoomQueue room, FirstUses firstUses, Responder responder) {
+    private static final Reply DISK_FULL =
+            Reply.error("MISCONF the disk is full: nothing was written; make room, then try again");
+
+    /// Commits a run and has it answered. A run that finds no room yet is dropped, and the request waits.
+    Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
+        Transaction transaction = execution.transaction();
+        if (transaction.isReadOnly()) return responder.reply(request, execution, reply, 0, beganNanos);
+        WriteSet writeSet = transaction.writeSet();
+        Room found = backpressure.room(writeSet);
+        if (found == Room.COMING) return room.await(request, Backpressure.sizeOf(writeSet));
+        Reply refusal = found == Room.FULL ? DISK_FULL : firstUses.prepare(transaction);
+        if (refusal == null) {
+            long offset = request.target()
+                    .partition()
+                    .append(writeSet, request.target().demand(), request.connection());
+            return responder.reply(request, execution, reply, offset, beganNanos);
+        }
+        if (firstUses.isWorthWaiting(refusal)) return firstUses.awaitLevel(request);
+        // A blocking command without data has only deleted expired keys, and can wait without that.
+        if (reply instanceof Reply.Blocked) return responder.reply(request, execution, reply, 0, beganNanos);
+        return responder.replyUnwritten(request, refusal, beganNanos);
+    }
+}

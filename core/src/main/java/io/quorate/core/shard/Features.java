@@ -1,0 +1,146 @@
+package io.quorate.core.shard;
+
+import io.quorate.core.bulk.Pace;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandTable;
+import io.quorate.core.leaderless.LeaderlessCommands;
+import io.quorate.core.shard.auth.Authorizer;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.bulk.BulkRequests;
+import io.quorate.core.shard.forwarding.Forwarding;
+import io.quorate.core.shard.forwarding.RemoteLeaders;
+import io.quorate.core.shard.forwarding.ReplicaCounts;
+import io.quorate.core.shard.leaderless.LeaderlessRequests;
+import io.quorate.core.shard.leaderless.TableStates;
+import io.quorate.core.shard.lock.FencedPrefix;
+import io.quorate.core.shard.lock.Locks;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.multi.TransactionCommands;
+import io.quorate.core.shard.multi.Watches;
+import io.quorate.core.shard.once.OncePrefix;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.pieces.Pieces;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.scatter.ScatterGather;
+import io.quorate.core.shard.script.LongScript;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.shard.session.LevelCommands;
+import io.quorate.core.shard.session.Receipts;
+import io.quorate.core.shard.session.SessionCommands;
+import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.watermark.Watermarks;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The features of a shard's request path. Each lives in a package of its own, and is made and listed here.
+///
+/// A command or a [Prefix] needs one line in [#commands]. A feature that acts on every request also has a line in the
+/// stage where it acts.
+final class Features {
+    final Authorizer authorizer;
+    final TransactionCommands transactions;
+    final CausalRequests causal;
+    final Receipts receipts;
+    final Forwarding forwarding;
+    final ReplicaCounts replicaCounts;
+    final ScatterGather scatter;
+    final BlockingRequests blocking;
+    final Locks locks;
+    final Pieces pieces;
+    final LongScript longScript;
+    final BulkRequests bulk;
+    final LeaderlessRequests leaderless;
+    final FirstUses firstUses;
+    final RoomQueue room;
+    final RequestParser parser;
+    private final ShardContext shard;
+    private final Watermarks watermarks;
+
+    /// @param given the commands that do not belong to a feature
+    Features(
+            ShardContext shard,
+            PartitionContext storage,
+            RemoteLeaders leaders,
+            List<Command> given,
+            CommandObserver observer) {
+        this.shard = shard;
+        authorizer = new Authorizer(this::table, shard.partitions());
+        var watches = new Watches(shard.rules());
+        transactions = new TransactionCommands(watches, authorizer::errorAtExec, shard.rules());
+        causal = new CausalRequests(shard);
+        receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);
+        forwarding = new Forwarding(shard, leaders);
+        replicaCounts = new ReplicaCounts(shard.partitions(), forwarding);
+        scatter = new ScatterGather(shard, forwarding, causal, storage.memory().readBytesMax());
+        blocking = new BlockingRequests(shard, forwarding);
+        locks = new Locks(shard, blocking);
+        pieces = new Pieces(shard);
+        longScript = new LongScript(shard);
+        bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos));
+        watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());
+        firstUses = new FirstUses(shard, observer);
+        room = new RoomQueue(storage.backpressure(), shard.scheduler());
+        parser = new RequestParser(commands(given), shard.errors());
+        leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());
+        storage.observers().addAll(List.of(watches, blocking, locks, pieces.observer(), longScript));
+    }
+
+    private List<Command> commands(List<Command> given) {
+        List<Command> all = new ArrayList<>(given);
+        all.addAll(transactions.commands());
+        all.addAll(LevelCommands.commands());
+        all.addAll(SessionCommands.commands(causal));
+        all.addAll(receipts.commands());
+        all.add(new OncePrefix(shard, transactions, authorizer).command());
+        all.add(new FencedPrefix(shard.rules()).command());
+        all.addAll(locks.commands());
+        all.addAll(watermarks.commands());
+        all.addAll(LeaderlessCommands.commands());
+        all.add(replicaCounts.command());
+        all.add(blocking.remote().command());
+        return all;
+    }
+
+    private CommandTable table() {
+        return parser.commands();
+    }
+
+    /// Makes a connection with the state that every request needs.
+    Connection connect(long id, Connection.Kind kind, Client client) {
+        var connection = new Connection(id, kind, client, shard.partitions(), authorizer::allowsReadingAll);
+        SessionState.begin(connection, shard);
+        return connection;
+    }
+
+    /// Closes a connection, and has each feature forget it. A waker may still wake its request, without an effect.
+    void disconnect(Connection connection) {
+        connection.close();
+        Forwarding.forget(connection);
+        blocking.remote().forget(connection);
+        // As in Redis, a long script goes on without its client. Its EXEC may have to begin again.
+        boolean goesOn = longScript.isOf(connection);
+        if (!goesOn) {
+            if (connection.waitsFor() == WaitReason.ROOM) room.forget(connection);
+            if (connection.waitsFor() == WaitReason.PARTS) scatter.forget(connection);
+            Request parked = connection.parked();
+            if (parked != null) shard.scheduler().release(parked);
+            else shard.scheduler().unpark(connection);
+            longScript.forget(connection);
+            pieces.forget(connection);
+            blocking.forget(connection);
+        }
+        if (!goesOn || !MultiState.isOpen(connection)) transactions.end(connection);
+        shard.gate().forget(connection);
+    }
+
+    /// Wakes the requests that wait for room or data, because the shard has stopped and there will be none.
+    void stopped() {
+        longScript.look();
+        room.wakeIf(_ -> true);
+        blocking.stopped();
+    }
+}

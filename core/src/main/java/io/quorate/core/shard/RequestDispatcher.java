@@ -1,0 +1,160 @@
+package io.quorate.core.shard;
+
+import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
+import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
+
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Invariant;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.partition.Backpressure;
+import io.quorate.core.shard.partition.KeyspaceCounts;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Scheduler;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.TargetResolver;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import org.jspecify.annotations.Nullable;
+
+/// Takes each request through the stages, in a fixed order: parse, admit, route, execute, commit, reply.
+///
+/// Every step returns a [Verdict], and the first one that does not go on decides. A request is parsed, admitted and
+/// routed once. After a wait it makes a new attempt, because tables and leaders change meanwhile.
+record RequestDispatcher(
+        ShardContext shard,
+        Features features,
+        RequestParser parser,
+        Admission admission,
+        RequestRouter router,
+        CommandExecutor executor,
+        Responder responder)
+        implements Scheduler.Stages {
+    /// Connects the stages.
+    static RequestDispatcher of(
+            ShardContext shard,
+            Features features,
+            TargetResolver resolver,
+            Backpressure backpressure,
+            KeyspaceCounts counts,
+            CommandObserver observer) {
+        var admission = new Admission(shard.lifecycle(), features.authorizer);
+        var router = new RequestRouter(shard, features, resolver);
+        var responder = new Responder(shard, features, counts, observer);
+        var committer = new Committer(backpressure, features.room, features.firstUses, responder);
+        var executor =
+                new CommandExecutor(shard, features, new LookAhead(features.parser, router), committer, observer);
+        return new RequestDispatcher(shard, features, features.parser, admission, router, executor, responder);
+    }
+
+    @Override
+    public boolean mayBegin(Connection connection, byte[][] words) {
+        return features.leaderless.mayBegin(connection, words);
+    }
+
+    @Override
+    public boolean begin(Connection connection, byte[][] words, int partition, long epoch) {
+        features.blocking.serveKeys(); // waiters go first, even if this request comes from inside the reply to a write
+        if (connection.waitsFor() != null) return false;
+        if (features.forwarding.refusesAll(connection)) return true;
+        Request request;
+        try {
+            request = parser.parse(connection, words, partition, epoch);
+        } catch (Refusal invalid) {
+            responder.refuse(connection, parser.isExec(words), invalid.reply());
+            return true;
+        }
+        dispatch(request);
+        return true;
+    }
+
+    @Override
+    public void dispatch(Request request) {
+        Verdict verdict = admission.admit(request);
+        if (verdict.goesOn()) verdict = router.route(request);
+        if (verdict == ROUTED) start(request);
+        else if (verdict instanceof Verdict.Answer(PendingReply reply))
+            shard.gate().answer(request.connection(), reply);
+        else if (verdict instanceof Verdict.Refuse(Reply error))
+            responder.refuse(request.connection(), request.isExec(), error);
+        else Invariant.check("a request is routed before it waits", verdict == TAKEN);
+    }
+
+    /// Makes the first attempt.
+    private void start(Request request) {
+        boolean isShown = request.connection().client().isShown();
+        byte[][] arguments = request.arguments();
+        if (isShown) MonitorFeed.before(request);
+        Verdict verdict = features.scatter.execute(request);
+        if (verdict.goesOn()) {
+            request.seed(shard.env().random());
+            features.blocking.remote().recall(request);
+            verdict = router.followEarlier(request);
+        }
+        Verdict.Wait wait = settle(request, verdict.goesOn() ? attempt(request) : verdict);
+        if (wait != null) shard.scheduler().park(request, wait);
+        if (isShown) MonitorFeed.after(request, arguments);
+    }
+
+    /// Has another node, the replicas of a leaderless table, or this shard carry a request out.
+    private Verdict attempt(Request request) {
+        Verdict verdict = router.chooseReplica(request);
+        if (verdict.goesOn()) verdict = features.leaderless.execute(request);
+        if (verdict.goesOn()) verdict = executor.execute(request);
+        return verdict;
+    }
+
+    @Override
+    public Verdict.@Nullable Wait resume(Request request, @Nullable Reply answer) {
+        Reply killed = features.longScript.killed(request);
+        if (request.connection().isClosed() && !goesOnAlone(request)) {
+            features.transactions.end(request.connection());
+            responder.leave(request);
+            return null;
+        }
+        if (shard.lifecycle().hasStopped()) return settle(request, Verdict.refuse(stopped(request)));
+        Reply reply = killed != null ? killed : answer;
+        if (reply == null) return settle(request, attempt(request));
+        if (killed != null || BlockingRequests.hasWaited(request)) responder.count(request, reply);
+        return settle(request, Verdict.answer(reply));
+    }
+
+    /// True if a long script goes on although its client has left, as in Redis. No other node runs it for that client.
+    private boolean goesOnAlone(Request request) {
+        return features.longScript.isOf(request.connection()) && router.refusal(request) == null;
+    }
+
+    private Reply stopped(Request request) {
+        String outcome = request.mayBeDone() && request.command().mayWrite()
+                ? "UNCERTAIN another node may have taken data for this request, and"
+                : "CLUSTERDOWN nothing was written,";
+        return Reply.error(
+                outcome + " this node has stopped: " + shard.lifecycle().whyStopped());
+    }
+
+    /// Ends a routed request as a verdict says, unless the verdict is a wait, which is returned.
+    private Verdict.@Nullable Wait settle(Request request, Verdict verdict) {
+        if (verdict instanceof Verdict.Answer(PendingReply reply)) finish(request, reply);
+        else if (verdict instanceof Verdict.Refuse(Reply error)) finish(request, PendingReply.released(error));
+        return verdict instanceof Verdict.Wait wait ? wait : null;
+    }
+
+    @Override
+    public void finish(Request request, PendingReply reply) {
+        responder.finish(request, reply);
+    }
+
+    @Override
+    public void waits(Request request, @Nullable WaitReason reason) {
+        features.blocking.waits(request, reason);
+    }
+
+    /// Wakes the requests that no event would wake; to be called several times a second.
+    void tick() {
+        features.room.wakeIf(request -> router.refusal(request) != null);
+        features.longScript.tick();
+        features.blocking.tick();
+    }
+}

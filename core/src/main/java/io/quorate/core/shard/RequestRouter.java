@@ -1,0 +1,146 @@
+package io.quorate.core.shard;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.shard.bulk.BulkRequests;
+import io.quorate.core.shard.forwarding.Forwarding;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.multi.TransactionCommands;
+import io.quorate.core.shard.partition.PartitionLog;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Prefix;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.TargetResolver;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.shard.watermark.Watermarks;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The stage *route*: finds the partition of a request and, at each attempt, the replica that carries it out.
+record RequestRouter(ShardContext shard, Features features, TargetResolver resolver) {
+    private static final Reply ANOTHER_EPOCH =
+            Reply.error("TRYAGAIN another reign has begun since this was asked: nothing was done");
+    private static final Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another table: nothing was done");
+
+    // ---- The partition ----
+
+    /// Gives a request its target, or a plan over several partitions.
+    Verdict route(Request request) {
+        Verdict verdict;
+        try {
+            features.bulk.count(request);
+            features.causal.joinToken(request);
+            verdict = features.scatter.plan(request);
+            if (verdict.goesOn()) request.routeTo(targetOf(request));
+        } catch (Refusal refused) {
+            return features.firstUses.pauseOrRefuse(request, refused.reply());
+        }
+        if (verdict.goesOn()) verdict = features.longScript.refuseIfBusy(request);
+        if (verdict.goesOn()) verdict = MultiState.enqueue(request);
+        if (verdict.goesOn()) verdict = refuseIfMisdirected(request);
+        if (verdict.goesOn()) verdict = features.causal.awaitSession(request);
+        return verdict.goesOn() ? ROUTED : verdict;
+    }
+
+    /// @throws Refusal as [TargetResolver#targetOf]
+    Target targetOf(Request request) {
+        return shard.errors().guard(request.command(), () -> find(request));
+    }
+
+    private Target find(Request request) {
+        Command command = request.command();
+        if (BulkRequests.hasToken(command)) return features.bulk.targetOf(request);
+        if (request.connection().isNode() && command.keys().isEmpty() && !TransactionCommands.isOwn(command)) {
+            return Watermarks.route(command, shard.partitions().targetIn(request.partition(), command));
+        }
+        Target target = features.locks.route(request, resolver.targetOf(request));
+        List<Prefix> prefixes = features.parser.prefixesOf(request);
+        for (int i = 0; i < prefixes.size(); i++) target = prefixes.get(i).route(request, target);
+        return target;
+    }
+
+    /// Refuses a request that another node has sent for another partition, because it knows other tables. That node
+    /// would mistake the positions of the two partitions in its client's session.
+    private static Verdict refuseIfMisdirected(Request request) {
+        int found = request.target().number();
+        return Verdict.refuse(request.partition() >= 0 && found >= 0 && request.partition() != found ? MOVED : null);
+    }
+
+    // ---- The replica ----
+
+    /// Forwards a request that must not overtake forwarded ones of its connection, whichever node leads.
+    Verdict followEarlier(Request request) {
+        if (!Forwarding.mustFollow(request)) return CONTINUE;
+        return forward(request, Forwarding.NOT_YET);
+    }
+
+    /// Lets a request go on if this node's replica may carry it out now; else forwards, redirects or parks it.
+    Verdict chooseReplica(Request request) {
+        Verdict verdict = routeAgain(request);
+        if (verdict.goesOn()) verdict = features.blocking.forwarded().stayForwarded(request);
+        if (!verdict.goesOn()) return verdict;
+        PartitionLog log = request.log();
+        boolean isCausal = request.target().isCausal();
+        if (isCausal) request.show(features.causal.shownOffset(request));
+        else
+            request.show(request.mayBeStale() ? log.shownOffset(request.target().demand()) : PartitionLog.NEWEST);
+        if (request.readsNewest()) {
+            Reply refusal = refusal(request);
+            if (refusal != null) {
+                boolean isForwarded = features.forwarding.isForwarded(request);
+                return isForwarded ? forward(request, refusal) : features.forwarding.sendBack(request, refusal);
+            }
+            if (log.isPaused()) {
+                return new Verdict.Wait(
+                        WaitReason.LEADER,
+                        () -> log.park(() -> shard.scheduler().wake(request, null)));
+            }
+        }
+        return isCausal ? checkSession(request) : CONTINUE;
+    }
+
+    /// Finds the target again if tables were created, dropped or altered while the request waited.
+    private Verdict routeAgain(Request request) {
+        if (request.target().version() == shard.partitions().version()) return CONTINUE;
+        try {
+            Target now = targetOf(request);
+            if (now.number() != request.target().number()) return Verdict.refuse(MOVED);
+            request.routeTo(now);
+            return CONTINUE;
+        } catch (Refusal refused) {
+            return Verdict.refuse(refused.reply());
+        }
+    }
+
+    /// The reason why this node cannot carry out a request as the leader now; null if it can.
+    @Nullable
+    Reply refusal(Request request) {
+        Reply refusal = request.log().refusal();
+        boolean isAnyEpoch = request.epoch() == 0 || request.target().number() < 0;
+        if (refusal != null || isAnyEpoch || request.epoch() == request.log().epoch()) return refusal;
+        return shard.rules().hold(Rule.FORWARDED_FOR_ONE_REIGN) ? ANOTHER_EPOCH : null;
+    }
+
+    /// Ends a causal request here if this replica lacks a part of its session.
+    private Verdict checkSession(Request request) {
+        Reply refusal = features.causal.refusal(request);
+        boolean isPassed =
+                CausalRequests.BEHIND.equals(refusal) && !request.command().is(Command.Flag.BLOCKING);
+        return isPassed ? features.forwarding.pass(request, CausalRequests.BEHIND) : Verdict.refuse(refusal);
+    }
+
+    /// @param refusal the reply if no other node carries the request out, either
+    private Verdict forward(Request request, Reply refusal) {
+        return request.command().is(Command.Flag.BLOCKING)
+                ? features.blocking.forwarded().forward(request, refusal)
+                : features.forwarding.forward(request, refusal);
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.core.shard;
+
+import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
+
+import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.shard.blocking.RemoteWaiters;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.KeyspaceCounts;
+import io.quorate.core.shard.request.AcknowledgingLog;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+
+/// The stage *reply*: lets a committed run take effect, and puts its reply into the connection's line.
+///
+/// The partition's log releases the reply when all that the run has seen and written is as durable as its tables ask.
+/// The [ReplyGate] then sends it in its turn.
+record Responder(ShardContext shard, Features features, KeyspaceCounts counts, CommandObserver observer) {
+    /// Answers a run, unless its request goes on: with its next piece, or when its keys have data.
+    ///
+    /// @param done offset of what the run has written; 0 if nothing
+    Verdict reply(Request request, Execution execution, Reply result, long done, long beganNanos) {
+        long seen = execution.transaction().seenLsn();
+        if (result instanceof Reply.Blocked blocked) {
+            counts.ran(execution.transaction());
+            return features.blocking.block(request, blocked);
+        }
+        shard.scheduler().release(request);
+        Reply reply = shard.errors().unlessAppended(done, request.command(), execution::takeEffect, result);
+        counts.ran(execution.transaction());
+        if (execution.database() != request.options().database())
+            request.connection().select(execution.database());
+        request.spend(shard.env().monotonicNanos() - beganNanos);
+        if (reply instanceof Reply.Continued(Continuation rest)) return features.pieces.goOn(request, rest);
+        leavePlaces(request.connection());
+        Reply counted = shard.errors().unlessAppended(done, request.command(), () -> count(request, reply), reply);
+        if (counted instanceof Reply.Later later) answerLater(request, later, seen, done);
+        else answer(request, counted, seen, done);
+        features.blocking.serveKeys();
+        return TAKEN;
+    }
+
+    private void answer(Request request, Reply reply, long seen, long done) {
+        if (request.log() instanceof AcknowledgingLog log) log.answer(request, reply, seen, done);
+        else shard.gate().answer(request.connection(), PendingReply.released(reply)); // the request names no key
+    }
+
+    private void answerLater(Request request, Reply.Later later, long seen, long done) {
+        Runnable answer = () -> answer(request, shard.errors().lateReply(request.command(), later::reply), seen, done);
+        if (later.isComplete()) answer.run();
+        else shard.scheduler().awaitReply(request.connection(), WaitReason.REPLY, later, answer);
+    }
+
+    /// Answers a run whose writes were refused.
+    Verdict replyUnwritten(Request request, Reply refusal, long beganNanos) {
+        request.spend(shard.env().monotonicNanos() - beganNanos);
+        Reply counted = shard.errors().unlessAppended(0, request.command(), () -> count(request, refusal), refusal);
+        finish(request, PendingReply.released(counted));
+        features.blocking.serveKeys();
+        return TAKEN;
+    }
+
+    /// Answers a request that was not routed. A refused `EXEC` ends its transaction; any other command aborts it.
+    void refuse(Connection connection, boolean isExec, Reply error) {
+        features.transactions.spoil(connection, isExec);
+        shard.gate().answer(connection, PendingReply.released(error));
+    }
+
+    /// Answers a routed request that will not run here again.
+    void finish(Request request, PendingReply reply) {
+        // Inside a transaction only EXEC reads, and it ends the transaction whatever its outcome.
+        if (MultiState.isOpen(request.connection())) features.transactions.end(request.connection());
+        leave(request);
+        shard.gate().answer(request.connection(), reply);
+    }
+
+    /// Frees everything that a request holds.
+    void leave(Request request) {
+        shard.scheduler().release(request);
+        leavePlaces(request.connection());
+    }
+
+    private void leavePlaces(Connection connection) {
+        features.pieces.leave(connection);
+        features.longScript.leave(connection);
+    }
+
+    /// Reports a request to the observer. The end of a wait is no command of a user.
+    void count(Request request, Reply reply) {
+        if (RemoteWaiters.isEndOfWait(request)) return;
+        observer.executed(request.connection(), request.command(), request.arguments(), request.spentNanos(), reply);
+    }
+}

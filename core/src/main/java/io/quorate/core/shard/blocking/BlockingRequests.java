@@ -1,0 +1,241 @@
+package io.quorate.core.shard.blocking;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
+import io.quorate.core.command.Caller;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.forwarding.Forwarding;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.PartitionObserver;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Prefix;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Scheduler;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Ticket;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.WriteSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Commands that wait for data in their keys, such as `BLPOP`: serves them in order, and ends them in time.
+///
+/// [KeyWaits] has the lines. If another node leads the keys, a request waits on both nodes: in [ForwardedWaits] on that
+/// of its client, and in [RemoteWaiters] on the leader.
+public final class BlockingRequests implements PartitionObserver {
+    private static final Reply UNBLOCKED = Reply.error("UNBLOCKED client unblocked via CLIENT UNBLOCK");
+
+    private final ShardContext shard;
+    private final ShardEnv env;
+    private final Scheduler scheduler;
+    private final KeyWaits keyWaits;
+    private final PresenceChecks checks = new PresenceChecks();
+    private final RemoteWaiters remote;
+    private final ForwardedWaits forwarded;
+    /// Time when the timer for the first timeout is due; [Long#MAX_VALUE] if there is none.
+    private long timerDueNanos = Long.MAX_VALUE;
+    /// Numbers the timers: only the newest runs.
+    private long timerNumber;
+
+    public BlockingRequests(ShardContext shard, Forwarding forwarding) {
+        this.shard = shard;
+        env = shard.env();
+        scheduler = shard.scheduler();
+        keyWaits = new KeyWaits(forwarding.leaders()::epochOf);
+        remote = new RemoteWaiters(shard, this, keyWaits, checks);
+        forwarded = new ForwardedWaits(shard, this, forwarding);
+    }
+
+    public KeyWaits keyWaits() {
+        return keyWaits;
+    }
+
+    public RemoteWaiters remote() {
+        return remote;
+    }
+
+    public ForwardedWaits forwarded() {
+        return forwarded;
+    }
+
+    /// True if a connection waits for data in keys, or there may be some and its request runs again.
+    public static boolean isBlocked(Connection connection) {
+        return connection.lacksData() || BlockingState.waitOf(connection.parked()) != null;
+    }
+
+    /// True if a run of a request has lacked data.
+    public static boolean hasWaited(Request request) {
+        BlockingState state = request.find(BlockingState.TAG);
+        return state != null && state.blocked != null;
+    }
+
+    /// As [#hasWaited], or the request may have waited on another leader.
+    public static boolean mayHaveWaited(Request request) {
+        return request.ticket() == null ? hasWaited(request) : !RemoteWaiters.isEndOfWait(request);
+    }
+
+    /// True if a request has waited in vain, and runs once more for a prefix that records its reply.
+    public static boolean isLastRun(Request request) {
+        Ticket ticket = request.ticket();
+        return BlockingState.of(request).isLastRun || ticket != null && ticket.isLastRun();
+    }
+
+    /// True for the blocking commands that take data, which are lost unless a client gets them. A lock is not lost: it
+    /// is free again after its lease.
+    public static boolean isPop(Command command) {
+        return command.is(Command.Flag.BLOCKING)
+                && command.mayWrite()
+                && !command.name().equals("lock");
+    }
+
+    // ---- The beginning of a wait ----
+
+    /// Takes a request that has found no data.
+    public Verdict block(Request request, Reply.Blocked blocked) {
+        lacks(request, blocked);
+        return request.connection().isNode() ? remote.promise(request, blocked) : awaitData(request);
+    }
+
+    static void lacks(Request request, Reply.Blocked blocked) {
+        BlockingState.of(request).blocked = blocked;
+        if (blocked.arguments().length > 0) request.goOnWith(blocked.arguments());
+    }
+
+    Verdict.Wait awaitData(Request request) {
+        return new Verdict.Wait(WaitReason.DATA, () -> {
+            BlockingState state = BlockingState.of(request);
+            KeyWaits.Wait wait = keyWaits.await(request, Objects.requireNonNull(state.blocked), env.monotonicNanos());
+            if (state.isForwarded) keyWaits.stepAside(wait); // its place is in the leader's line
+            Reply answer = wait.answer();
+            if (answer != null) env.schedule(0, () -> end(wait, answer));
+            else setTimer();
+        });
+    }
+
+    /// Holds any request up while a waiter is about to take the data of one of its keys: the waiter reads rows first,
+    /// or its client's node is asked.
+    public Verdict holdUp(Request request) {
+        if (checks.isEmpty() && !keyWaits.isAnyReading()) return CONTINUE;
+        BlockingState state = BlockingState.of(request);
+        List<Key> keys = request.isExec()
+                ? MultiState.writtenKeys(request)
+                : request.invocation().keys();
+        boolean isHeld =
+                checks.holdsUp(request, keys) || !state.hasGivenWay && keyWaits.holdsUp(request.connection(), keys);
+        state.hasGivenWay |= isHeld;
+        return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
+    }
+
+    /// Learns that any request waits for a reason; null if it has run or ended.
+    public void waits(Request request, @Nullable WaitReason reason) {
+        KeyWaits.Wait wait = BlockingState.waitOf(request);
+        if (wait != null && reason == null) keyWaits.leave(request);
+        else if (wait != null) keyWaits.reads(wait, reason == WaitReason.ROWS);
+        scheduler.wakeSoon(keyWaits.released());
+    }
+
+    // ---- Data ----
+
+    @Override
+    public void wrote(WriteSet writeSet, @Nullable Caller writer) {
+        if (shard.rules().hold(Rule.WRITE_WAKES_WAITS)) keyWaits.wrote(writeSet);
+    }
+
+    /// Runs the requests whose keys have data now. Called after each request that may have written, and before the
+    /// next one, so that no later request of any client takes the data first.
+    public void serveKeys() {
+        if (keyWaits.isAnyReady()) keyWaits.serve(this::runReady);
+    }
+
+    void serveKeysSoon() {
+        if (keyWaits.isAnyReady()) env.schedule(0, this::serveKeys);
+    }
+
+    void runReady() {
+        for (KeyWaits.Wait next; (next = keyWaits.next()) != null; ) runAgain(next);
+        scheduler.wakeSoon(checks.released());
+    }
+
+    /// Runs a request again. Those behind it on its connection follow when all waiting requests are served.
+    void runAgain(KeyWaits.Wait wait) {
+        if (!wait.isCurrent()) return; // ended by the reply to another one
+        wait.runs();
+        Connection connection = wait.connection();
+        if (connection.lacksData() && ForwardedWaits.isPopOfLeaver(connection)) {
+            keyWaits.passOver(wait);
+            return;
+        }
+        if (RemoteWaiters.isPromised(wait) && !remote.beginUnasked(wait)) return;
+        scheduler.rerun(wait.request(), null);
+        if (!connection.incoming().isEmpty()) env.schedule(0, () -> scheduler.goOn(connection));
+    }
+
+    /// Wakes requests that no write would wake: because another node leads, or has led meanwhile, or because tables
+    /// have changed.
+    public void tick() {
+        checks.overdue().forEach(remote::checked);
+        keyWaits.mayHaveData(keyWaits.outdated(shard.partitions().version())).forEach(this::runAgain);
+        keyWaits.mayHaveData(remote.backInReach()).forEach(this::runAgain);
+        serveKeys();
+    }
+
+    // ---- The end of a wait ----
+
+    /// Ends the wait of a connection for data in keys, if it waits.
+    public void unblock(Connection connection, boolean asError) {
+        KeyWaits.Wait wait = BlockingState.waitOf(connection.parked());
+        if (wait != null) end(wait, asError ? UNBLOCKED : wait.nothing());
+    }
+
+    private void end(KeyWaits.Wait wait, Reply reply) {
+        if (!wait.isCurrent() || !keyWaits.end(wait, reply)) return;
+        Request request = wait.request();
+        BlockingState state = BlockingState.of(request);
+        boolean isRecorded = isPop(request.command()) && request.options().has(Prefix::recordsReplies);
+        if (isRecorded && !(reply instanceof Reply.Error) && !state.isLastRun) {
+            state.isLastRun = true;
+            wait.runs();
+            keyWaits.end(wait, reply); // for an older leader, which tells the request to wait on
+            scheduler.wake(request, null);
+        } else if (forwarded.stopWaiting(request, reply)) {
+            keyWaits.leave(request);
+            scheduler.park(request, new Verdict.Wait(WaitReason.ELSEWHERE));
+            serveKeysSoon();
+        } else {
+            scheduler.wake(request, reply);
+        }
+    }
+
+    void setTimer() {
+        long due = keyWaits.firstDeadlineNanos();
+        if (due >= timerDueNanos) return;
+        timerDueNanos = due;
+        long number = ++timerNumber;
+        env.schedule(Math.max(0, due - env.monotonicNanos()), () -> {
+            if (number != timerNumber) return;
+            timerDueNanos = Long.MAX_VALUE;
+            for (KeyWaits.Wait wait : keyWaits.due(env.monotonicNanos())) {
+                if (!wait.connection().isNode()) end(wait, wait.nothing());
+                else if (RemoteWaiters.isPromised(wait)) remote.forget(wait.connection());
+            }
+            setTimer();
+        });
+    }
+
+    /// Wakes all waiting requests, because the shard has stopped.
+    public void stopped() {
+        for (KeyWaits.Wait wait : keyWaits.all()) if (wait.request().isParked()) scheduler.wake(wait.request(), null);
+    }
+
+    /// Forgets a disconnected client, and serves the requests that it has held up.
+    public void forget(Connection connection) {
+        keyWaits.forget(connection);
+        serveKeysSoon();
+    }
+}

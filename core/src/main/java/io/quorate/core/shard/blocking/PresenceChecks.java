@@ -1,0 +1,94 @@
+package io.quorate.core.shard.blocking;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Waiting requests of other nodes that have data, until their node confirms that their clients are still there.
+///
+/// A pop is never undone, so the leader asks first ([Client#isPresent]). Other requests for the same keys wait for
+/// that round trip, or they would take the data.
+final class PresenceChecks {
+    /// The checks under way for one key, and the connections that wait for them.
+    private static final class Hold {
+        private int checkCount;
+        private final Set<Connection> held = new LinkedHashSet<>();
+    }
+
+    private final Map<KeyWaits.Wait, List<RowKey>> checks = new LinkedHashMap<>();
+    private final Map<RowKey, Hold> holds = new TreeMap<>();
+    /// Keys of the checks that have ended since the last call of [#released].
+    private final List<RowKey> ended = new ArrayList<>();
+
+    boolean isEmpty() {
+        return checks.isEmpty();
+    }
+
+    void begin(KeyWaits.Wait wait) {
+        List<RowKey> keys = wait.rows();
+        checks.put(wait, keys);
+        for (RowKey key : keys) holds.computeIfAbsent(key, _ -> new Hold()).checkCount++;
+    }
+
+    /// @return false if no check was under way for the request
+    boolean end(KeyWaits.Wait wait) {
+        List<RowKey> keys = checks.remove(wait);
+        if (keys == null) return false;
+        for (RowKey key : keys) holds.computeIfAbsent(key, _ -> new Hold()).checkCount--;
+        ended.addAll(keys);
+        return true;
+    }
+
+    /// The requests whose nodes have not answered in time.
+    List<KeyWaits.Wait> overdue() {
+        return checks.keySet().stream().filter(wait -> !PassedOver.mayRun(wait)).toList();
+    }
+
+    /// Holds a request up if it names a key with a check under way.
+    ///
+    /// A request that takes nothing waits once, so that many producers share a round trip. Any other waits until
+    /// the line of the key is served, which ends: nobody joins the line meanwhile.
+    ///
+    /// @param named the keys of the request
+    /// @return whether the request has to wait, until [#released] returns its connection
+    boolean holdsUp(Request request, List<Key> named) {
+        BlockingState state = BlockingState.of(request);
+        if (checks.isEmpty() || state.keyWait != null) return false;
+        if (state.hasGivenWay && takesNothing(request.command())) return false;
+        for (Key key : named) {
+            Hold hold = holds.get(key.head());
+            if (hold == null || hold.checkCount == 0) continue;
+            hold.held.add(request.connection());
+            return true;
+        }
+        return false;
+    }
+
+    /// True for reads, and for quick commands that need memory, such as `LPUSH`, `ZADD` and `XADD`.
+    private static boolean takesNothing(Command command) {
+        return command.is(Command.Flag.READONLY) || command.is(Command.Flag.DENYOOM) && command.is(Command.Flag.FAST);
+    }
+
+    /// Removes and returns the connections whose keys have no check under way any more.
+    List<Connection> released() {
+        if (ended.isEmpty()) return List.of();
+        List<Connection> released = new ArrayList<>();
+        for (RowKey key : ended) {
+            Hold hold = holds.get(key);
+            if (hold == null || hold.checkCount > 0) continue;
+            holds.remove(key);
+            released.addAll(hold.held);
+        }
+        ended.clear();
+        return released;
+    }
+}

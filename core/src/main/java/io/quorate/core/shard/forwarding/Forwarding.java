@@ -1,0 +1,213 @@
+package io.quorate.core.shard.forwarding;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.shard.bulk.BulkRequests;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.multi.TransactionCommands;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Receipt;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.session.AwayCounts;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.shard.session.ClientSession;
+import io.quorate.core.shard.session.LevelCommands;
+import io.quorate.core.shard.session.Receipts;
+import io.quorate.core.shard.session.SessionCommands;
+import io.quorate.core.shard.session.SessionState;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Forwards requests whose partitions another node leads, or tells their clients which node leads.
+///
+/// A parameter `refusal` is the reason why this node does not carry a request out. It is the reply if no other node
+/// does, either.
+public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
+    private static final Tag<ForwardingState> STATE = new Tag<>();
+    public static final Reply NOT_YET =
+            Reply.error("TRYAGAIN nobody has carried out a request before this one: nothing was done");
+    private static final Reply BEHIND_ANOTHER =
+            Reply.error("TRYAGAIN a request before this one was refused: nothing was done");
+
+    private static final class ForwardingState {
+        /// The connection's route to other nodes; null before its first forwarded request.
+        private @Nullable Route route;
+        /// True if a request of another node was sent back. It will come again, and no later one may overtake it.
+        private boolean isBroken;
+    }
+
+    private static ForwardingState stateOf(Connection connection) {
+        return connection.state(STATE, ForwardingState::new);
+    }
+
+    /// The route of a connection; null if it has forwarded nothing.
+    public static @Nullable Route routeOf(Connection connection) {
+        return stateOf(connection).route;
+    }
+
+    /// The route of a connection, which is opened if need be; null if there are no other nodes.
+    @Nullable
+    public Route open(Connection connection) {
+        ForwardingState state = stateOf(connection);
+        if (state.route == null) state.route = leaders.open().orElse(null);
+        return state.route;
+    }
+
+    /// Closes the route of a disconnected client.
+    public static void forget(Connection connection) {
+        Route route = routeOf(connection);
+        if (route != null) route.close();
+    }
+
+    // ---- Decisions ----
+
+    /// Refuses the next request of another node if an earlier one was sent back.
+    ///
+    /// @return whether the request was refused
+    public boolean refusesAll(Connection connection) {
+        if (!connection.isNode() || !stateOf(connection).isBroken) return false;
+        shard.gate().answer(connection, notDone(BEHIND_ANOTHER));
+        return true;
+    }
+
+    /// True if a request must go to another node, whichever node leads: behind earlier requests that are on
+    /// their way, or to the node that watches its keys.
+    public static boolean mustFollow(Request request) {
+        Route route = routeOf(request.connection());
+        Target target = request.target();
+        if (route == null || target.number() < 0 || target.mayBeStale()) return false;
+        return route.isUnderWay(target.number())
+                || request.isExec() && MultiState.of(request.connection()).watchesElsewhere();
+    }
+
+    /// True if a request that this node refuses is forwarded; false if it is [sent back][#sendBack].
+    public boolean isForwarded(Request request) {
+        Target target = request.target();
+        if (isOverloaded(request)) return false;
+        return switch (request.connection().kind()) {
+            case PLAIN -> true;
+            // A client's map shows only the leaders of `default`: redirected for another table, the client would come
+            // back for ever. A causal reader would leave its session behind.
+            case DIRECT ->
+                !shard.partitions().isOnMap(target.number())
+                        || BulkRequests.hasToken(request.command())
+                        || target.isCausal() && target.mayBeStale();
+            case REMOTE -> false;
+        };
+    }
+
+    private static boolean isOverloaded(Request request) {
+        return request.log().epoch() != 0 && request.epoch() == 0;
+    }
+
+    /// Refuses a request, or redirects its client to the leader.
+    public Verdict sendBack(Request request, Reply refusal) {
+        if (!request.connection().isNode())
+            return Verdict.refuse(isOverloaded(request) ? refusal : moved(request, refusal));
+        if (!request.isUnasked()) stateOf(request.connection()).isBroken = true;
+        return new Verdict.Answer(notDone(refusal));
+    }
+
+    /// Has another replica carry out a request, because this one must not, although it serves others.
+    public Verdict pass(Request request, Reply refusal) {
+        return request.connection().isNode() ? sendBack(request, refusal) : forward(request, refusal);
+    }
+
+    private static PendingReply notDone(Reply refusal) {
+        return PendingReply.released(refusal).refuse(refusal);
+    }
+
+    /// Redirects a client that keeps a map of the cluster, if the leader is known.
+    private Reply moved(Request request, Reply refusal) {
+        List<byte[]> keys = request.command().keysOf(request.arguments());
+        if (keys.isEmpty()) return refusal; // a transaction: its commands were redirected when they were queued
+        int partition = request.target().number();
+        int slot = HashSlot.of(keys.getFirst());
+        boolean isTls = request.connection().client().isTls();
+        Optional<String> address = leaders.addressOfLeader(partition, isTls);
+        if (address.isPresent()) return Reply.error("MOVED " + slot + " " + address.get());
+        if (leaders.addressOfLeader(partition, !isTls).isEmpty()) return refusal;
+        return Reply.error("CLUSTERDOWN the leader of slot " + slot + " has no " + (isTls ? "tls-" : "")
+                + "direct-port: nothing was done");
+    }
+
+    // ---- The way there and back ----
+
+    /// Has another node carry out a request. The connection goes on meanwhile.
+    public Verdict forward(Request request, Reply refusal) {
+        Connection connection = request.connection();
+        Route route = open(connection);
+        if (route == null) return Verdict.refuse(refusal);
+        MultiState multi = MultiState.of(connection);
+        // Another node may have written the watched keys since this node was deposed.
+        if (request.isExec() && multi.watchesHere()) return Verdict.answer(Reply.NULL_ARRAY);
+        Route.Watch watch = request.isExec() && multi.watchesElsewhere() ? Route.Watch.REQUIRED : Route.Watch.NONE;
+        if (TransactionCommands.isWatch(request.command())) {
+            watch = Route.Watch.BEGINS;
+            multi.watchElsewhere(MultiState.keysOf(request), route::unwatch);
+        }
+        List<byte[][]> requests =
+                request.isExec() ? multi.handOver(wordsOf(request)) : List.<byte[][]>of(wordsOf(request));
+        int before = connection.database();
+        int behind = request.isExec() ? multi.databaseAfter(before) : before;
+        connection.select(behind);
+        Target target = request.target();
+        var held = PendingReply.waiting(refusal, target.mayWrite()); // if this shard stops, the outcome is unknown
+        AwayCounts away = SessionState.of(connection).away();
+        away.add(target, 1);
+        route.ask(new Route.Asked(
+                connection.client().user(), target.number(), requests, target.mayWrite(), watch, refusal, answered -> {
+                    // A transaction that was not carried out has selected nothing.
+                    boolean isUndone = !(answered.reply() instanceof Reply.Array) && connection.database() == behind;
+                    if (isUndone) connection.select(before);
+                    take(request, answered, held, true);
+                    away.add(target, -1);
+                    shard.gate().deliver(connection);
+                }));
+        return new Verdict.Answer(held);
+    }
+
+    /// The words for another node: with the prefixes, and the database, level and session of the connection.
+    public byte[][] wordsOf(Request request) {
+        int partition = request.target().number();
+        // Leaderless tables have no levels, and the token of a bulk read has its own.
+        boolean hasLevel = !PartitionId.of(partition).isLeaderless() && !BulkRequests.hasToken(request.command());
+        byte[][] words = LevelCommands.at(
+                request, hasLevel ? SessionState.levelOf(request) : Optional.empty(), request.arguments());
+        if (request.target().isCausal()) {
+            words = SessionCommands.after(shard.partitions().origin(), partition, CausalRequests.needs(request), words);
+        }
+        return request.options().forwarded(words);
+    }
+
+    /// Releases a reply with the answer of another node, and takes note of its receipt.
+    ///
+    /// @param hasRun false if the receipt is that of an earlier request
+    public static void take(Request request, Route.Answered answered, PendingReply held, boolean hasRun) {
+        Target target = request.target();
+        SessionState state = SessionState.of(request.connection());
+        Receipt receipt = answered.receipt().orElse(null);
+        held.replaceWith(answered.reply());
+        if (receipt != null) held.got(receipt, Receipts.isWanted(request));
+        state.wrote(target.number(), receipt, target.demand().isSynced());
+        ClientSession session = state.session();
+        if (session == null || !hasRun) return;
+        // A leader that knows newer tables may have acknowledged on other terms.
+        boolean isCommitted =
+                !target.demand().isEarly() && receipt != null && receipt.table().equals(target.tables());
+        session.answered(
+                target.number(),
+                answered.reply(),
+                receipt,
+                isCommitted,
+                !target.mayWrite(),
+                CausalRequests.needed(request));
+    }
+}

@@ -1,0 +1,87 @@
+package io.quorate.core.shard.forwarding;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.core.shard.request.Receipt;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The route of one connection's requests to partitions that another node leads.
+///
+/// Requests for one partition are carried out in the order in which they were asked. No reply comes from inside
+/// a call.
+public interface Route {
+    /// A request for the leader of its partition, whichever node that is.
+    ///
+    /// @param user the client's user when the request began
+    /// @param partition the partition's number in the commit log, the same on all nodes
+    /// @param requests requests to carry out together; the reply is that of the last one
+    /// @param mayWrite whether they could write, so that they must not be sent again if no answer comes
+    /// @param watch their relation to watched keys
+    /// @param refusal the reason why this node does not carry them out; answered if no other node does, either
+    /// @param then receives the answer
+    record Asked(
+            User user,
+            int partition,
+            List<byte[][]> requests,
+            boolean mayWrite,
+            Watch watch,
+            Reply refusal,
+            Consumer<Answered> then) {
+        /// One request that has no relation to watched keys.
+        public static Asked of(
+                User user, int partition, byte[][] request, boolean mayWrite, Reply refusal, Consumer<Answered> then) {
+            return new Asked(user, partition, List.<byte[][]>of(request), mayWrite, Watch.NONE, refusal, then);
+        }
+    }
+
+    /// A reply, with a receipt if the request was carried out.
+    record Answered(Reply reply, Optional<Receipt> receipt) {
+        public Answered(Reply reply) {
+            this(reply, Optional.empty());
+        }
+    }
+
+    /// The relation of a request to watched keys.
+    enum Watch {
+        NONE,
+        /// The request begins to watch keys.
+        BEGINS,
+        /// The request is a transaction. Only a node that has watched the keys all the time may carry it out.
+        REQUIRED
+    }
+
+    /// Has the leader of its partition carry a request out.
+    void ask(Asked asked);
+
+    /// Learns what becomes of a request that was told to wait ([Reply.Blocked]).
+    interface Waiter {
+        /// Asks again, because the leader that knew the request has gone, or cannot tell its outcome.
+        void askAgain();
+
+        /// Takes the reply: the leader has carried the request out.
+        ///
+        /// @param ticket names the request
+        void carriedOut(byte[] ticket, Answered answered);
+    }
+
+    /// Sets who learns what becomes of a request that was told to wait.
+    void onWait(Waiter waiter);
+
+    /// Runs a task each time before this node tells a leader that the route's client is still there. The task may
+    /// close the route.
+    void beforePresence(Runnable task);
+
+    /// A name that no other route of the cluster has, now or later.
+    byte[] name();
+
+    /// True if a request for a partition is under way: later ones must take the same route.
+    boolean isUnderWay(int partition);
+
+    /// Stops watching all keys.
+    void unwatch();
+
+    /// Closes the route, because the client has disconnected. Requests that were not sent yet are dropped.
+    void close();
+}

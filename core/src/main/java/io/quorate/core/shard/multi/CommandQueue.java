@@ -1,0 +1,58 @@
+package io.quorate.core.shard.multi;
+
+import io.quorate.core.command.Databases;
+import io.quorate.core.shard.request.Invocation;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The commands between `MULTI` and `EXEC`.
+final class CommandQueue {
+    /// Most bytes that the commands of one transaction may take: about one request of the largest size.
+    static final long BYTES_MAX = 96L << 20;
+    /// Memory that a queued command takes besides its arguments: its entry and the array of its arguments.
+    private static final int COMMAND_BYTES = 64;
+    /// Memory that an argument takes besides its bytes: a reference, an array's header, its rounding.
+    private static final int ARGUMENT_BYTES = 24;
+
+    private final List<Invocation> entries = new ArrayList<>();
+    /// Database of the next command.
+    private int database;
+
+    private long bytes;
+    private boolean aborted;
+
+    CommandQueue(int database) {
+        this.database = database;
+    }
+
+    /// Database of the next command, and of those behind `EXEC`.
+    int database() {
+        return database;
+    }
+
+    List<Invocation> entries() {
+        return entries;
+    }
+
+    /// @return false if there is no room for the command
+    boolean add(Invocation entry) {
+        bytes += COMMAND_BYTES;
+        for (byte[] argument : entry.options().in(0).forwarded(entry.arguments()))
+            bytes += ARGUMENT_BYTES + argument.length;
+        if (bytes > BYTES_MAX) return false;
+        entries.add(entry);
+        database = Databases.behind(
+                entry.command(), entry.arguments(), entry.options().database());
+        return true;
+    }
+
+    /// True if a command was refused instead of queued, so that `EXEC` runs none.
+    boolean isAborted() {
+        return aborted;
+    }
+
+    void abort() {
+        aborted = true;
+        entries.clear();
+    }
+}

@@ -1,0 +1,173 @@
+package io.quorate.core.shard.multi;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Reply;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Invocation;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.RequestOptions;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The transaction of a connection: the commands between `MULTI` and `EXEC`, and the keys that it watches.
+public final class MultiState {
+    private static final Tag<MultiState> STATE = new Tag<>();
+    private static final byte[][] UNWATCH = {"UNWATCH".getBytes(StandardCharsets.US_ASCII)};
+    private static final byte[][] MULTI = {"MULTI".getBytes(StandardCharsets.US_ASCII)};
+
+    /// Commands queued since `MULTI`; null outside a transaction.
+    @Nullable
+    CommandQueue queue;
+    /// Keys that this node watches, each with whether it existed then.
+    final Map<RowKey, Boolean> watched = new TreeMap<>();
+    /// True if one of these keys has changed.
+    boolean isWatchBroken;
+    /// Keys that another node watches for this connection.
+    private final List<byte[]> watchedElsewhere = new ArrayList<>();
+
+    private Runnable unwatchElsewhere = () -> {};
+
+    private MultiState() {}
+
+    /// The state of a connection.
+    public static MultiState of(Connection connection) {
+        return connection.state(STATE, MultiState::new);
+    }
+
+    /// True inside `MULTI`.
+    public static boolean isOpen(Connection connection) {
+        return of(connection).queue != null;
+    }
+
+    // ---- A request, which may be an EXEC ----
+
+    /// Queues a request that comes inside `MULTI`.
+    public static Verdict enqueue(Request request) {
+        CommandQueue queue = of(request.connection()).queue;
+        if (queue == null || request.command().is(Command.Flag.UNQUEUED)) return CONTINUE;
+        RequestOptions options = request.connection().isNode()
+                ? request.options()
+                : request.options().in(queue.database());
+        if (queue.isAborted() || queue.add(new Invocation(request.command(), request.arguments(), options))) {
+            return Verdict.answer(Reply.QUEUED);
+        }
+        return Verdict.refuse(
+                Reply.error("ERR transaction is larger than " + CommandQueue.BYTES_MAX + " bytes, use smaller ones"));
+    }
+
+    /// The commands of a request: those that its `EXEC` runs, or else its own.
+    public static List<Invocation> partsOf(Request request) {
+        return request.isExec() ? of(request.connection()).queued() : List.of(request.invocation());
+    }
+
+    /// The keys that decide on the partition of a request, without those of its own prefixes.
+    public static List<byte[]> keysOf(Request request) {
+        return request.isExec()
+                ? of(request.connection()).keys()
+                : request.command().keysOf(request.arguments());
+    }
+
+    /// True if a request could write.
+    public static boolean mayWrite(Request request) {
+        if (!request.isExec()) return request.command().mayWrite();
+        return partsOf(request).stream().anyMatch(part -> part.command().mayWrite());
+    }
+
+    /// All keys of a request's commands if it could write; else none.
+    public static List<Key> writtenKeys(Request request) {
+        if (!mayWrite(request)) return List.of();
+        return partsOf(request).stream().flatMap(part -> part.keys().stream()).toList();
+    }
+
+    // ---- The queue ----
+
+    /// The commands queued since `MULTI`; none if one of them was refused.
+    public List<Invocation> queued() {
+        return queue == null ? List.of() : queue.entries();
+    }
+
+    /// Number of commands queued since `MULTI`; -1 outside a transaction.
+    public int queuedCount() {
+        return queue == null ? -1 : queue.entries().size();
+    }
+
+    /// True inside a transaction that `EXEC` would carry out.
+    public boolean isWhole() {
+        return queue != null && !queue.isAborted();
+    }
+
+    /// The database of the requests behind `EXEC`, given that of `EXEC` itself.
+    public int databaseAfter(int before) {
+        return queue == null ? before : queue.database();
+    }
+
+    /// The keys of the queued commands and of their prefixes, and the watched keys.
+    public List<byte[]> keys() {
+        List<byte[]> keys = new ArrayList<>();
+        for (Invocation part : queued())
+            keys.addAll(part.options().withKeys(part.command().keysOf(part.arguments())));
+        for (RowKey head : watched.keySet()) keys.add(Key.bytesOfHead(head.bytes()));
+        keys.addAll(watchedElsewhere);
+        return keys;
+    }
+
+    /// Hands the transaction over to another node, which also ends its watches there.
+    ///
+    /// @param exec the `EXEC` with its prefixes
+    /// @return the requests that the other node carries out together
+    public List<byte[][]> handOver(byte[][] exec) {
+        List<byte[][]> requests = new ArrayList<>();
+        // Keys may still be watched on the other node, for an earlier transaction that was dropped.
+        if (watchedElsewhere.isEmpty()) requests.add(UNWATCH);
+        requests.add(MULTI);
+        for (Invocation part : queued()) requests.add(part.options().forwarded(part.arguments()));
+        requests.add(exec);
+        watchedElsewhere.clear();
+        return requests;
+    }
+
+    // ---- Watched keys ----
+
+    /// Number of keys that `WATCH` named.
+    public int watchedCount() {
+        return watched.size() + watchedElsewhere.size();
+    }
+
+    public boolean isWatchBroken() {
+        return isWatchBroken;
+    }
+
+    public boolean watchesHere() {
+        return !watched.isEmpty();
+    }
+
+    public boolean watchesElsewhere() {
+        return !watchedElsewhere.isEmpty();
+    }
+
+    /// Learns that another node watches keys for this connection.
+    ///
+    /// @param unwatch has that node forget all of them
+    public void watchElsewhere(List<byte[]> keys, Runnable unwatch) {
+        watchedElsewhere.addAll(keys);
+        unwatchElsewhere = unwatch;
+    }
+
+    void unwatch() {
+        watched.clear();
+        isWatchBroken = false;
+        if (watchedElsewhere.isEmpty()) return;
+        watchedElsewhere.clear();
+        unwatchElsewhere.run();
+    }
+}

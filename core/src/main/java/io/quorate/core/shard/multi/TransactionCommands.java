@@ -1,0 +1,207 @@
+package io.quorate.core.shard.multi;
+
+import static io.quorate.core.command.Command.Flag.ALLOW_BUSY;
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.LOADING;
+import static io.quorate.core.command.Command.Flag.NOSCRIPT;
+import static io.quorate.core.command.Command.Flag.SKIP_SLOWLOG;
+import static io.quorate.core.command.Command.Flag.STALE;
+import static io.quorate.core.command.Command.Flag.UNQUEUED;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Databases;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Invocation;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// `MULTI`, `EXEC`, `DISCARD`, `WATCH`, `UNWATCH`.
+///
+/// A transaction is one [io.quorate.core.store.Transaction] over all of its commands, and so one record in the
+/// log.
+///
+/// @param denials the error for a queued command that its user may not run any more; null if it may run
+public record TransactionCommands(
+        Watches watches, BiFunction<Execution, Invocation, @Nullable String> denials, Rules rules) {
+    private static final String GROUP = "transactions";
+
+    /// True for `WATCH`, which begins to watch keys.
+    public static boolean isWatch(Command command) {
+        return command.name().equals("watch");
+    }
+
+    /// True for the commands of transactions. Other nodes may send them although they name no key.
+    public static boolean isOwn(Command command) {
+        return command.docs().group().equals(GROUP);
+    }
+
+    public List<Command> commands() {
+        return List.of(
+                named("multi")
+                        .arity(1)
+                        .since("1.2.0")
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
+                        .summary("Starts a transaction.")
+                        .does(TransactionCommands::multi),
+                named("exec")
+                        .arity(1)
+                        .since("1.2.0")
+                        .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, UNQUEUED)
+                        .complexity("Depends on commands in the transaction")
+                        .summary("Executes all commands in a transaction.")
+                        .does(this::exec),
+                named("discard")
+                        .arity(1)
+                        .since("2.0.0")
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
+                        .complexity("O(N), when N is the number of queued commands")
+                        .summary("Discards a transaction.")
+                        .does(this::discard),
+                named("watch")
+                        .arity(-2)
+                        .since("2.2.0")
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
+                        .keys(KeyRange.all(KeyRange.Use.RO))
+                        .complexity("O(1) for every key.")
+                        .summary("Monitors changes to keys to determine the execution of a transaction.")
+                        .syntax("key [key ...]")
+                        .does(this::watch),
+                named("unwatch")
+                        .arity(1)
+                        .since("2.2.0")
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .summary("Forgets about watched keys of a transaction.")
+                        .does(this::unwatch));
+    }
+
+    private static Command.Declaration named(String name) {
+        return Command.named(name).group(GROUP).categories(Command.Category.TRANSACTION);
+    }
+
+    private static Reply multi(Execution execution) {
+        Connection connection = (Connection) execution.caller();
+        if (MultiState.of(connection).queue != null) throw new Refusal("ERR MULTI calls can not be nested");
+        execution.effect(() -> MultiState.of(connection).queue = new CommandQueue(connection.database()));
+        return Reply.OK;
+    }
+
+    private Reply exec(Execution execution) {
+        Connection connection = (Connection) execution.caller();
+        CommandQueue queue = MultiState.of(connection).queue;
+        if (queue == null) throw new Refusal("ERR EXEC without MULTI");
+        execution.effect(() -> end(connection));
+        if (queue.isAborted()) {
+            throw new Refusal("EXECABORT Transaction discarded because of previous errors.");
+        }
+        if (isWatchBroken(MultiState.of(connection), execution)) return Reply.NULL_ARRAY;
+        execution.transaction().require(keysOf(queue, true));
+        execution.transaction().requirePrefixes(keysOf(queue, false));
+        List<Reply> replies = new ArrayList<>(queue.entries().size());
+        for (Invocation entry : queue.entries()) replies.add(run(entry, execution));
+        return whenComplete(replies);
+    }
+
+    /// The replies of a transaction's commands as one. Those that come later are completed in their order.
+    private static Reply whenComplete(List<Reply> replies) {
+        for (Reply reply : replies.reversed()) {
+            if (!(reply instanceof Reply.Later last)) continue;
+            var all = new Reply.Later();
+            last.whenComplete(() -> all.complete(() -> Reply.array(replies.stream()
+                    .map(each -> each instanceof Reply.Later later ? later.reply() : each)
+                    .toList())));
+            return all;
+        }
+        return Reply.array(replies);
+    }
+
+    /// True if a watched key has changed. A key past its deadline has changed, too, even if it is not deleted
+    /// yet.
+    private boolean isWatchBroken(MultiState state, Execution execution) {
+        if (state.isWatchBroken) {
+            // The reply reveals a change, so it has to wait until the change is durable.
+            if (rules.hold(Rule.NIL_WAITS_FOR_WHAT_IT_SAW))
+                execution.transaction().seeAll();
+            return true;
+        }
+        for (RowKey head : state.watched.keySet()) {
+            Key key = Key.ofHead(head);
+            if (execution.transaction().isPastDeadline(key)) return true;
+        }
+        return false;
+    }
+
+    private Reply run(Invocation entry, Execution outer) {
+        String denied = denials.apply(outer, entry);
+        if (denied != null) return Reply.error(denied);
+        Execution execution = outer.part(entry.arguments());
+        execution.select(entry.options().database());
+        Reply reply = outer.run(entry.command(), execution);
+        if (Databases.isSelect(entry.command())) outer.select(execution.database());
+        return reply;
+    }
+
+    /// The keys of the commands that read values, or of the others.
+    private static List<Key> keysOf(CommandQueue queue, boolean readsValues) {
+        List<Key> keys = new ArrayList<>();
+        for (Invocation entry : queue.entries()) {
+            if (entry.command().readsValues() == readsValues) keys.addAll(entry.keys());
+        }
+        return keys;
+    }
+
+    private Reply discard(Execution execution) {
+        Connection connection = (Connection) execution.caller();
+        if (MultiState.of(connection).queue == null) throw new Refusal("ERR DISCARD without MULTI");
+        execution.effect(() -> end(connection));
+        return Reply.OK;
+    }
+
+    private Reply watch(Execution execution) {
+        Connection connection = (Connection) execution.caller();
+        if (MultiState.of(connection).queue != null) throw new Refusal("ERR WATCH inside MULTI is not allowed");
+        for (int i = 1; i < execution.count(); i++) {
+            Key key = execution.key(i);
+            // A key past its deadline is deleted now, so that its deletion does not break the watch later.
+            boolean exists = execution.transaction().exists(key);
+            execution.effect(() -> watches.watch(MultiState.of(connection), key.head(), exists));
+        }
+        return Reply.OK;
+    }
+
+    private Reply unwatch(Execution execution) {
+        Connection connection = (Connection) execution.caller();
+        execution.effect(() -> watches.unwatch(MultiState.of(connection)));
+        return Reply.OK;
+    }
+
+    /// Learns that a command was refused: a refused `EXEC` ends the transaction, any other command keeps it
+    /// from being carried out.
+    public void spoil(Connection connection, boolean isExec) {
+        CommandQueue queue = MultiState.of(connection).queue;
+        if (isExec) end(connection);
+        else if (queue != null) queue.abort();
+    }
+
+    /// Drops all writes and effects of a run. Its request counts as refused.
+    public void takeBack(Request request, Execution execution) {
+        execution.takeBack();
+        execution.effect(() -> spoil(request.connection(), request.isExec()));
+    }
+
+    /// Ends a transaction, whatever its outcome, and forgets the keys watched for it.
+    public void end(Connection connection) {
+        MultiState.of(connection).queue = null;
+        watches.unwatch(MultiState.of(connection));
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.core.shard.multi;
+
+import io.quorate.core.command.Caller;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.PartitionObserver;
+import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.WriteSet;
+import java.util.LinkedHashSet;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The connections that watch each key: optimistic locking, as Redis's `WATCH`.
+public final class Watches implements PartitionObserver {
+    private final NavigableMap<RowKey, Set<MultiState>> watchers = new TreeMap<>();
+    private final Rules rules;
+
+    public Watches(Rules rules) {
+        this.rules = rules;
+    }
+
+    /// @param exists whether the key exists: a missing key does not change when all keys are deleted
+    void watch(MultiState state, RowKey head, boolean exists) {
+        if (state.watched.putIfAbsent(head, exists) != null) return;
+        watchers.computeIfAbsent(head, _ -> new LinkedHashSet<>()).add(state);
+    }
+
+    void unwatch(MultiState state) {
+        for (RowKey head : state.watched.keySet()) {
+            Set<MultiState> others = watchers.get(head);
+            if (others == null) continue;
+            others.remove(state);
+            if (others.isEmpty()) watchers.remove(head);
+        }
+        state.unwatch();
+    }
+
+    /// Marks the connections that watch a key that was written.
+    @Override
+    public void wrote(WriteSet writeSet, @Nullable Caller writer) {
+        if (watchers.isEmpty() || !rules.hold(Rule.WRITE_BREAKS_WATCH)) return;
+        for (WriteSet.Change change : writeSet.changes()) {
+            switch (change) {
+                case WriteSet.Change.OfRow row -> breakWatch(row.key());
+                case WriteSet.Change.DeleteRange range ->
+                    watchers.subMap(range.from(), true, range.to(), false).forEach(Watches::breakWhereItExisted);
+            }
+        }
+    }
+
+    /// Marks the connections that watch a key in some slots.
+    @Override
+    public void missedWrites(SlotRange slots) {
+        if (watchers.isEmpty()) return;
+        for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
+            watchers.subMap(slots.start(database), true, slots.end(database), false)
+                    .values()
+                    .forEach(Watches::breakAll);
+        }
+    }
+
+    private static void breakWhereItExisted(RowKey head, Set<MultiState> states) {
+        for (MultiState state : states) {
+            if (Boolean.TRUE.equals(state.watched.get(head))) state.isWatchBroken = true;
+        }
+    }
+
+    private void breakWatch(RowKey head) {
+        Set<MultiState> states = watchers.get(head);
+        if (states != null) breakAll(states);
+    }
+
+    private static void breakAll(Set<MultiState> states) {
+        for (MultiState state : states) state.isWatchBroken = true;
+    }
+}

@@ -1,0 +1,8 @@
+/// `MULTI`, `EXEC` and `WATCH` within one partition. Begin at [TransactionCommands]; other features ask [MultiState]
+/// which commands and keys an `EXEC` stands for.
+///
+/// May use `command`, `rule`, `shard.partition`, `shard.request`, `shard.slots`, `store`.
+@NullMarked
+package io.quorate.core.shard.multi;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,8 @@
+/// The prefix `ONCE`, which makes a write idempotent: [OncePrefix].
+///
+/// May use `command`, `feature`, `once`, `partition`, `rule`, `shard.auth`, `shard.blocking`, `shard.multi`,
+/// `shard.partition`, `shard.request`, `store`, `table`.
+@NullMarked
+package io.quorate.core.shard.once;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,261 @@
+package io.quorate.core.shard.partition;
+
+import io.quorate.core.command.Caller;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.gc.ActiveExpiry;
+import io.quorate.core.shard.gc.CollectionGc;
+import io.quorate.core.shard.gc.KeptRowGc;
+import io.quorate.core.shard.gc.KnownCounts;
+import io.quorate.core.shard.gc.SweepPlan;
+import io.quorate.core.shard.gc.WaiterReplyGc;
+import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.store.Fetched;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
+import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.Rows;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Demand;
+import io.quorate.core.time.HybridClock;
+import io.quorate.core.time.HybridTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A node's copy of a partition: the rows and the clock of a run of slots, above the partition's log.
+///
+/// A write set is appended to the log, and is part of the newest state from then on. Once it is settled
+/// (committed, and synced here) it goes to the store. Once the store has applied it, it leaves the overlay.
+public final class Partition {
+    /// Orders partitions by number.
+    public static final Comparator<Partition> BY_NUMBER = Comparator.comparingInt(Partition::number);
+
+    private final int number;
+    private final SlotRange slots;
+    private final ShardEnv env;
+    private final PartitionLog log;
+    private final Rows rows;
+    private final Fetches fetches;
+    private final StoreFeed feed;
+    private final List<PartitionObserver> observers;
+    private final Predicate<Key> held;
+    private final Rules rules;
+    private final KeyEvents keyEvents;
+    private final HybridClock clock = new HybridClock();
+    private final KnownCounts counts = new KnownCounts();
+    private final KeptRowGc kept = new KeptRowGc();
+    /// Background deletion of expired keys and of the elements of deleted collections.
+    private final List<SweepPlan> sweepPlans;
+    /// Records that the store does not contain yet.
+    private final ApplyQueue unapplied;
+    /// Offset up to which the store has flushed this partition.
+    private long flushedOffset;
+
+    /// @param parts shared by all partitions of the shard
+    public Partition(int number, SlotRange slots, PartitionLog log, PartitionContext parts) {
+        this.number = number;
+        this.slots = slots;
+        this.log = log;
+        env = parts.env();
+        feed = parts.feed();
+        observers = parts.observers();
+        held = key -> isAny(each -> each.protects(key));
+        rules = parts.rules();
+        keyEvents = parts.keyEvents();
+        rows = new Rows(parts.store(), number, parts.memory(), rules);
+        fetches = new Fetches(env, parts.store(), number, rows);
+        sweepPlans = log.hasKeys()
+                ? List.of(
+                        counts,
+                        new ActiveExpiry(slots, counts),
+                        new CollectionGc(buried -> isAny(each -> each.isMaking(buried)), counts),
+                        new WaiterReplyGc(kept),
+                        kept)
+                : List.of();
+        var applied = parts.store().applied(number);
+        unapplied = new ApplyQueue(applied);
+        flushedOffset = applied.lsn();
+        witness(applied.time());
+    }
+
+    /// The partition's number in the commit log and in the store.
+    public int number() {
+        return number;
+    }
+
+    SlotRange slots() {
+        return slots;
+    }
+
+    public PartitionLog log() {
+        return log;
+    }
+
+    public Rows rows() {
+        return rows;
+    }
+
+    public Fetches fetches() {
+        return fetches;
+    }
+
+    /// The numbers of keys in the databases above 0, once a leader knows them.
+    public KnownCounts counts() {
+        return counts;
+    }
+
+    /// False if the partition is known to have no locks.
+    boolean mayHaveLocks() {
+        return kept.mayHaveRows();
+    }
+
+    public List<SweepPlan> sweepPlans() {
+        return sweepPlans;
+    }
+
+    /// True while a long script keeps the partition for itself: nothing else may be appended.
+    public boolean isKept() {
+        return isAny(each -> each.keeps(number));
+    }
+
+    private boolean isAny(Predicate<PartitionObserver> test) {
+        for (PartitionObserver each : observers) if (test.test(each)) return true;
+        return false;
+    }
+
+    /// True if this node serves the partition, and no script keeps it.
+    public boolean takesWrites() {
+        return log.isServing() && !log.isPaused() && !isKept();
+    }
+
+    // ---- Transactions ----
+
+    /// Begins a run of a request on the newest state, with the rows that were fetched for it. The time of the
+    /// run is later than that of every earlier run and of every record in the log.
+    public Transaction begin(Fetched fetched) {
+        long wallMillis = checkedMillis();
+        long time = rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
+        return new Transaction(rows, fetched, time, rules).noting(keyEvents).sparing(held);
+    }
+
+    /// Begins a run of a read-only request on the state up to an offset.
+    ///
+    /// @param offset not below the offset that the store contains
+    public Transaction beginReading(Fetched fetched, long offset) {
+        long time = env.isClockChecked() ? clock.now(env.wallMillis()) : clock.peek(env.wallMillis());
+        return Transaction.reading(rows, fetched, time, offset, rules);
+    }
+
+    /// The node's time; 0 while it is unchecked, so that the partition's time stands still.
+    private long checkedMillis() {
+        return env.isClockChecked() ? env.wallMillis() : 0;
+    }
+
+    /// Advances the clock to a time found in the log.
+    public void witness(long time) {
+        if (!rules.hold(Rule.TIME_ABOVE_LOG)) return;
+        if (HybridTime.era(time) > HybridTime.era(clock.latest())) sweepPlans.forEach(SweepPlan::rewound);
+        clock.witness(time);
+    }
+
+    /// Highest hybrid time found in the log or handed out since.
+    public long latestTime() {
+        return clock.latest();
+    }
+
+    /// The current time, milliseconds since 1970.
+    public long nowMillis() {
+        return HybridTime.millis(clock.now(checkedMillis()));
+    }
+
+    // ---- Writes ----
+
+    /// Appends a write set of the shard's own, and returns the offset of its last record.
+    public long append(WriteSet writeSet, Demand demand) {
+        return append(writeSet, demand, null);
+    }
+
+    /// As above, for the request of a client.
+    public long append(WriteSet writeSet, Demand demand, @Nullable Caller writer) {
+        return rules.hold(Rule.TRANSACTION_IS_ONE_RECORD)
+                ? appendRecord(writeSet, demand, writer)
+                : appendInPieces(writeSet, demand, writer);
+    }
+
+    private long appendRecord(WriteSet writeSet, Demand demand, @Nullable Caller writer) {
+        long offset = log.append(writeSet, demand);
+        witness(writeSet.time());
+        becomeNewest(offset, writeSet);
+        if (log.hasKeys())
+            for (int i = 0; i < observers.size(); i++) observers.get(i).wrote(writeSet, writer);
+        return offset;
+    }
+
+    /// Appends a record, and starts a write, for each change. Used where the rule that a transaction is one
+    /// record is switched off.
+    private long appendInPieces(WriteSet writeSet, Demand demand, @Nullable Caller writer) {
+        long offset = 0;
+        long keyCountChange = writeSet.keyCountChange();
+        long expiringCountChange = writeSet.expiringCountChange();
+        for (WriteSet.Change change : writeSet.changes()) {
+            var piece = new WriteSet(writeSet.time(), keyCountChange, expiringCountChange, List.of(change));
+            offset = appendRecord(piece, demand, writer);
+            log.startWrite();
+            keyCountChange = 0;
+            expiringCountChange = 0;
+        }
+        return offset;
+    }
+
+    /// Adds a record of the log to the newest state.
+    public void becomeNewest(long offset, WriteSet writeSet) {
+        int repeatedCount = rows.write(offset, writeSet);
+        feed.add(this, writeSet, repeatedCount);
+        for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
+    }
+
+    /// Drops everything above an offset, because this node no longer leads.
+    public void cutAfter(long offset) {
+        feed.cutAfter(this, offset);
+        rows.cutAfter(offset);
+        sweepPlans.forEach(SweepPlan::lookAnew);
+    }
+
+    /// Tells the observers that other nodes may have written this partition's keys.
+    public void missedWrites() {
+        observers.forEach(each -> each.missedWrites(slots));
+    }
+
+    // ---- The store ----
+
+    /// Learns that the store has replaced the rows by others, all of them durable.
+    ///
+    /// @param applied the mark of the new rows
+    public void become(OrderedStore.Applied applied) {
+        rows.become(applied);
+        fetches.abandon();
+        sweepPlans.forEach(SweepPlan::lookAnew);
+        unapplied.goOnFrom(applied);
+        flushedOffset = applied.lsn();
+        witness(applied.time());
+        missedWrites();
+    }
+
+    /// Records that the store does not contain yet.
+    ApplyQueue unapplied() {
+        return unapplied;
+    }
+
+    /// Offset up to which the store has flushed this partition.
+    public long flushedOffset() {
+        return flushedOffset;
+    }
+
+    public void flushed(long offset) {
+        flushedOffset = offset;
+    }
+}

@@ -1,0 +1,132 @@
+package io.quorate.core.shard.partition;
+
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Layout;
+import io.quorate.core.feature.Feature;
+import io.quorate.core.feature.FeatureGate;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.shard.slots.TableSite;
+import io.quorate.core.table.Table;
+import java.util.List;
+import java.util.Optional;
+
+/// The partitions of a shard, and the tables that lie in them.
+public interface Partitions extends FeatureGate {
+    /// Number of a single node's only partition.
+    int ONLY = 0;
+
+    /// The target of a request from another node that names a partition and no key.
+    Target targetIn(int partition, Command command);
+
+    /// True if a table in the partition asks for more than that a write is handed to the operating system.
+    default boolean isSynced(int partition) {
+        return true;
+    }
+
+    /// The partitions for a command over several of them: all, or only those that this node leads if the client
+    /// keeps a map. Empty if there is only one partition, which carries everything out.
+    default Optional<Layout> layout(boolean keepsMap) {
+        return Optional.empty();
+    }
+
+    /// A number that changes whenever some request may get another target than before.
+    default long version() {
+        return 0;
+    }
+
+    /// True if clients that keep a map of the slots find the partition's leader there.
+    default boolean isOnMap(int number) {
+        return true;
+    }
+
+    /// True if a key lies in a partition. A script may use no other keys.
+    default boolean isIn(int partition, byte[] key) {
+        return true;
+    }
+
+    /// True if a partition has the keys of all slots.
+    default boolean isWhole(int partition) {
+        return true;
+    }
+
+    /// The table of a key.
+    ///
+    /// @throws Refusal while that table is being created, moved or dropped
+    Table tableOf(byte[] key);
+
+    /// True if the table of a key has no leaders.
+    default boolean isLeaderless(byte[] key) {
+        return false;
+    }
+
+    /// True if all nodes run a program that has a feature.
+    default boolean isKnownToAll(Feature feature) {
+        return true;
+    }
+
+    /// True if the cluster has the level of a feature. If not, asks for that level.
+    default boolean isRaisedFor(Feature feature) {
+        return true;
+    }
+
+    /// The tables and partitions, for bulk reads.
+    KnownTables knownTables();
+
+    /// The partitions of a table; empty if there is no such table.
+    Optional<TableSite> siteOf(String table);
+
+    /// The names of the nodes that have the replicas of a partition.
+    default List<String> replicaNames(int partition) {
+        return List.of();
+    }
+
+    /// True if a key's value is stamped with its arrival: its table is not `default`, and all nodes can read that.
+    boolean keepsArrivals(byte[] key);
+
+    /// Checks that the arrivals of a table's rows can be read in a partition now.
+    ///
+    /// @param table not `default`
+    /// @throws Refusal if they cannot
+    void requireArrivals(String table, int partition);
+
+    /// The name of a node in a receipt.
+    String nameOf(NodeId node);
+
+    /// This node's copy of a partition's log; one that refuses everything if there is none.
+    PartitionLog logOf(int partition);
+
+    /// True on a single node.
+    default boolean isAlone() {
+        return true;
+    }
+
+    /// The number of the cluster, or that of a single node, which is 0 unless its data were restored.
+    ///
+    /// @throws Refusal if it is not known yet
+    long origin();
+
+    /// A number that grows, alike on all nodes, whenever a table's keys may get other partitions.
+    default long tablesIndex() {
+        return 0;
+    }
+
+    /// True if a partition was dropped, because no table needed it any more.
+    default boolean hasEnded(int partition) {
+        return false;
+    }
+
+    /// True if a table in the partition acknowledges writes that a failover may cut off.
+    default boolean mayLose(int partition) {
+        return false;
+    }
+
+    /// The era that the cluster has decided, or that of a single node: see [io.quorate.core.time.HybridTime].
+    int era();
+
+    /// Advances the clocks of the partitions to the times that the cluster has decided.
+    default void takeTimes() {}
+
+    /// All partitions, in the order of their numbers.
+    Iterable<Partition> all();
+}

@@ -1,0 +1,83 @@
+package io.quorate.core.shard.pieces;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
+import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Reply;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.PartitionObserver;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Requests with more work than fits into one turn. Each does one piece a turn.
+///
+/// Those that need much memory, or keys that stand still, run one at a time: see [LongRun].
+public final class Pieces {
+    private static final Tag<Progress> STATE = new Tag<>();
+    /// The state of a request that runs in pieces beside others.
+    private static final class Progress {
+        private @Nullable Continuation rest;
+    }
+
+    private final ShardContext shard;
+    private final LongRun longRun;
+
+    public Pieces(ShardContext shard) {
+        this.shard = shard;
+        longRun = new LongRun(shard.rules());
+    }
+
+    public PartitionObserver observer() {
+        return longRun;
+    }
+
+    /// Holds any request up if it may write to a key that the request under way protects.
+    public Verdict holdUp(Request request) {
+        boolean isHeld = longRun.holdsUp(request.connection(), () -> MultiState.writtenKeys(request));
+        return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
+    }
+
+    /// The rest of a request; null if its first piece is still to be done.
+    @Nullable
+    public Continuation restOf(Request request) {
+        Progress progress = request.find(STATE);
+        return progress != null
+                ? progress.rest
+                : longRun.restOf(request.connection(), request.log().epoch());
+    }
+
+    /// Drops the first piece of a request that must run alone, unless the place is free.
+    public Verdict takePlace(Request request, Reply reply) {
+        boolean isExclusive = reply instanceof Reply.Continued(Continuation rest) && rest.isExclusive();
+        return isExclusive && !longRun.take(request.connection()) ? new Verdict.Wait(WaitReason.PLACE) : CONTINUE;
+    }
+
+    /// Keeps the rest of a request for the next turn.
+    public Verdict goOn(Request request, Continuation rest) {
+        if (rest.isExclusive()) longRun.goOn(rest, request.log().epoch());
+        else request.state(STATE, Progress::new).rest = rest;
+        request.reader().forgetOvertaking(); // the next piece reads something else
+        return shard.scheduler().delay(request, WaitReason.TURN, 0);
+    }
+
+    /// Frees the place if a connection has it, and wakes the requests that it has held up.
+    public void leave(Connection connection) {
+        wake(longRun.leave(connection));
+    }
+
+    /// Forgets a disconnected client.
+    public void forget(Connection connection) {
+        wake(longRun.forget(connection));
+    }
+
+    private void wake(List<Connection> next) {
+        shard.scheduler().wakeSoon(next);
+        if (!next.isEmpty() && longRun.isInRecess()) shard.env().schedule(0, () -> wake(longRun.resume()));
+    }
+}

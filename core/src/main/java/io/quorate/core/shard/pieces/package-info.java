@@ -1,0 +1,7 @@
+/// Requests that take several turns: [Pieces].
+///
+/// May use `command`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`, `store`.
+@NullMarked
+package io.quorate.core.shard.pieces;
+
+import org.jspecify.annotations.NullMarked;

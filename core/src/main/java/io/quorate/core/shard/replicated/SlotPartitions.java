@@ -1,0 +1,293 @@
+package io.quorate.core.shard.replicated;
+
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Layout;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.table.Lateness;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.feature.Feature;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.PartitionTable;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.NoLog;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.PartitionLog;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.shard.slots.TableSite;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
+import io.quorate.core.table.Durability;
+import io.quorate.core.table.LeaderProof;
+import io.quorate.core.table.ReadLevel;
+import io.quorate.core.table.Table;
+import io.quorate.core.time.HybridTime;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The partitions of a cluster that a shard has copies of.
+final class SlotPartitions implements Partitions {
+    /// A number that no partition has.
+    private static final int NO_NUMBER = -2;
+
+    /// The demand of no table.
+    static final Demand NONE = new Demand(Ack.LEADER, false, false, true);
+
+    private final SlotMap map;
+    private final Partition nowhere;
+    /// Stands for the partitions that this node has no copy of.
+    private final Partition absent;
+    private final PartitionTable<Partition> byNumber = new PartitionTable<>();
+
+    private final Rules rules;
+
+    /// Version of the map whose times the partitions know; -1 if one may not.
+    private long timedVersion = -1;
+
+    SlotPartitions(SlotMap map, PartitionContext parts) {
+        rules = parts.rules();
+        this.map = map;
+
+        nowhere = new Partition(NO_NUMBER, SlotRange.ALL, NoLog.WITHOUT_KEYS, parts);
+        absent = new Partition(NO_NUMBER, SlotRange.ALL, NoLog.ABSENT, parts);
+    }
+
+    void add(Partition partition) {
+        byNumber.put(partition.number(), partition);
+        timedVersion = -1;
+    }
+
+    @Override
+    public int era() {
+        return HybridTime.era(HybridTime.of(map.rewoundMillis(), 0));
+    }
+
+    @Override
+    public void takeTimes() {
+        if (timedVersion == map.version()) return;
+        timedVersion = map.version();
+        if (!rules.hold(Rule.MOVED_TABLE_KEEPS_TIME)) return;
+        for (Partition partition : all()) partition.witness(HybridTime.of(map.floorMillisOf(partition.number()), 0));
+    }
+
+    /// The local replica of a partition; null if there is none.
+    @Nullable
+    Partition find(int number) {
+        return byNumber.get(number);
+    }
+
+    void remove(int number) {
+        byNumber.remove(number);
+    }
+
+    @Override
+    public long version() {
+        return map.version();
+    }
+
+    @Override
+    public KnownTables knownTables() {
+        return map.knownTables();
+    }
+
+    @Override
+    public boolean isOnMap(int number) {
+        return number < 0 || map.isOfDefault(number);
+    }
+
+    @Override
+    public Iterable<Partition> all() {
+        return byNumber.all().values();
+    }
+
+    @Override
+    public boolean isIn(int partition, byte[] key) {
+        return partition >= 0 && map.partitionOf(map.tableOf(key), HashSlot.of(key)) == partition;
+    }
+
+    @Override
+    public boolean isWhole(int partition) {
+        return partition >= 0 && PartitionId.of(partition).isWhole();
+    }
+
+    @Override
+    public boolean isLeaderless(byte[] key) {
+        try {
+            return map.tableOf(key).quorum().isPresent();
+        } catch (Refusal _) {
+            return false; // the table is being created, moved or dropped
+        }
+    }
+
+    @Override
+    public Target targetIn(int partition, Command command) {
+        takeTimes();
+        Demand demand = NONE;
+        for (Table table : map.tablesOf(partition)) demand = demand.and(demandOf(table));
+        boolean mayWrite = command.mayWrite();
+        return new Target(get(partition), partition, demand, mayWrite, false, map.version(), "");
+    }
+
+    @Override
+    public boolean isSynced(int partition) {
+        return map.tablesOf(partition).stream().anyMatch(table -> table.durability() == Durability.FSYNC);
+    }
+
+    @Override
+    public boolean mayLose(int partition) {
+        return map.tablesOf(partition).stream()
+                .anyMatch(table -> demandOf(table).isEarly());
+    }
+
+    @Override
+    public PartitionLog logOf(int partition) {
+        return get(partition).log();
+    }
+
+    @Override
+    public boolean isAlone() {
+        return false;
+    }
+
+    @Override
+    public long origin() {
+        return map.origin();
+    }
+
+    @Override
+    public long tablesIndex() {
+        return map.tablesIndex();
+    }
+
+    @Override
+    public boolean hasEnded(int partition) {
+        return map.hasEnded(partition);
+    }
+
+    @Override
+    public boolean isKnownToAll(Feature feature) {
+        return map.level() >= feature.level();
+    }
+
+    @Override
+    public boolean isRaisedFor(Feature feature) {
+        return map.isRaisedTo(feature.level());
+    }
+
+    @Override
+    public void require(Feature feature) {
+        if (!(feature.isRaisedByRow() ? isKnownToAll(feature) : isRaisedFor(feature)))
+            throw new Refusal(feature.refusal());
+    }
+
+    @Override
+    public Table tableOf(byte[] key) {
+        return map.tableOf(key);
+    }
+
+    @Override
+    public String nameOf(NodeId node) {
+        return map.nameOf(node);
+    }
+
+    @Override
+    public Optional<TableSite> siteOf(String table) {
+        return map.siteOf(table);
+    }
+
+    @Override
+    public List<String> replicaNames(int partition) {
+        return map.replicasOf(partition).stream().map(map::nameOf).toList();
+    }
+
+    @Override
+    public boolean keepsArrivals(byte[] key) {
+        return map.keepsArrivals(key);
+    }
+
+    @Override
+    public void requireArrivals(String table, int partition) {
+        if (areasOfArrivals(table).stream().anyMatch(area -> area.partition() == partition)) return;
+        throw new Refusal("TRYAGAIN table " + table + " has moved to other partitions: try again");
+    }
+
+    private List<Layout.Area> areasOfArrivals(String name) {
+        Table table = map.tableOf(Lateness.prefixOf(name));
+        if (!table.name().equals(name)) throw new Refusal(Lateness.noTable(name));
+        require(Feature.ARRIVALS);
+        return map.partitions().stream()
+                .filter(area -> map.partitionOf(table, area.firstSlot()) == area.partition())
+                .toList();
+    }
+
+    @Override
+    public Optional<Layout> layout(boolean keepsMap) {
+        List<Layout.Area> all = map.partitions();
+        List<Layout.Area> areas = keepsMap ? shownHere(all) : all;
+        return Optional.of(new Layout() {
+            @Override
+            public int partitionOf(byte[] key) {
+                return map.partitionOf(map.tableOf(key), HashSlot.of(key));
+            }
+
+            @Override
+            public List<Area> areas() {
+                return areas;
+            }
+
+            @Override
+            public List<Area> areasOfArrivals(String table) {
+                return SlotPartitions.this.areasOfArrivals(table);
+            }
+
+            @Override
+            public boolean knowsCursors() {
+                return map.level() > FeatureLevel.FIRST;
+            }
+        });
+    }
+
+    /// The partitions that a client with a map of the slots asks this node for: those that it leads and, so that each
+    /// key is shown once, those without a leader in whose slots it leads the partition of `default`.
+    private List<Layout.Area> shownHere(List<Layout.Area> all) {
+        List<Layout.Area> led = all.stream()
+                .filter(area -> map.isOfDefault(area.partition()) && isLedHere(area.partition()))
+                .toList();
+        return all.stream()
+                .filter(area -> PartitionId.of(area.partition()).isLeaderless()
+                        ? led.stream().anyMatch(its -> its.has(area.firstSlot()))
+                        : isLedHere(area.partition()))
+                .toList();
+    }
+
+    private boolean isLedHere(int number) {
+        Partition partition = byNumber.get(number);
+        return partition != null && partition.log().epoch() != 0;
+    }
+
+    /// The local replica of a partition; one that refuses everything if there is none.
+    Partition get(int number) {
+        return byNumber.getOr(number, absent);
+    }
+
+    /// The target of a request that needs no partition.
+    Target nowhere() {
+        return new Target(nowhere, NO_NUMBER, NONE, false, false, map.version(), "");
+    }
+
+    static Demand demandOf(Table table) {
+        boolean isSynced = table.durability() == Durability.FSYNC;
+        if (table.quorum().isPresent()) return new Demand(Ack.MAJORITY, isSynced, false);
+        // A request without a session, such as a part of SCAN, keeps the promise of read=causal at the leader.
+        return new Demand(
+                table.ack(), isSynced, table.read() != ReadLevel.EVENTUAL, table.reads() == LeaderProof.LEASE);
+    }
+}

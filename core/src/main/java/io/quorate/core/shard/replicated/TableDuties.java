@@ -1,0 +1,127 @@
+package io.quorate.core.shard.replicated;
+
+import io.quorate.core.commitlog.Room;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.shard.partition.Backpressure;
+import io.quorate.core.shard.partition.KeySearch;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.store.Fetched;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
+import io.quorate.core.time.HybridTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// The tasks of a partition's leader for tables that are created, dropped or altered. Each reign does them
+/// anew.
+///
+/// As soon as the leader learns that a table is being created, moved or dropped, it refuses the table's keys
+/// ([TableMap]). Then:
+/// 1. It commits a record. Everything in flight before the record is committed with it, and nothing that an
+///    earlier leader left uncommitted can be committed after it.
+/// 2. It searches for keys of the table, if there must be none, or if the table is dropped with its keys.
+/// 3. When the result is committed, too, it reports that, again and again, until the metadata shows it.
+///
+/// The record is empty: only its commit in this reign counts. A later leader does not look for it. That
+/// leader's epoch comes from metadata that already names the change; otherwise this reign, and its record,
+/// would have ended before. So it refuses the keys from the start, and begins at step 1.
+final class TableDuties {
+    /// The demand of these records: none is acknowledged early, since all that matters is their commit.
+    private static final Demand COMMITTED = new Demand(Ack.MAJORITY, true, true);
+
+    private final SlotMap map;
+    private final Partition partition;
+    /// The tasks under way, by the version of the table's change.
+    private final Map<Long, Duty> duties = new TreeMap<>();
+    /// Version of the map without a task for this partition; -1 if there may be one.
+    private long idleVersion = -1;
+
+    /// The progress of one task.
+    private static final class Duty {
+        final TableEntry entry;
+        final KeySearch search;
+        final long recordOffset;
+        /// The time of the record, if the table takes it along; else 0.
+        final long millis;
+        boolean isDone;
+
+        Duty(TableEntry entry, KeySearch search, long recordOffset, long millis) {
+            this.millis = millis;
+            this.entry = entry;
+            this.search = search;
+            this.recordOffset = recordOffset;
+        }
+    }
+
+    TableDuties(SlotMap map, Partition partition) {
+        this.map = map;
+        this.partition = partition;
+    }
+
+    /// Continues the tasks under way; called where the partition is served.
+    ///
+    /// @param committed offset up to which the partition's log is committed
+    void tick(long committed, Backpressure backpressure) {
+        long version = map.version();
+        if (version == idleVersion) return;
+        List<TableEntry> underWay = map.underWay(partition.number());
+        idleVersion = underWay.isEmpty() ? version : -1;
+        Set<Long> versions = new TreeSet<>();
+        for (TableEntry entry : underWay) versions.add(entry.version());
+        duties.keySet().retainAll(versions);
+        for (TableEntry entry : underWay) {
+            Duty duty = duties.get(entry.version());
+            if (duty == null) begin(entry, backpressure);
+            else goOn(duty, committed, backpressure);
+        }
+    }
+
+    private void begin(TableEntry entry, Backpressure backpressure) {
+        // Once the table opens, other nodes may write its keys, and do not know who watches them here.
+        if (entry.phase().isClosing()) partition.missedWrites();
+        WriteSet mark = partition.begin(Fetched.NOTHING).writeSet();
+        if (backpressure.room(mark) != Room.READY) return;
+        long offset = partition.append(mark, COMMITTED);
+        var search = new KeySearch(partition, COMMITTED, entry.table().name(), entry.phase() == Phase.ERASING);
+        long millis = entry.phase() == Phase.MOVING && map.keepsTimes() ? HybridTime.eraMillis(mark.time()) : 0;
+        duties.put(entry.version(), new Duty(entry, search, offset, millis));
+    }
+
+    private static void goOn(Duty duty, long committed, Backpressure backpressure) {
+        if (committed < duty.recordOffset) return;
+        boolean mayHaveKeys = duty.entry.phase() == Phase.ALTERING;
+        if (mayHaveKeys || duty.search.isOver()) duty.isDone = committed >= duty.search.lastOffset();
+        else duty.search.goOn(backpressure);
+    }
+
+    /// The completed tasks, as changes for the metadata to show.
+    List<Change> done() {
+        List<Change> done = new ArrayList<>();
+        int number = PartitionId.of(partition.number()).number();
+        for (Duty duty : duties.values()) {
+            if (!duty.isDone) continue;
+            String name = duty.entry.table().name();
+            long version = duty.entry.version();
+            done.add(
+                    duty.search.hasFound()
+                            ? new Change.TableOccupied(name, version)
+                            : new Change.TableClosed(name, version, number, duty.millis));
+        }
+        return done;
+    }
+
+    /// Drops all progress, because the reign is over. The next leader begins anew.
+    void deposed() {
+        duties.values().forEach(duty -> duty.search.giveUp());
+        duties.clear();
+    }
+}

@@ -1,0 +1,10 @@
+/// The partitions of a cluster's node, above the replicas of their logs. Begin at [ReplicatedPartition]; [SlotResolver]
+/// finds the partition of a request.
+///
+/// May use `bulk`, `command`, `command.table`, `commitlog`, `control`, `feature`, `identity`, `log`,
+/// `node.diagnostics`, `node.host`, `partition`, `rule`, `shard.env`, `shard.gc`, `shard.leaderless`, `shard.multi`,
+/// `shard.partition`, `shard.request`, `shard.session`, `shard.slots`, `store`, `table`, `time`, `wire`.
+@NullMarked
+package io.quorate.core.shard.replicated;
+
+import org.jspecify.annotations.NullMarked;

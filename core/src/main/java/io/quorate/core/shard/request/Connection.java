@@ -1,0 +1,212 @@
+package io.quorate.core.shard.request;
+
+import io.quorate.core.command.Caller;
+import io.quorate.core.feature.Feature;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.request.Attachments.Tag;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A client's connection: the order of its requests, and the order of its replies.
+///
+/// Requests run in the order in which they arrived. While one waits, those behind it stay in [#incoming()]. Features
+/// keep their own state, such as a transaction or a session, in [attachments][#state].
+public final class Connection implements Caller {
+    /// The kind of client at the other end. It decides what happens to requests for keys that another node
+    /// leads.
+    public enum Kind {
+        /// A client that may ask any node for any key. The node forwards its requests to the leader of the key.
+        PLAIN,
+        /// A client that keeps a map of the cluster. It is told which node leads.
+        DIRECT,
+        /// Another node, on behalf of its own clients. It is told that nothing was done, and asks elsewhere.
+        REMOTE
+    }
+
+    /// A request behind one that waits.
+    ///
+    /// @param partition see [Request#partition()]
+    /// @param epoch see [Request#epoch()]
+    public record Incoming(byte[][] words, int partition, long epoch) {}
+
+    private final long id;
+    private final Kind kind;
+    private final Client client;
+    private final Partitions partitions;
+    private final BiPredicate<Connection, byte[][]> readsAllKeys;
+
+    // The state of the Scheduler.
+    final ArrayDeque<Incoming> incoming = new ArrayDeque<>();
+    long dequeuedCount;
+
+    @Nullable
+    WaitReason waitsFor;
+
+    @Nullable
+    Request parked;
+
+    // The state of the ReplyGate.
+    final ArrayDeque<PendingReply> held = new ArrayDeque<>();
+
+    @Nullable
+    Runnable whenAnswered;
+
+    private Attachments attachments = Attachments.NONE;
+    private int database;
+    private long scriptsWithoutReads;
+    private boolean isClosed;
+
+    /// @param readsAllKeys answers [Caller#readsAllKeys]
+    public Connection(
+            long id, Kind kind, Client client, Partitions partitions, BiPredicate<Connection, byte[][]> readsAllKeys) {
+        this.id = id;
+        this.kind = kind;
+        this.client = client;
+        this.partitions = partitions;
+        this.readsAllKeys = readsAllKeys;
+    }
+
+    /// A feature's state; null if the feature has attached none.
+    public <T> @Nullable T find(Tag<T> tag) {
+        return attachments.find(tag);
+    }
+
+    /// A feature's state, which is made and attached at its first use.
+    public <T> T state(Tag<T> tag, Supplier<T> first) {
+        T state = find(tag);
+        if (state != null) return state;
+        state = first.get();
+        attachments = attachments.with(tag, state);
+        return state;
+    }
+
+    @Override
+    public long id() {
+        return id;
+    }
+
+    @Override
+    public void awaitReply() {
+        client.awaitReply();
+    }
+
+    @Override
+    public void scriptHasNotRead() {
+        scriptsWithoutReads++;
+    }
+
+    /// Number of its scripts that have run on this node and called no command that only reads.
+    public long scriptsWithoutReads() {
+        return scriptsWithoutReads;
+    }
+
+    @Override
+    public boolean isNode() {
+        return kind == Kind.REMOTE;
+    }
+
+    @Override
+    public boolean seesCluster() {
+        return kind == Kind.DIRECT && !partitions.isAlone();
+    }
+
+    @Override
+    public void require(Feature feature) {
+        // The client's own node has admitted the database of a forwarded request.
+        if (feature != Feature.DATABASES || !isNode()) partitions.require(feature);
+    }
+
+    @Override
+    public void requireArrivals(String table, int partition) {
+        partitions.requireArrivals(table, partition);
+    }
+
+    @Override
+    public boolean readsAllKeys(byte[][] arguments) {
+        return readsAllKeys.test(this, arguments);
+    }
+
+    /// The database that `SELECT` has chosen.
+    public int database() {
+        return database;
+    }
+
+    /// Chooses the database of the next requests. Another node names that of each request instead.
+    ///
+    /// @param number 0 to [io.quorate.core.store.RowKey#DATABASES_MAX] - 1
+    public void select(int number) {
+        if (!isNode()) database = number;
+    }
+
+    /// The kind of client at the other end.
+    public Kind kind() {
+        return kind;
+    }
+
+    /// The client at the other end.
+    public Client client() {
+        return client;
+    }
+
+    /// The requests that have not begun, oldest first.
+    public Collection<Incoming> incoming() {
+        return Collections.unmodifiableCollection(incoming);
+    }
+
+    /// Number of requests that have left [#incoming()] so far.
+    public long dequeuedCount() {
+        return dequeuedCount;
+    }
+
+    /// The reason why the next requests do not begin yet; null if they may.
+    @Nullable
+    public WaitReason waitsFor() {
+        return waitsFor;
+    }
+
+    /// The request that waits and will run again; null if there is none.
+    @Nullable
+    public Request parked() {
+        return parked;
+    }
+
+    /// True if a request waits for data in keys, as `BLPOP` does, and none have come yet.
+    public boolean lacksData() {
+        return waitsFor == WaitReason.DATA;
+    }
+
+    /// True if a request waits or has not begun: the next one may then run with other settings than the present ones.
+    public boolean isBehind() {
+        return waitsFor != null || !incoming.isEmpty();
+    }
+
+    /// Number of requests without a reply yet. The caller that reads requests from the network must bound it.
+    public int unansweredCount() {
+        return incoming.size() + held.size() + (waitsFor == null ? 0 : 1);
+    }
+
+    /// Number of replies that may not leave yet.
+    public int heldCount() {
+        return held.size();
+    }
+
+    /// Runs a task once, when all held replies have left.
+    public void whenAnswered(Runnable task) {
+        whenAnswered = task;
+    }
+
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /// Drops the requests that have not begun, and the replies that have not left.
+    public void close() {
+        isClosed = true;
+        incoming.clear();
+        held.clear();
+    }
+}

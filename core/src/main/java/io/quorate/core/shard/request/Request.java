@@ -1,0 +1,230 @@
+package io.quorate.core.shard.request;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.shard.partition.Fetches;
+import io.quorate.core.shard.partition.PartitionLog;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.store.Fetched;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A request on its way through the pipeline: the result of parsing, and then that of routing.
+///
+/// Features keep their own state in [attachments][#state].
+public final class Request {
+    /// Stands for the partition of a request whose sender names none.
+    public static final int ANY_PARTITION = -1;
+
+    private final Connection connection;
+    private final Command command;
+    private final RequestOptions options;
+    private final int partition;
+    private final long epoch;
+    private final boolean isExec;
+    private Fetches.@Nullable Reader reader;
+    private byte[][] arguments;
+    private @Nullable Ticket ticket;
+    private @Nullable Target target;
+    private Attachments attachments = Attachments.NONE;
+    private long shownOffset = PartitionLog.NEWEST;
+    private long seed;
+    private long spentNanos;
+    private boolean needsLeader;
+    private boolean mayBeDone;
+    private boolean isUnasked;
+
+    public Request(
+            Connection connection,
+            Command command,
+            byte[][] arguments,
+            RequestOptions options,
+            @Nullable Ticket ticket,
+            int partition,
+            long epoch) {
+        this.connection = connection;
+        this.ticket = ticket;
+        this.partition = partition;
+        this.epoch = epoch;
+        this.command = command;
+        this.arguments = arguments;
+        this.options = options;
+        isExec = isExec(command);
+        mayBeDone = ticket != null && ticket.isAgain();
+    }
+
+    /// True for `EXEC`, which stands for the commands that its connection has queued.
+    public static boolean isExec(Command command) {
+        return command.name().equals("exec");
+    }
+
+    /// A feature's state; null if the feature has attached none.
+    public <T> @Nullable T find(Tag<T> tag) {
+        return attachments.find(tag);
+    }
+
+    /// A feature's state, which is made and attached at its first use.
+    public <T> T state(Tag<T> tag, Supplier<T> first) {
+        T state = find(tag);
+        if (state != null) return state;
+        state = first.get();
+        attachments = attachments.with(tag, state);
+        return state;
+    }
+
+    // ---- Parsed ----
+
+    public Connection connection() {
+        return connection;
+    }
+
+    public Command command() {
+        return command;
+    }
+
+    public boolean isExec() {
+        return isExec;
+    }
+
+    /// The command's name and arguments, without prefixes; not to be changed.
+    public byte[][] arguments() {
+        return arguments;
+    }
+
+    /// Replaces the arguments for later runs, as a waiting `XREAD $` needs.
+    public void goOnWith(byte[][] others) {
+        arguments = others;
+    }
+
+    public RequestOptions options() {
+        return options;
+    }
+
+    public Invocation invocation() {
+        return new Invocation(command, arguments, options);
+    }
+
+    /// The partition for which another node has sent the request, or [#ANY_PARTITION].
+    public int partition() {
+        return partition;
+    }
+
+    /// The only epoch in which the request may be carried out; 0 for any.
+    public long epoch() {
+        return epoch;
+    }
+
+    // ---- Routed ----
+
+    /// The target that was found last. A request that is split over partitions has none.
+    public Target target() {
+        return Objects.requireNonNull(target);
+    }
+
+    public void routeTo(Target found) {
+        target = found;
+    }
+
+    /// The log of the target's partition.
+    public PartitionLog log() {
+        return target().partition().log();
+    }
+
+    /// Offset up to which the request reads a replica's state, or [PartitionLog#NEWEST].
+    public long shownOffset() {
+        return shownOffset;
+    }
+
+    public void show(long offset) {
+        shownOffset = offset;
+    }
+
+    /// True if the request runs on the leader's newest state.
+    public boolean readsNewest() {
+        return shownOffset == PartitionLog.NEWEST;
+    }
+
+    /// True if a replica that does not lead may answer.
+    public boolean mayBeStale() {
+        return target().mayBeStale() && !needsLeader;
+    }
+
+    /// Keeps the request away from followers: only the leader keeps one state for longer than a turn.
+    public void requireLeader() {
+        needsLeader = true;
+    }
+
+    // ---- Executed ----
+
+    /// The request as a reader of rows that are not in memory.
+    public Fetches.Reader reader() {
+        if (reader == null) reader = new Fetches.Reader();
+        return reader;
+    }
+
+    /// The rows that were fetched for the request.
+    public Fetched fetched() {
+        return reader == null ? Fetched.NOTHING : reader.rows();
+    }
+
+    /// Gives up these rows.
+    public void releaseRows() {
+        if (reader != null) reader.release();
+    }
+
+    /// Seed of the request's random numbers, the same for each run.
+    public long seed() {
+        return seed;
+    }
+
+    public void seed(long drawn) {
+        seed = drawn;
+    }
+
+    /// Duration of the runs that have counted.
+    public long spentNanos() {
+        return spentNanos;
+    }
+
+    public void spend(long nanos) {
+        spentNanos += nanos;
+    }
+
+    /// True while the request waits, and while it runs again after a wait.
+    public boolean isParked() {
+        return equals(connection.parked);
+    }
+
+    // ---- Sent more than once ----
+
+    /// The name of the request among nodes; null unless it is a blocking command that was forwarded.
+    @Nullable
+    public Ticket ticket() {
+        return ticket;
+    }
+
+    /// Learns that this node forwards the request under a name.
+    public void forwardAs(Ticket name) {
+        ticket = name;
+        mayBeDone = true;
+    }
+
+    /// True if another leader may have carried the request out.
+    public boolean mayBeDone() {
+        return mayBeDone;
+    }
+
+    public void mayBeDone(boolean isPossible) {
+        mayBeDone = isPossible;
+    }
+
+    /// True if another node has sent the request, was told to wait, and has not sent it again since.
+    public boolean isUnasked() {
+        return isUnasked;
+    }
+
+    public void runUnasked() {
+        isUnasked = true;
+    }
+}

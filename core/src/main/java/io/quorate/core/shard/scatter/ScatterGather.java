@@ -1,0 +1,376 @@
+package io.quorate.core.shard.scatter;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
+import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Databases;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Layout;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.ScatterPlan;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.User;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.shard.forwarding.Forwarding;
+import io.quorate.core.shard.forwarding.Route;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Receipt;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.session.AwayCounts;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.shard.session.ClientSession;
+import io.quorate.core.shard.session.LevelCommands;
+import io.quorate.core.shard.session.SessionCommands;
+import io.quorate.core.shard.session.SessionMark;
+import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.table.ReadLevel;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Has several partitions carry out a command, each its part. All parts of a round run at the same time.
+///
+/// Each part takes the connection's [Route], even to partitions that this node leads. So the client's next
+/// request for one of these partitions stays behind the part, whichever node leads by then.
+public final class ScatterGather {
+    private static final Tag<Split> STATE = new Tag<>();
+    private static final Reply NOBODY = Reply.error("TRYAGAIN no leader has answered yet: nothing was done");
+
+    private static final Reply HALF_WAY =
+            Reply.error("UNCERTAIN internal error: some of it may be done, the node's log says more");
+
+    /// The state of a split request.
+    ///
+    /// @param isCausal whether each part takes its partition's share of the session along
+    /// @param asked the level of this command; empty if none is given
+    /// @param usual the connection's level, which applies to reads of keys only; empty for that of each key's table
+    private record Split(ScatterPlan plan, boolean isCausal, Optional<ReadLevel> asked, Optional<ReadLevel> usual) {
+        /// The connection's level is not for tables without leaders, which refuse it if it is asked for.
+        private Optional<ReadLevel> level(ScatterPlan.Part part) {
+            return asked.isPresent() || PartitionId.of(part.partition()).isLeaderless() ? asked : usual;
+        }
+
+        private boolean readsCopies(ScatterPlan.Part part) {
+            return level(part).map(its -> its != ReadLevel.LINEARIZABLE).orElse(followsSession(part));
+        }
+
+        private boolean followsSession(ScatterPlan.Part part) {
+            return isCausal && !PartitionId.of(part.partition()).isLeaderless();
+        }
+    }
+
+    /// A split command that is under way, or waits in line.
+    ///
+    /// @param user the client's user when the command began
+    /// @param then receives the reply, never from inside a call
+    private record Run(Request request, User user, Split split, Consumer<Reply> then) {
+        private Connection connection() {
+            return request.connection();
+        }
+
+        private Command command() {
+            return request.command();
+        }
+    }
+
+    private final ShardContext shard;
+    private final Partitions partitions;
+    private final Forwarding forwarding;
+    private final CausalRequests causal;
+    /// Most bytes that the replies to one request may have together: as many as one partition may answer.
+    private final long readBytesMax;
+    /// Split commands that run one at a time; the first one is under way.
+    private final ArrayDeque<Run> line = new ArrayDeque<>();
+
+    public ScatterGather(ShardContext shard, Forwarding forwarding, CausalRequests causal, long readBytesMax) {
+        this.shard = shard;
+        this.forwarding = forwarding;
+        this.causal = causal;
+        this.readBytesMax = readBytesMax;
+        partitions = shard.partitions();
+    }
+
+    /// Splits a request into parts. It goes on if one partition carries it out, or refuses it.
+    ///
+    /// @throws Refusal if the request is malformed
+    public Verdict plan(Request request) {
+        Command command = request.command();
+        if (command.apart().isEmpty() || request.options().has(prefix -> !prefix.maySplit())) return CONTINUE;
+        ScatterPlan plan = shard.errors().<@Nullable ScatterPlan>guard(command, () -> planOf(request));
+        if (plan == null) return CONTINUE;
+        boolean isCausal = causal.isCausalSplit(request);
+        if (isCausal && !causal.awaitEarlier(request).goesOn()) return TAKEN;
+        Optional<ReadLevel> asked = isCausal
+                ? SessionState.levelOf(request)
+                : Optional.ofNullable(request.options().find(LevelCommands.LEVEL));
+        boolean isRead = !command.keys().isEmpty() && !command.mayWrite();
+        Optional<ReadLevel> usual =
+                isRead ? SessionState.of(request.connection()).level() : Optional.empty();
+        request.state(STATE, () -> new Split(plan, isCausal, asked, usual));
+        return ROUTED;
+    }
+
+    private @Nullable ScatterPlan planOf(Request request) {
+        Command command = request.command();
+        byte[][] arguments = request.arguments();
+        Connection connection = request.connection();
+        if (connection.isNode() || MultiState.isOpen(connection)) return null; // the request is a part itself
+        boolean isOfAll = command.keys().isEmpty();
+        boolean keepsMap = connection.kind() == Connection.Kind.DIRECT;
+        if (!isOfAll && (keepsMap || isOfOneSlot(command, arguments))) return null;
+        Optional<Layout> layout = partitions.layout(keepsMap);
+        if (layout.isEmpty() || !isOfAll && isOfOnePartition(command, arguments, layout.get())) return null;
+        Layout its = request.options().database() == 0 ? layout.get() : new WithLeaders(layout.get());
+        return command.apart().orElseThrow().of(arguments, its, shard.env().random());
+    }
+
+    /// The partitions that have keys in databases above 0.
+    private record WithLeaders(Layout all) implements Layout {
+        @Override
+        public int partitionOf(byte[] key) {
+            int partition = all.partitionOf(key);
+            if (!PartitionId.of(partition).isLeaderless()) return partition;
+            throw Databases.withoutLeaders(Errors.quoted(key).split(":", 2)[0]);
+        }
+
+        @Override
+        public List<Area> areas() {
+            return all.areas().stream()
+                    .filter(area -> !PartitionId.of(area.partition()).isLeaderless())
+                    .toList();
+        }
+
+        @Override
+        public List<Area> areasOfArrivals(String table) {
+            List<Area> areas = all.areasOfArrivals(table);
+            if (areas.stream()
+                    .noneMatch(area -> PartitionId.of(area.partition()).isLeaderless())) return areas;
+            throw Databases.withoutLeaders(table);
+        }
+
+        @Override
+        public boolean knowsCursors() {
+            return all.knowsCursors();
+        }
+    }
+
+    private static boolean isOfOneSlot(Command command, byte[][] arguments) {
+        int[] places = command.keyPlaces(arguments);
+        if (places.length < 2) return true;
+        int slot = HashSlot.of(arguments[places[0]]);
+        return Arrays.stream(places).allMatch(place -> HashSlot.of(arguments[place]) == slot);
+    }
+
+    /// True if all keys lie in one partition with all slots, which carries the request out at one moment.
+    private static boolean isOfOnePartition(Command command, byte[][] arguments, Layout layout) {
+        int[] places = command.keyPlaces(arguments);
+        int first = layout.partitionOf(arguments[places[0]]);
+        return PartitionId.of(first).isWhole()
+                && Arrays.stream(places).allMatch(place -> layout.partitionOf(arguments[place]) == first);
+    }
+
+    /// Carries a request out if it was split.
+    public Verdict execute(Request request) {
+        Split split = request.find(STATE);
+        if (split == null) return CONTINUE;
+        Connection connection = request.connection();
+        // A later write must not overtake a causal part that goes to the leader because the copy here is behind.
+        if (split.plan().pace() == ScatterPlan.Pace.ONE_ROUND && !split.isCausal()) {
+            // If this shard stops, the outcome is unknown here.
+            var held =
+                    PendingReply.waiting(Reply.OK, request.command().mayWrite()).withoutReceipt();
+            AwayCounts away = SessionState.of(connection).away();
+            Reply known = begin(request, split, reply -> {
+                away.addSplit(-1);
+                held.replaceWith(reply);
+                shard.gate().deliver(connection);
+            });
+            if (known != null) held.replaceWith(known);
+            else away.addSplit(1);
+            return new Verdict.Answer(held);
+        }
+        var later = new Reply.Later();
+        Reply known = begin(request, split, later::complete);
+        if (known != null) return Verdict.answer(known);
+        shard.scheduler().awaitReply(connection, WaitReason.PARTS, later, () -> {
+            PendingReply held = PendingReply.released(later.reply());
+            shard.gate().answer(connection, split.isCausal() ? held.withoutReceipt() : held);
+        });
+        return TAKEN;
+    }
+
+    /// Starts a split command.
+    ///
+    /// @param then receives the reply, never from inside this call
+    /// @return the reply if there is nothing to ask; else null
+    private @Nullable Reply begin(Request request, Split split, Consumer<Reply> then) {
+        var run = new Run(request, request.connection().client().user(), split, then);
+        if (split.plan().pace() == ScatterPlan.Pace.ONE_AT_A_TIME) {
+            line.add(run);
+            if (line.size() == 1) shard.env().schedule(0, () -> startFirst(run));
+            return null;
+        }
+        return goOn(run, List.of());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a run is itself
+    private void startFirst(Run run) {
+        if (line.peek() == run) answerIfKnown(run, goOn(run, List.of()));
+    }
+
+    /// Forgets the split commands of a disconnected client, and starts the next in line if need be.
+    public void forget(Connection connection) {
+        Run first = line.peek();
+        line.removeIf(run -> run.connection().equals(connection));
+        startNextAfter(first);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a run is itself
+    private void startNextAfter(@Nullable Run first) {
+        Run next = line.peek();
+        if (next != null && next != first) shard.env().schedule(0, () -> startFirst(next));
+    }
+
+    /// @return the reply if there is nothing more to ask; else null
+    private @Nullable Reply goOn(Run run, List<Reply> replies) {
+        ScatterPlan.Step step;
+        try {
+            step = shard.errors().guard(run.command(), () -> run.split().plan().next(replies));
+        } catch (Refusal refused) {
+            // The effects of earlier parts remain.
+            return replies.isEmpty() || !run.command().mayWrite() ? refused.reply() : HALF_WAY;
+        }
+        return switch (step) {
+            case ScatterPlan.Step.Answer(Reply reply) -> reply;
+            case ScatterPlan.Step.Ask(List<ScatterPlan.Part> parts) -> ask(run, parts);
+        };
+    }
+
+    private @Nullable Reply ask(Run run, List<ScatterPlan.Part> parts) {
+        Route route = forwarding.open(run.connection());
+        if (route == null) return NOBODY;
+        var round = new Round(run, parts.size());
+        for (int i = 0; i < parts.size(); i++) {
+            ScatterPlan.Part part = parts.get(i);
+            int place = i;
+            Consumer<Reply> then = reply -> round.answered(place, reply);
+            if (run.command().mayWrite() || !run.split().readsCopies(part)) {
+                ask(run, route, part, then);
+                continue;
+            }
+            Consumer<Optional<Reply>> read = reply -> reply.ifPresentOrElse(then, () -> ask(run, route, part, then));
+            readCopy(run, part, reply -> shard.env().schedule(0, () -> read.accept(reply)));
+        }
+        return null;
+    }
+
+    /// Has this node's copy of a partition answer a read at level `eventual` or `causal`, whichever node leads.
+    ///
+    /// @param then receives the reply; empty if this node has no copy that may be shown
+    private void readCopy(Run run, ScatterPlan.Part part, Consumer<Optional<Reply>> then) {
+        var client = new CopyReader(run.user(), then);
+        var reader = new Connection(0, Connection.Kind.REMOTE, client, partitions, (_, _) -> false);
+        SessionState.of(run.connection()).shareWith(reader);
+        shard.scheduler().receive(reader, request(run, part, needs(run, part)), part.partition(), 0);
+    }
+
+    /// Has the leader of a partition carry out its part.
+    private void ask(Run run, Route route, ScatterPlan.Part part, Consumer<Reply> then) {
+        SessionMark needs = needs(run, part);
+        int partition = part.partition();
+        boolean mayWrite = run.command().mayWrite();
+        route.ask(Route.Asked.of(run.user(), partition, request(run, part, needs), mayWrite, NOBODY, answered -> {
+            SessionState state = SessionState.of(run.connection());
+            Receipt receipt = answered.receipt().orElse(null);
+            // The strictest table of the partition decides, so that no write counts as synced that is only written.
+            state.wrote(partition, receipt, partitions.isSynced(partition));
+            ClientSession session = state.session();
+            if (session != null) {
+                session.answered(
+                        partition, answered.reply(), receipt, !partitions.mayLose(partition), !mayWrite, needs);
+            }
+            then.accept(answered.reply());
+        }));
+    }
+
+    /// The positions that a part needs; null unless it is causal.
+    private static @Nullable SessionMark needs(Run run, ScatterPlan.Part part) {
+        ClientSession session = SessionState.of(run.connection()).session();
+        return session != null && run.split().followsSession(part) ? session.needs(part.partition()) : null;
+    }
+
+    /// A part with its database, its level and its share of the session.
+    private byte[][] request(Run run, ScatterPlan.Part part, @Nullable SessionMark needs) {
+        byte[][] words = LevelCommands.at(run.request(), run.split().level(part), part.request());
+        if (needs != null) words = SessionCommands.after(partitions.origin(), part.partition(), needs, words);
+        return run.request().options().forwarded(words);
+    }
+
+    private void answerIfKnown(Run run, @Nullable Reply reply) {
+        if (reply == null) return;
+        if (line.remove(run)) startNextAfter(run);
+        run.then().accept(run.command().keys().isEmpty() ? explained(reply) : reply);
+    }
+
+    /// Adds the cause to the error of a command over all keys, which names no table by itself.
+    private Reply explained(Reply reply) {
+        if (!(reply instanceof Reply.Error(String text))) return reply;
+        if (!Errors.isNothingDone(reply) && !Errors.isUncertain(reply) && !text.startsWith("NOQUORUM ")) return reply;
+        return forwarding
+                .leaders()
+                .outage()
+                .map(why -> Reply.error(text + "; " + why))
+                .orElse(reply);
+    }
+
+    private static long bytesOf(Reply reply) {
+        return switch (reply) {
+            case Reply.Bulk bulk -> bulk.length();
+            case Reply.Array(List<Reply> elements) ->
+                elements.stream().mapToLong(ScatterGather::bytesOf).sum();
+            default -> 0;
+        };
+    }
+
+    /// The parts that were asked at the same time.
+    private final class Round {
+        private final Run run;
+        private final Reply[] replies;
+        private int missing;
+        private long bytes;
+
+        Round(Run run, int count) {
+            this.run = run;
+            replies = new Reply[count];
+            missing = count;
+        }
+
+        private Reply tooLarge() {
+            String name = run.command().name();
+            return Reply.error(Errors.tooLarge(name, "may read at most " + readBytesMax + " bytes at a time"));
+        }
+
+        void answered(int place, Reply reply) {
+            replies[place] = reply;
+            bytes += bytesOf(reply);
+            // The bound for one part also holds for all parts together. Writes have taken effect, and are
+            // answered.
+            if (!run.command().mayWrite() && bytes > readBytesMax) Arrays.fill(replies, tooLarge());
+            if (--missing > 0 || run.connection().isClosed()) return;
+            answerIfKnown(run, goOn(run, Arrays.asList(replies)));
+        }
+    }
+}

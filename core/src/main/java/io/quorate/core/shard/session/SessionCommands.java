@@ -1,0 +1,81 @@
+package io.quorate.core.shard.session;
+
+import static io.quorate.core.command.Command.Flag.FAST;
+import static io.quorate.core.command.Command.Flag.NOSCRIPT;
+import static io.quorate.core.command.Command.Flag.NO_MULTI;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Prefix;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.RequestOptions;
+import io.quorate.core.shard.request.Shortcut;
+import io.quorate.core.shard.request.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// `SESSION` and `AFTER`: take a session from one connection to another.
+public final class SessionCommands {
+    private static final byte[] AFTER = {'A', 'F', 'T', 'E', 'R'};
+
+    /// The value of `AFTER`: a session token that is not checked yet.
+    static final Tag<byte[]> TOKEN = new Tag<>();
+
+    private SessionCommands() {}
+
+    public static List<Command> commands(CausalRequests causal) {
+        return List.of(
+                Prefix.named("after", 2)
+                        .categories(Command.Category.CONNECTION)
+                        .summary("Adds a session token to the connection's session, and runs a command on a copy that"
+                                + " has all of the session.")
+                        .syntax("token command [arg [arg ...]]")
+                        .does((LevelCommands.SessionPrefix) words -> TOKEN.of(words[1])),
+                LevelCommands.named("session")
+                        .arity(-1)
+                        .flags(NOSCRIPT, FAST, NO_MULTI)
+                        .complexity("O(N) where N is the number of partitions that the session has used")
+                        .summary("Answers a token for all that the connection has written and seen. Tokens that are"
+                                + " given are added first; RESET begins an empty session.")
+                        .syntax("[RESET | token [token ...]]")
+                        .does(new Shortcut(request -> admit(request, causal), SessionCommands::session)));
+    }
+
+    /// Puts `AFTER` in front of the words for another node, with one partition's share of a session.
+    public static byte[][] after(long origin, int partition, SessionMark needs, byte[][] words) {
+        return RequestOptions.prepend(
+                words, AFTER, SessionToken.of(origin, partition, needs).encoded());
+    }
+
+    /// `SESSION` covers the requests before it. With arguments it waits for their replies.
+    private static Verdict admit(Request request, CausalRequests causal) {
+        if (request.arguments().length > 1) return causal.awaitEarlier(request);
+        return new Verdict.Answer(PendingReply.inTurn(() -> tokenOf(SessionState.of(request.connection()))));
+    }
+
+    static Reply tokenOf(SessionState state) {
+        return state.session == null ? Reply.NULL : Reply.bulk(state.session.token());
+    }
+
+    private static Reply session(Execution execution) {
+        ClientSession session = Objects.requireNonNull(SessionState.of((Connection) execution.caller()).session);
+        if (execution.count() == 2 && execution.says(1, "RESET")) {
+            session.reset();
+        } else {
+            List<SessionToken> tokens = new ArrayList<>();
+            long bytes = 0;
+            for (int place = 1; place < execution.count(); place++) {
+                bytes += execution.argument(place).length;
+                SessionToken.checkLength(bytes);
+                tokens.addAll(SessionToken.decode(execution.argument(place)));
+            }
+            session.merge(tokens);
+        }
+        return Reply.bulk(session.token());
+    }
+}

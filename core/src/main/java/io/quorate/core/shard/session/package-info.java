@@ -1,0 +1,8 @@
+/// Consistency levels, causal sessions and receipts. Begin at [SessionState], then [CausalRequests].
+///
+/// May use `command`, `control`, `feature`, `log`, `rule`, `shard.env`, `shard.partition`, `shard.request`, `table`,
+/// `wire`.
+@NullMarked
+package io.quorate.core.shard.session;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,127 @@
+package io.quorate.core.shard.slots;
+
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Layout;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.table.Table;
+import java.util.List;
+import java.util.Optional;
+
+/// The metadata that a shard of a cluster's node needs to find the partition of a key: see [TableMap].
+public interface SlotMap {
+    /// The table that a key belongs to.
+    ///
+    /// @throws Refusal while requests for the table's prefix are not served
+    Table tableOf(byte[] key);
+
+    /// The partition that has a table's keys in a slot, by its number in the commit log.
+    int partitionOf(Table table, int slot);
+
+    /// True if a partition has keys of table `default`. Clients' maps of the slots show the leaders of these
+    /// partitions.
+    boolean isOfDefault(int partition);
+
+    /// All partitions with their slots, ordered by slot.
+    List<Layout.Area> partitions();
+
+    /// The tables whose keys a partition has.
+    List<Table> tablesOf(int partition);
+
+    /// A table in another partition that may have keys made from a pattern of `SORT`; empty if there is none.
+    ///
+    /// @param pattern its first `*` stands for any text
+    /// @param partition a partition that has all slots
+    default Optional<Table> elsewhere(byte[] pattern, int partition) {
+        return Optional.empty();
+    }
+
+    /// The tables and partitions, for bulk reads.
+    ///
+    /// @throws Refusal if they are not known
+    default KnownTables knownTables() {
+        throw new Refusal("CLUSTERDOWN this node does not know the cluster's tables yet: nothing was done");
+    }
+
+    /// The partitions of a table; empty if there is no such table.
+    default Optional<TableSite> siteOf(String table) {
+        return Optional.empty();
+    }
+
+    /// The nodes that have the replicas of a partition.
+    default List<NodeId> replicasOf(int partition) {
+        return List.of();
+    }
+
+    /// The time before which a partition may stamp no write, because tables have brought it along; 0 if there is none.
+    ///
+    /// @return milliseconds since 1970
+    default long floorMillisOf(int partition) {
+        return 0;
+    }
+
+    /// The time at which the last rewind went on, in era milliseconds; 0 if there was none.
+    default long rewoundMillis() {
+        return 0;
+    }
+
+    /// True if a table that moves takes its time along: the cluster may have answered `WATERMARK`.
+    default boolean keepsTimes() {
+        return false;
+    }
+
+    /// The reason why a process must not promise a time for a partition without a leader; empty if it may.
+    default Optional<String> whyNoTime(int partition, ProcessId process) {
+        return Optional.empty();
+    }
+
+    /// The number of the cluster, which is not 0.
+    ///
+    /// @throws Refusal if it is not known yet
+    default long origin() {
+        return 1;
+    }
+
+    /// The metadata's index when a table was last created, altered or dropped.
+    default long tablesIndex() {
+        return 0;
+    }
+
+    /// True if a partition was dropped, because no table needed it any more.
+    default boolean hasEnded(int partition) {
+        return false;
+    }
+
+    /// The name of a node.
+    default String nameOf(NodeId node) {
+        return node.toString();
+    }
+
+    /// The [FeatureLevel] that all nodes of the cluster support now.
+    default int level() {
+        return FeatureLevel.NEWEST;
+    }
+
+    /// True if the cluster decides and writes by a [FeatureLevel], now and later. If not, asks for that, which happens
+    /// once all nodes know the level.
+    default boolean isRaisedTo(int level) {
+        return true;
+    }
+
+    /// True if a key's table is not `default`, and the cluster is raised to [FeatureLevel#ARRIVALS]. Does not ask for
+    /// that level, so ordinary writes leave the way back to the previous release open.
+    default boolean keepsArrivals(byte[] key) {
+        return false;
+    }
+
+    /// A number that changes with the data behind the other answers, which must then be looked up again.
+    long version();
+
+    /// The changes of tables that a partition has not completed yet.
+    ///
+    /// @param partition the partition's number in the commit log
+    List<TableEntry> underWay(int partition);
+}

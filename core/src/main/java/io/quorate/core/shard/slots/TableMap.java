@@ -1,0 +1,365 @@
+package io.quorate.core.shard.slots;
+
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Layout;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Placement;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.Seating;
+import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.control.Tables;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Table;
+import io.quorate.core.table.TableName;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the table and the partition of a key in this node's copy of the metadata.
+///
+/// A node may be behind, and then sends a request to the partition where the key was before. The leader there
+/// refuses the request as soon as it has learned that the table is being created, moved or dropped. The new
+/// partition serves no request before all those leaders have learned it.
+public final class TableMap implements SlotMap {
+    private final Supplier<Metadata> newest;
+    private final Consumer<Change> proposer;
+
+    /// The metadata that the fields below were made from.
+    private Metadata known = Metadata.EMPTY;
+
+    private @Nullable Table defaultTable;
+    /// All tables other than `default`.
+    private ByPrefix<TableEntry> byPrefix = new ByPrefix<>();
+    /// The tables that are being created, dropped or altered.
+    private List<TableEntry> underWay = List.of();
+
+    /// The dropped tables whose keys partitions have yet to delete, by partition.
+    private SortedMap<Integer, List<TableEntry>> remains = new TreeMap<>();
+
+    private SortedMap<PlacementClass, Integer> placements = new TreeMap<>();
+    /// Placements of the tables without leaders, by table.
+    private SortedMap<String, Integer> leaderless = new TreeMap<>();
+    /// All partitions, ordered by their slots.
+    private List<Layout.Area> areas = List.of();
+
+    private long version;
+    private long tablesIndex;
+
+    /// @param newest supplies the metadata that this node knows now
+    public TableMap(Supplier<Metadata> newest) {
+        this(newest, _ -> {});
+    }
+
+    /// @param proposer proposes a change to the leader of `system`
+    public TableMap(Supplier<Metadata> newest, Consumer<Change> proposer) {
+        this.newest = newest;
+        this.proposer = proposer;
+    }
+
+    @Override
+    public boolean isRaisedTo(int level) {
+        Metadata now = newest.get();
+        if (now.level() >= level) return true;
+        if (now.members().level() >= level) proposer.accept(new Change.Raised(level));
+        return false;
+    }
+
+    @Override
+    public boolean keepsArrivals(byte[] key) {
+        refresh();
+        return known.level() >= FeatureLevel.ARRIVALS && byPrefix.find(key) != null;
+    }
+
+    @Override
+    public Table tableOf(byte[] key) {
+        refresh();
+        if (defaultTable == null) {
+            throw new Refusal("CLUSTERDOWN this node does not know the cluster's tables yet: nothing was done");
+        }
+        TableEntry entry = byPrefix.find(key);
+        if (entry != null && entry.phase().isClosing()) throw closed(entry);
+        Table table = entry == null ? defaultTable : entry.table();
+        if (remains.isEmpty()) return table;
+        for (TableEntry dropped : remains.getOrDefault(partitionOf(table, HashSlot.of(key)), List.of())) {
+            if (ByPrefix.isOf(key, 0, dropped.table().name())) throw closed(dropped);
+        }
+        return table;
+    }
+
+    private static Refusal closed(TableEntry entry) {
+        return new Refusal("TRYAGAIN table " + entry.table().name() + " is being " + doing(entry.phase())
+                + ": nothing was done, try again");
+    }
+
+    private static String doing(Phase phase) {
+        return switch (phase) {
+            case OPENING -> "created";
+            case DROPPING, ERASING -> "dropped";
+            case OPEN, ALTERING, MOVING -> "altered";
+        };
+    }
+
+    @Override
+    public int partitionOf(Table table, int slot) {
+        refresh();
+        Integer placement = placementOf(table);
+        if (placement == null) throw new IllegalStateException("no placement of " + table);
+        var first = new PartitionId(placement, 0);
+        return first.code() + first.among(known.partitioning()).partitionOf(slot);
+    }
+
+    private @Nullable Integer placementOf(Table table) {
+        return table.quorum().isPresent() ? leaderless.get(table.name()) : placements.get(table.placement());
+    }
+
+    @Override
+    public boolean isOfDefault(int partition) {
+        refresh();
+        Table table = defaultTable;
+        return table != null
+                && Integer.valueOf(PartitionId.of(partition).placement()).equals(placements.get(table.placement()));
+    }
+
+    @Override
+    public List<Layout.Area> partitions() {
+        refresh();
+        return areas;
+    }
+
+    @Override
+    public List<Table> tablesOf(int partition) {
+        refresh();
+        return known.tables().byName().values().stream()
+                .map(TableEntry::table)
+                .filter(table -> isIn(partition, table))
+                .toList();
+    }
+
+    @Override
+    public Optional<Table> elsewhere(byte[] pattern, int partition) {
+        refresh();
+        int star = 0;
+        while (star < pattern.length && pattern[star] != '*') star++;
+        String start = new String(pattern, 0, star, StandardCharsets.ISO_8859_1);
+        // An element may bring the colon that ends the name of a table.
+        if (start.indexOf(':') >= 0) return Optional.of(tableOf(pattern)).filter(table -> !isIn(partition, table));
+        return known.tables().byName().values().stream()
+                .map(TableEntry::table)
+                .filter(table -> table.name().startsWith(start) || table.equals(defaultTable))
+                .filter(table -> !isIn(partition, table))
+                .findFirst();
+    }
+
+    private boolean isIn(int partition, Table table) {
+        return Integer.valueOf(PartitionId.of(partition).placement()).equals(placementOf(table));
+    }
+
+    @Override
+    public KnownTables knownTables() {
+        refresh();
+        if (defaultTable == null) return SlotMap.super.knownTables();
+        List<KnownTables.Entry> tables = new ArrayList<>();
+        for (TableEntry entry : known.tables().byName().values()) {
+            Integer placement = placementOf(entry.table());
+            boolean isClosing = placement == null || entry.phase().isClosing();
+            tables.add(new KnownTables.Entry(
+                    entry.table(), placement == null ? KnownTables.NOWHERE : placement, entry.version(), isClosing));
+        }
+        return new KnownTables(known.clusterId(), known.index(), tables, areas);
+    }
+
+    @Override
+    public Optional<TableSite> siteOf(String table) {
+        refresh();
+        long lastGone = known.tables().lastGone();
+        return known.tables().find(table).map(entry -> {
+            if (entry.phase().isClosing()) {
+                String why = "table " + table + " is being " + doing(entry.phase());
+                return new TableSite(List.of(), Optional.of(why), lastGone);
+            }
+            List<Layout.Area> its = areas.stream()
+                    .filter(area -> isIn(area.partition(), entry.table()))
+                    .toList();
+            return new TableSite(its, Optional.empty(), lastGone);
+        });
+    }
+
+    @Override
+    public List<NodeId> replicasOf(int partition) {
+        PartitionId id = PartitionId.of(partition);
+        Metadata now = newest.get();
+        Optional<ReplicaSet> replicas = id.isLeaderless()
+                ? now.leaderless().find(id).map(Seating::last)
+                : now.placements().find(id).map(PartitionState::current);
+        return replicas.map(ReplicaSet::nodes).orElse(List.of());
+    }
+
+    @Override
+    public long floorMillisOf(int partition) {
+        refresh();
+        long floor = rewoundMillis();
+        for (String name : known.tables().times().byName().keySet()) {
+            boolean isHere = known.tables()
+                    .find(name)
+                    .filter(entry -> isIn(partition, entry.table()))
+                    .isPresent();
+            if (isHere) floor = Math.max(floor, known.tables().times().floorMillis(name));
+        }
+        return floor;
+    }
+
+    @Override
+    public long rewoundMillis() {
+        return newest.get().tables().times().rewoundMillis();
+    }
+
+    @Override
+    public boolean keepsTimes() {
+        return newest.get().level() >= FeatureLevel.WATERMARKS;
+    }
+
+    /// A table that leaves takes a time along, which no later promise may pass. Metadata that lacks the start of a
+    /// process may be older than what the process before it knew about that.
+    @Override
+    public Optional<String> whyNoTime(int partition, ProcessId process) {
+        if (!newest.get().members().isRunning(process)) {
+            return Optional.of("it has started, and has not caught up with the cluster's metadata yet");
+        }
+        boolean isLeaving = tablesOf(partition).stream()
+                .findFirst()
+                .flatMap(table -> siteOf(table.name()))
+                .map(site -> site.whyClosed().isPresent())
+                .orElseGet(this::keepsTimes);
+        return isLeaving ? Optional.of("the table is being altered or dropped") : Optional.empty();
+    }
+
+    @Override
+    public long origin() {
+        long origin = newest.get().clusterId();
+        if (origin != 0) return origin;
+        throw new Refusal("CLUSTERDOWN this node does not know its cluster yet: nothing was done");
+    }
+
+    @Override
+    public long tablesIndex() {
+        refresh();
+        return tablesIndex;
+    }
+
+    @Override
+    public boolean hasEnded(int partition) {
+        return newest.get().placements().hasEnded(PartitionId.of(partition));
+    }
+
+    @Override
+    public int level() {
+        return newest.get().members().level();
+    }
+
+    @Override
+    public String nameOf(NodeId node) {
+        return newest.get()
+                .members()
+                .find(node)
+                .map(member -> member.description().name())
+                .orElse(node.toString());
+    }
+
+    @Override
+    public long version() {
+        refresh();
+        return version;
+    }
+
+    @Override
+    public List<TableEntry> underWay(int partition) {
+        refresh();
+        if (remains.containsKey(partition)) return remains.get(partition); // a later task must not find these keys
+        if (underWay.isEmpty()) return underWay;
+        PartitionId id = PartitionId.of(partition);
+        List<TableEntry> its = new ArrayList<>();
+        for (TableEntry entry : underWay) {
+            Integer placement = placementOf(known.tables().closing(entry));
+            if (placement != null && placement == id.placement() && entry.open().contains(id.number())) its.add(entry);
+        }
+        return its;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // unchanged metadata is the same object, and this runs for every key
+    private void refresh() {
+        Metadata now = newest.get();
+        if (now == known) return;
+        boolean isNews = now.tables() != known.tables() || !placementsOf(now).equals(placementsOf(known));
+        if (now.placements() != known.placements()) {
+            SortedMap<Integer, List<TableEntry>> left = new TreeMap<>();
+            now.placements().forEach((id, state) -> {
+                if (!state.remains().isEmpty()) left.put(id.code(), state.remains());
+            });
+            isNews |= !left.equals(remains);
+            remains = left;
+        }
+        known = now;
+        if (!isNews) return;
+        version++;
+        take(now.tables());
+        placements = new TreeMap<>();
+        for (Placement placement : now.placements().byId().values()) placements.put(placement.of(), placement.id());
+        leaderless = new TreeMap<>();
+        now.leaderless().byId().forEach((id, placement) -> leaderless.put(placement.table(), id));
+        areas = areas(now.partitioning());
+    }
+
+    private List<Layout.Area> areas(Partitioning partitioning) {
+        List<Layout.Area> all = new ArrayList<>();
+        for (int number = 0; number < partitioning.count(); number++) {
+            for (int placement : placements.values()) {
+                var id = new PartitionId(placement, number);
+                if (number < id.among(partitioning).count()) all.add(area(partitioning, placement, number));
+            }
+            for (int placement : leaderless.values()) all.add(area(partitioning, placement, number));
+        }
+        return all;
+    }
+
+    private static Layout.Area area(Partitioning partitioning, int placement, int number) {
+        var id = new PartitionId(placement, number);
+        Partitioning its = id.among(partitioning);
+        return new Layout.Area(id.code(), its.firstSlot(number), its.slotCount());
+    }
+
+    private static Set<Integer> placementsOf(Metadata metadata) {
+        Set<Integer> all = new TreeSet<>(metadata.placements().byId().keySet());
+        all.addAll(metadata.leaderless().byId().keySet());
+        return all;
+    }
+
+    private void take(Tables tables) {
+        byPrefix = new ByPrefix<>();
+        underWay = new ArrayList<>();
+        tablesIndex = tables.lastGone();
+        tables.byName().forEach((name, entry) -> {
+            tablesIndex = Math.max(tablesIndex, entry.version());
+            if (entry.phase() != Phase.OPEN) underWay.add(entry);
+            if (name.equals(TableName.DEFAULT)) defaultTable = entry.table();
+            else byPrefix.put(name, entry);
+        });
+    }
+}

@@ -1,0 +1,7 @@
+/// The map from keys to tables, and from slots to partitions, as the metadata of a cluster give it. Begin at [SlotMap].
+///
+/// May use `bulk`, `command`, `control`, `identity`, `partition`, `store`, `table`.
+@NullMarked
+package io.quorate.core.shard.slots;
+
+import org.jspecify.annotations.NullMarked;

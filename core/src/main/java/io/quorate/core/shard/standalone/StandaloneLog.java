@@ -1,0 +1,114 @@
+package io.quorate.core.shard.standalone;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Position;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.Lifecycle;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.AcknowledgingLog;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Receipt;
+import io.quorate.core.shard.request.ReplyGate;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.session.Receipts;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Demand;
+import io.quorate.core.table.ReadLevel;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// A single node's commit log as the log of its one partition: offsets are sequence numbers.
+final class StandaloneLog implements AcknowledgingLog {
+    /// The only epoch, since no other node ever leads.
+    static final long EPOCH = 1;
+    /// Stands for this node in receipts.
+    private static final NodeId SELF = new NodeId(0);
+
+    private static final List<NodeId> ALONE = List.of(SELF);
+
+    private final ShardEnv env;
+    private final Lifecycle lifecycle;
+    private final CommitLog log;
+    private final DurableReplies replies;
+    private final Rules rules;
+    private final WriteSamples samples;
+    private boolean isTurnEndScheduled;
+
+    /// @param samples measures writes
+    StandaloneLog(PartitionContext parts, ReplyGate gate, WriteSamples samples) {
+        this.samples = samples;
+        env = parts.env();
+        lifecycle = parts.lifecycle();
+        log = parts.log();
+        replies = new DurableReplies(gate);
+        rules = parts.rules();
+    }
+
+    @Override
+    public @Nullable Reply refusal() {
+        return null;
+    }
+
+    @Override
+    public long epoch() {
+        return EPOCH;
+    }
+
+    @Override
+    public Standing standingOf(Position position, boolean isCommitted) {
+        return position.offset() <= log.appendedLsn() ? Standing.APPENDED : Standing.LOST;
+    }
+
+    @Override
+    public long append(WriteSet writeSet, Demand demand) {
+        long lsn = log.append(Partitions.ONLY, EPOCH, log.appendedLsn() + 1, writeSet::encode, demand.isSynced());
+        if (!isTurnEndScheduled) {
+            isTurnEndScheduled = true;
+            env.schedule(0, this::endTurn);
+        }
+        return lsn;
+    }
+
+    private void endTurn() {
+        isTurnEndScheduled = false;
+        if (lifecycle.isServing()) log.endTurn();
+    }
+
+    @Override
+    public void startWrite() {
+        log.endTurn();
+    }
+
+    @Override
+    public void answer(Request request, Reply reply, long seen, long done) {
+        Target target = request.target();
+        PendingReply held = PendingReply.waiting(reply, done > 0).at(request.connection(), Math.max(seen, done));
+        if (!target.tables().isEmpty()) {
+            var version = new Position(EPOCH, done > 0 ? done : log.appendedLsn());
+            List<NodeId> acknowledgedBy = done > 0 ? ALONE : List.of();
+            // There is one copy, and it is always up to date.
+            var receipt = new Receipt(
+                    target.tables(), ReadLevel.LINEARIZABLE, version, OptionalLong.of(0), SELF, acknowledgedBy);
+            held.got(receipt, Receipts.isWanted(request));
+        }
+        if (done > 0) samples.carriedOut(target, done, env.monotonicNanos());
+        replies.answer(held, target.demand().isSynced());
+    }
+
+    /// Answers the requests whose records have become durable.
+    void progressed() {
+        replies.progressed(log.syncedLsn(), log.writtenLsn());
+    }
+
+    @Override
+    public long settledOffset() {
+        return rules.hold(Rule.STORE_BEHIND_LOG) ? log.syncedLsn() : log.writtenLsn();
+    }
+}
