@@ -2,15 +2,22 @@ package io.quorate.core.node.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.control.Founding;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.node.HandNode;
 import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.quorum.DiscardPart;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.table.LostWrite;
 import io.quorate.core.table.Preset;
+import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableCatalog.Lost;
 import io.quorate.core.table.TableFigures;
 import java.time.Duration;
@@ -83,6 +90,33 @@ class SurveysTest {
         hand.advance(Duration.ofSeconds(5));
         assertThat(lost).hasSize(1);
     }
+
+    // ---- Discarded writes ----
+
+@Test
+void eachPartOfTheDiscardsIsAskedForOnceAndASilentCopyIsNamed() {
+var owner = new Newcomer(HandNode.process(2), HandNode.newcomer(2).description().at(FeatureLevel.NEWEST));
+Metadata leaderless = Founding.metadata(Founding.formed(77, new Partitioning(2), List.of(owner), Preset.STRONG.table("default"), TWO, List.of(Preset.AVAILABLE.table("t"))));
+var survey = new DiscardSurvey(SELF, hand, hand.replicas, () -> leaderless, hand::say);
+List<TableCatalog.Discarded> found = new ArrayList<>();
+survey.begin("t", found::add);
+assertThat(hand.said).hasSize(2);
+Optional<RowKey> next = Optional.of(RowKey.startOf(RowKey.STATE_SPACE));
+var first = (ControlMessage.DiscardsAsked) hand.said.getFirst().message();
+var part = new ControlMessage.DiscardsTold(1, first.number(), first.partition(), new DiscardPart(List.of(), 4, next));
+hand.advance(Duration.ofMillis(1_500));
+survey.told(TWO, part);
+survey.told(TWO, part);
+assertThat(hand.said).hasSize(3);
+
+var second = (ControlMessage.DiscardsAsked) hand.said.getLast().message();
+assertThat(second.from()).isEqualTo(next);
+survey.told(TWO, new ControlMessage.DiscardsTold(1, second.number(), second.partition(), new DiscardPart(List.of(), 5, Optional.empty())));
+hand.advance(Duration.ofMillis(1_500));
+assertThat(found).as("each answer gives the other copy more time").isEmpty();
+hand.advance(Duration.ofMillis(500));
+assertThat(found).containsExactly(new TableCatalog.Discarded(List.of(), 5, List.of("n2")));
+}
 
     // ---- Figures ----
 
