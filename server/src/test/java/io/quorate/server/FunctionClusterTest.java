@@ -152,6 +152,9 @@ class FunctionClusterTest {
     @Test
     void largeLibrariesReachANewNodeAndTheLimitIsNamed() throws Exception {
         String comment = "--" + "x".repeat(9 << 20);
+        assertThat(ask(0, "FUNCTION", "LOAD", library("huge") + comment + comment))
+                .asString()
+                .contains("must be at most 16777216");
         assertThat(ask(1, "FUNCTION", "LOAD", library("large") + comment)).isEqualTo("large");
         assertThat(ask(2, "FUNCTION", "LOAD", library("more") + comment)).isEqualTo("more");
         assertThat(ask(0, "FUNCTION", "LOAD", library("excess") + comment))

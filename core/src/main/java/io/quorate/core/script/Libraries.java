@@ -20,7 +20,7 @@ public final class Libraries {
     /// Size of all sources that even the smallest node takes in a cluster.
     private static final long CLUSTER_BYTES_MIN = 16 << 20;
 
-    /// Half of the largest frame between nodes: one change may carry all sources.
+    /// Half of the largest frame between nodes: until the log has them, all sources travel in one.
     private static final long CLUSTER_BYTES_MAX = 128 << 20;
 
     private final long clusterBytesMax;

@@ -93,30 +93,41 @@ class SurveysTest {
 
     // ---- Discarded writes ----
 
-@Test
-void eachPartOfTheDiscardsIsAskedForOnceAndASilentCopyIsNamed() {
-var owner = new Newcomer(HandNode.process(2), HandNode.newcomer(2).description().at(FeatureLevel.NEWEST));
-Metadata leaderless = Founding.metadata(Founding.formed(77, new Partitioning(2), List.of(owner), Preset.STRONG.table("default"), TWO, List.of(Preset.AVAILABLE.table("t"))));
-var survey = new DiscardSurvey(SELF, hand, hand.replicas, () -> leaderless, hand::say);
-List<TableCatalog.Discarded> found = new ArrayList<>();
-survey.begin("t", found::add);
-assertThat(hand.said).hasSize(2);
-Optional<RowKey> next = Optional.of(RowKey.startOf(RowKey.STATE_SPACE));
-var first = (ControlMessage.DiscardsAsked) hand.said.getFirst().message();
-var part = new ControlMessage.DiscardsTold(1, first.number(), first.partition(), new DiscardPart(List.of(), 4, next));
-hand.advance(Duration.ofMillis(1_500));
-survey.told(TWO, part);
-survey.told(TWO, part);
-assertThat(hand.said).hasSize(3);
+    @Test
+    void eachPartOfTheDiscardsIsAskedForOnceAndASilentCopyIsNamed() {
+        var owner = new Newcomer(
+                HandNode.process(2), HandNode.newcomer(2).description().at(FeatureLevel.NEWEST));
+        Metadata leaderless = Founding.metadata(Founding.formed(
+                77,
+                new Partitioning(2),
+                List.of(owner),
+                Preset.STRONG.table("default"),
+                TWO,
+                List.of(Preset.AVAILABLE.table("t"))));
+        var survey = new DiscardSurvey(SELF, hand, hand.replicas, () -> leaderless, hand::say);
+        List<TableCatalog.Discarded> found = new ArrayList<>();
+        survey.begin("t", found::add);
+        assertThat(hand.said).hasSize(2);
+        Optional<RowKey> next = Optional.of(RowKey.startOf(RowKey.STATE_SPACE));
+        var first = (ControlMessage.DiscardsAsked) hand.said.getFirst().message();
+        var part = new ControlMessage.DiscardsTold(
+                1, first.number(), first.partition(), new DiscardPart(List.of(), 4, next));
+        hand.advance(Duration.ofMillis(1_500));
+        survey.told(TWO, part);
+        survey.told(TWO, part);
+        assertThat(hand.said).hasSize(3);
 
-var second = (ControlMessage.DiscardsAsked) hand.said.getLast().message();
-assertThat(second.from()).isEqualTo(next);
-survey.told(TWO, new ControlMessage.DiscardsTold(1, second.number(), second.partition(), new DiscardPart(List.of(), 5, Optional.empty())));
-hand.advance(Duration.ofMillis(1_500));
-assertThat(found).as("each answer gives the other copy more time").isEmpty();
-hand.advance(Duration.ofMillis(500));
-assertThat(found).containsExactly(new TableCatalog.Discarded(List.of(), 5, List.of("n2")));
-}
+        var second = (ControlMessage.DiscardsAsked) hand.said.getLast().message();
+        assertThat(second.from()).isEqualTo(next);
+        survey.told(
+                TWO,
+                new ControlMessage.DiscardsTold(
+                        1, second.number(), second.partition(), new DiscardPart(List.of(), 5, Optional.empty())));
+        hand.advance(Duration.ofMillis(1_500));
+        assertThat(found).as("each answer gives the other copy more time").isEmpty();
+        hand.advance(Duration.ofMillis(500));
+        assertThat(found).containsExactly(new TableCatalog.Discarded(List.of(), 5, List.of("n2")));
+    }
 
     // ---- Figures ----
 
