@@ -1,0 +1,133 @@
+package io.quorate.sim.cluster.all;
+
+import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.commands.CommandWorkload;
+import io.quorate.sim.cluster.commands.Deliveries;
+import io.quorate.sim.cluster.commands.LeavingWorkers;
+import io.quorate.sim.cluster.commands.NearCaches;
+import io.quorate.sim.cluster.commands.QueueWorkers;
+import io.quorate.sim.cluster.fault.ClockFaults;
+import io.quorate.sim.cluster.fault.MembershipChanges;
+import io.quorate.sim.cluster.fault.StoreFaults;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.lock.LockClients;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.once.OnceClients;
+import io.quorate.sim.cluster.session.SessionWorkload;
+import io.quorate.sim.cluster.tables.TableWorkload;
+import io.quorate.sim.cluster.watermark.WatermarkClients;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.SeedResult;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// Runs seeds of whole nodes with the real control plane, under all workloads and faults.
+///
+/// One seed in eight has every workload. The others draw a part of them, which is cheaper, and leaves room for states
+/// that a busy cluster never reaches. A new workload needs one line in [#cluster].
+public final class AllSimulation {
+    static final String EVERYTHING = "all workloads run at once";
+
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = List.of(
+            EVERYTHING,
+            ClockFaults.AHEAD,
+            ExportWorkload.BACKED_UP,
+            ExportWorkload.READ,
+            LeaderlessWorkload.READ + "CRDT",
+            LeaderlessWorkload.READ + "LWW",
+            LeaderlessWorkload.READ + "SIBLINGS",
+            LibraryWorkload.CHANGED,
+            MembershipChanges.REMOVED,
+            UserWorkload.CHANGED,
+            UserWorkload.DENIED,
+            "a former holder is fenced",
+            "a node that runs is replaced",
+            "a slow script moves an amount",
+            "a snapshot is switched in",
+            "a table: DROP FORCE",
+            "a token is handed to another client",
+            "a transaction is forwarded",
+            "a value is read from a client's own cache",
+            "a watermark stands still",
+            "an element is delivered to a waiting client",
+            "an uncertain write is repeated",
+            "the folder of a node is lost",
+            "the power of all nodes goes",
+            "the store fails");
+
+    /// The rules that no other profile tests.
+    public static final List<Rule> RULES = List.of(Rule.LIBRARIES_CHANGE_IN_TURN);
+
+    private static final long STORM_NANOS_MIN = 25_000_000_000L;
+
+    /// Time in which a cluster forms, and most workloads create their tables.
+    private static final long HEAD_START_NANOS = 4_000_000_000L;
+
+    /// Small enough that keys still expire.
+    private static final long WALL_OFF_NANOS_MAX = 5_000_000_000L;
+
+    private AllSimulation() {}
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> cluster(run, run.faults().in(rules), seed % 8 == 0))
+                .run(STORM_NANOS_MIN, 0);
+    }
+
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, boolean hasEverything) {
+        Chance chance = run.chance().split();
+        if (hasEverything) run.count(EVERYTHING);
+        BooleanSupplier draw = () -> hasEverything || chance.happens(0.4);
+        boolean areClocksRight = chance.oneIn(2);
+        var leases = new LeaseTerms(chance.between(50_000_000, 300_000_000), Draws.DRIFT_PPM_MAX);
+        var partitioning = new Partitioning(2);
+        var cluster = new NodeCluster(
+                run,
+                rules,
+                Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()),
+                new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases));
+        // The other checks need a cluster at rest.
+        cluster.with(new Convergence(run));
+
+        boolean hasTables = draw.getAsBoolean();
+        boolean hasWatermarks = draw.getAsBoolean();
+        if (draw.getAsBoolean()) cluster.with(new LibraryWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new UserWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new CommandWorkload(run, partitioning));
+        if (draw.getAsBoolean()) cluster.with(new Deliveries(run, partitioning));
+        if (draw.getAsBoolean()) cluster.with(new QueueWorkers(run, partitioning));
+        if (draw.getAsBoolean()) cluster.with(new LeavingWorkers(run, partitioning));
+        if (draw.getAsBoolean()) cluster.with(new NearCaches(run, partitioning));
+        if (draw.getAsBoolean()) cluster.with(new LockClients(run, areClocksRight, false));
+        if (draw.getAsBoolean()) cluster.with(new SessionWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new OnceClients(run));
+        if (draw.getAsBoolean()) cluster.with(new LeaderlessWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new ExportWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new PublishWorkload(run));
+        if (hasWatermarks) cluster.with(new WatermarkClients(run));
+        if (hasTables) cluster.with(new TableWorkload(run));
+
+        // Faults beside those of the Nemesis. A lost folder would end the tables with one or two copies.
+        if (chance.oneIn(2)) cluster.with(new MembershipChanges(run, cluster, rules, !hasTables && !hasWatermarks));
+        if (chance.oneIn(3)) cluster.with(new StoreFaults(run));
+        if (!areClocksRight && chance.oneIn(2)) cluster.with(new ClockFaults(run));
+        if (!chance.oneIn(4)) cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+        return cluster;
+    }
+}

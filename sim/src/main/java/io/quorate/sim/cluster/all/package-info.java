@@ -1,0 +1,11 @@
+/// The profile `all`: all workloads and faults together.
+///
+/// Begin at [AllSimulation].
+///
+/// May use `cluster.check`, `cluster.commands`, `cluster.control`, `cluster.fault`, `cluster.harness`, `cluster.lock`,
+/// `cluster.node`, `cluster.once`, `cluster.session`, `cluster.tables`, `cluster.watermark`, `core`, `fault`,
+/// `machine`, `run`, `workload`.
+@NullMarked
+package io.quorate.sim.cluster.all;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,172 @@
+package io.quorate.sim.cluster.control;
+
+import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Placement;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Position;
+import io.quorate.core.log.Replica;
+import io.quorate.core.log.ReplicaLog;
+import io.quorate.core.node.host.Hosted;
+import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.table.Zones;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Fleet;
+import io.quorate.sim.cluster.harness.SimNode;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Finds work that the real control plane has left undone.
+///
+/// Without faults, every change of a replica set ends, every partition gets its wanted number of replicas, each as
+/// long as its leader's log, and no node keeps rows or entries of a partition that the metadata do not place
+/// there.
+public final class Unfinished<P extends GovernedProcess> {
+    private static final int VOTERS_MAX = 5;
+    private static final long LOOK_NANOS = 500_000_000;
+
+    private final Fleet<P> fleet;
+    private final ControlPlaneView<P> view;
+    /// The partitions that a node's disks hold anything of, by their codes in the commit log.
+    private final Function<SimNode<P>, SortedSet<Integer>> kept;
+
+    public Unfinished(Fleet<P> fleet, ControlPlaneView<P> view, Function<SimNode<P>, SortedSet<Integer>> kept) {
+        this.fleet = fleet;
+        this.view = view;
+        this.kept = kept;
+    }
+
+    /// Lets time pass until no work is left; a violation if that takes longer than `nanosMax`.
+    public void await(ClusterRun<P> run, long nanosMax) {
+        if (!run.await(() -> any().isEmpty(), nanosMax, LOOK_NANOS)) {
+            any().ifPresent(left -> run.violate(left + ", " + nanosMax / 1_000_000_000 + " s after the last fault"));
+        }
+    }
+
+    /// The first piece of unfinished work; empty if there is none.
+    public Optional<String> any() {
+        Metadata newest = view.newest();
+        Stream<Optional<String>> ofPartitions =
+                newest.placements().byId().values().stream().flatMap(placement -> ofPlacement(newest, placement));
+        return Stream.concat(ofPartitions, Stream.of(ofMembers(newest), ofVoters(newest)))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .or(() -> fleet.nodes().stream()
+                        .map(node -> leftover(newest, node))
+                        .flatMap(Optional::stream)
+                        .findFirst());
+    }
+
+    private static Optional<String> ofMembers(Metadata newest) {
+        return newest.members().byId().values().stream()
+                .filter(member -> member.is(Member.State.LEAVING))
+                .findFirst()
+                .map(member -> member.id() + " has not left");
+    }
+
+    private Optional<String> ofVoters(Metadata newest) {
+        int memberCount = newest.members().takingPart().size();
+        int wanted = memberCount >= VOTERS_MAX ? VOTERS_MAX : Math.min(memberCount, 3);
+        return view.controller()
+                .flatMap(SimNode::process)
+                .map(process -> process.node().voters())
+                .filter(voters -> voters.size() != wanted)
+                .map(voters -> "system has the voters " + voters + ", and should have " + wanted);
+    }
+
+    private Stream<Optional<String>> ofPlacement(Metadata newest, Placement placement) {
+        int wanted = copyCount(newest, placement);
+        Stream.Builder<Optional<String>> found = Stream.builder();
+        for (int number = 0; number < placement.partitions().size(); number++) {
+            found.add(ofPartition(
+                    new PartitionId(placement.id(), number),
+                    placement.partitions().get(number),
+                    wanted));
+        }
+        return found.build();
+    }
+
+    /// The wanted number of replicas, but no more than members, or than zones if all replicas must be in different
+    /// ones.
+    private static int copyCount(Metadata newest, Placement placement) {
+        List<Member> members = newest.members().takingPart();
+        long possible = placement.of().zones() == Zones.SPREAD
+                ? members.stream()
+                        .map(member -> member.description().zone())
+                        .distinct()
+                        .count()
+                : members.size();
+        return (int) Math.min(placement.of().n(), possible);
+    }
+
+    private Optional<String> ofPartition(PartitionId id, PartitionState state, int wanted) {
+        ReplicaSet replicas = state.current();
+        if (state.isChanging()) {
+            Optional<NodeId> leader = state.leader().map(ProcessId::node);
+            return Optional.of("the replica set of partition " + id + " is being changed: " + state + "; the leader: "
+                    + leader.flatMap(node -> replica(node, id))
+                            .map(Replica::toString)
+                            .orElse("none"));
+        }
+        if (replicas.size() != wanted) {
+            return Optional.of("partition " + id + " has the replicas " + replicas + ", and should have " + wanted);
+        }
+        Optional<ReplicaLog> leading = state.leader()
+                .map(ProcessId::node)
+                .flatMap(leader -> replica(leader, id))
+                .map(Replica::log);
+        if (leading.isEmpty()) return Optional.of("partition " + id + " has no leader");
+        ReplicaLog whole = leading.get();
+        return replicas.nodes().stream()
+                .filter(node -> replica(node, id)
+                        .map(Replica::log)
+                        .filter(log -> log.committed() == whole.committed()
+                                && log.end().equals(whole.end()))
+                        .isEmpty())
+                .findFirst()
+                .map(node -> "the copy of partition " + id + " on " + node + " is incomplete");
+    }
+
+    private Optional<Replica> replica(NodeId node, PartitionId id) {
+        return fleet.process(node)
+                .map(process -> process.node().replicas().replica(id.code()))
+                .map(HostedReplica::replica);
+    }
+
+    /// Partitions of which a member keeps something although the metadata do not place them there.
+    private Optional<String> leftover(Metadata newest, SimNode<P> node) {
+        if (!newest.members().isPresent(node.id())) return Optional.empty();
+        NavigableSet<Integer> left = new TreeSet<>(kept.apply(node));
+        node.process()
+                .ifPresent(process -> process.node().replicas().partitions().entrySet().stream()
+                        .filter(each -> holdsAnything(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .forEach(left::add));
+        left.remove(PartitionId.SYSTEM.code());
+        newest.placements().forEach((id, state) -> {
+            if (state.involves(node.id())) left.remove(id.code());
+        });
+        newest.leaderless().forEach((id, seating) -> {
+            if (seating.of(node.id()).isPresent()) left.remove(id.code());
+        });
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(node.id() + " keeps something of the partitions " + left
+                        + ", which the metadata do not place there");
+    }
+
+    private static boolean holdsAnything(Hosted hosted) {
+        return hosted instanceof HostedReplica copy
+                && (!copy.replica().log().end().equals(Position.START) || copy.storedOffset() > 0);
+    }
+}

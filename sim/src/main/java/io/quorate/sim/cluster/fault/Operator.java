@@ -1,0 +1,194 @@
+package io.quorate.sim.cluster.fault;
+
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.control.ControlPlaneView;
+import io.quorate.sim.cluster.control.GovernedProcess;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.run.Chance;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/// The person who runs the cluster: adds and removes nodes, replaces a node that runs or that lost its folder, and sets
+/// clocks. All this happens at any time, but never takes a majority of the disks of a replica set.
+public final class Operator<P extends GovernedProcess> {
+
+    private static final long LOOK_NANOS = 500_000_000;
+    private static final int NODES_MAX = 7;
+    /// Fewer members could not hold three replicas.
+    private static final int MEMBERS_MIN = 3;
+
+    private final ClusterRun<P> run;
+    private final ControlPlaneView<P> view;
+    private final Supplier<NodeId> newNodes;
+    private final Rules rules;
+    private final boolean losesFolders;
+    private final Chance chance;
+    /// Mean number of looks until the operator does something.
+    private final int whim;
+
+    private final Set<NodeId> gone = new TreeSet<>();
+    private final Set<NodeId> leaving = new TreeSet<>();
+    /// New nodes, by the node that each is to replace.
+    private final Map<NodeId, NodeId> successors = new TreeMap<>();
+
+    /// @param newNodes starts a node with an empty folder
+    /// @param losesFolders false if tables with fewer than three copies may be created
+    public Operator(
+            ClusterRun<P> run, ControlPlaneView<P> view, Supplier<NodeId> newNodes, Rules rules, boolean losesFolders) {
+        this.run = run;
+        this.view = view;
+        this.newNodes = newNodes;
+        this.rules = rules;
+        this.losesFolders = losesFolders;
+        chance = run.chance().split();
+        whim = (int) chance.between(6, 60);
+    }
+
+    public void begin() {
+        run.after(LOOK_NANOS, this::look);
+    }
+
+    /// True if a node never starts again.
+    public boolean isGone(SimNode<P> node) {
+        return gone.contains(node.id());
+    }
+
+    /// Switches a node off for good.
+    void switchOff(SimNode<P> node) {
+        gone.add(node.id());
+        node.kill();
+    }
+
+    private long nodeCount() {
+        return run.fleet().nodes().stream().filter(node -> !isGone(node)).count();
+    }
+
+    private void propose(Change change) {
+        run.fleet().process(run.fleet().any(run.chance())).ifPresent(process -> process.propose(change));
+    }
+
+    /// True if a node votes on the log of `system`, as far as any node knows.
+    private boolean votes(NodeId node) {
+        return run.fleet()
+                .processes()
+                .anyMatch(process -> process.node().voters().contains(node));
+    }
+
+    private void look() {
+        Metadata metadata = view.newest();
+        // Proposals may get lost, so all are repeated, in the calm, too.
+        for (NodeId node : gone) {
+            boolean isForced =
+                    !successors.containsKey(node) && metadata.members().isPresent(node);
+            if (isForced) propose(new Change.Removed(node));
+        }
+        for (NodeId node : leaving) {
+            if (is(metadata, node, Member.State.MEMBER)) propose(new Change.Leaving(node));
+        }
+        successors.forEach((node, by) -> {
+            if (is(metadata, by, Member.State.SPARE)) propose(new Change.Replaced(node, by));
+        });
+        for (NodeId node : metadata.members().byId().keySet()) {
+            boolean isFree = is(metadata, node, Member.State.SPARE) && !successors.containsValue(node);
+            if (isFree) propose(new Change.Admitted(node));
+        }
+        if (run.isOpen() && chance.oneIn(whim)) act(metadata);
+        run.after(LOOK_NANOS, this::look);
+    }
+
+    /// Makes replicas move: a node joins, replaces another one, or leaves.
+    public void move() {
+        Metadata metadata = view.newest();
+        List<NodeId> members =
+                metadata.members().takingPart().stream().map(Member::id).toList();
+        NodeId member = chance.oneOf(members);
+        boolean hasRoom = nodeCount() < NODES_MAX;
+        if (members.size() > MEMBERS_MIN && (!hasRoom || chance.oneIn(3))) {
+            leaving.add(member);
+            return;
+        }
+        NodeId added = newNodes.get();
+        if (!hasRoom || chance.oneIn(2)) successors.put(member, added);
+    }
+
+    private void act(Metadata metadata) {
+        SimNode<P> node = chance.oneOf(run.fleet().nodes());
+        switch (chance.below(7)) {
+            case 0 -> {
+                if (nodeCount() >= NODES_MAX) return;
+                run.count("a node with an empty folder joins");
+                NodeId _ = newNodes.get();
+            }
+            case 1 -> {
+                if (!isSpare(metadata, node) || !leaving.isEmpty()) return;
+                run.count("a node leaves");
+                leaving.add(node.id());
+            }
+            case 2, 3 -> {
+                if (!isSpare(metadata, node) || !isReplaceable(metadata, node.id()) || !node.isUp()) return;
+                if (chance.oneIn(2) && !run.rots(node, rules, run.chance())) {
+                    run.startLater(node);
+                    return;
+                }
+                run.count("the folder of a node is lost");
+                run.loseFolder(node);
+                gone.add(node.id());
+                NodeId added = newNodes.get();
+                if (chance.oneIn(2)) successors.put(node.id(), added);
+            }
+            case 4, 5 -> {
+                boolean isFree = is(metadata, node.id(), Member.State.MEMBER) && !leaving.contains(node.id());
+                if (!isFree || successors.containsKey(node.id())) return;
+                if (nodeCount() >= NODES_MAX) return;
+                run.count("a node that runs is replaced");
+                successors.put(node.id(), newNodes.get());
+            }
+            default -> {
+                run.count("a wall clock jumps");
+                node.clocks().setWall();
+            }
+        }
+    }
+
+    private static boolean is(Metadata metadata, NodeId node, Member.State state) {
+        return metadata.members().find(node).filter(it -> it.is(state)).isPresent();
+    }
+
+    /// True if a node is a member, and enough others are.
+    private boolean isSpare(Metadata metadata, SimNode<P> node) {
+        return is(metadata, node.id(), Member.State.MEMBER)
+                && metadata.members().takingPart().size() > MEMBERS_MIN;
+    }
+
+    /// True if a node's folder may be lost: no other lost folder still counts, and all the node's replica sets are
+    /// large enough.
+    private boolean isReplaceable(Metadata metadata, NodeId node) {
+        if (!losesFolders) return false;
+        for (NodeId lost : gone) {
+            boolean isCounted = metadata.members().isPresent(lost) || metadata.isInvolved(lost) || votes(lost);
+            if (isCounted) return false;
+        }
+        return metadata.placements().byId().values().stream()
+                .flatMap(placement -> placement.partitions().stream())
+                .filter(state -> state.involves(node))
+                .allMatch(Operator::isLargeEnough);
+    }
+
+    private static boolean isLargeEnough(PartitionState state) {
+        Optional<ReplicaSet> contender = state.contender();
+        return state.established().size() >= 3
+                && contender.filter(set -> set.size() < 3).isEmpty();
+    }
+}

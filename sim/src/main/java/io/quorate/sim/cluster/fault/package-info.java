@@ -1,0 +1,9 @@
+/// Faults that only some profiles have: changes of members, lost folders, failing stores and wrong clocks.
+///
+/// Begin at [Operator].
+///
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`.
+@NullMarked
+package io.quorate.sim.cluster.fault;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,369 @@
+package io.quorate.sim.cluster.harness;
+
+import io.quorate.core.commitlog.DamagedLogException;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Assignment;
+import io.quorate.core.log.Entry;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.check.LogOracle;
+import io.quorate.sim.fault.FaultPoints;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Run;
+import io.quorate.sim.run.SeedResult;
+import io.quorate.sim.run.Trace;
+import io.quorate.sim.run.VirtualTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// A run of a cluster with its nodes and faults, all drawn from one seed.
+///
+/// First the storm: faults while clients work. Then the calm: all faults end, the cluster has to serve again, and
+/// the outcome is checked against the guarantees. The [Scenario] provides the clients, the leaders and the checks.
+///
+/// @param <P> the processes of the nodes
+public final class ClusterRun<P extends SimProcess> implements Surroundings {
+    /// The part of a run that differs from scenario to scenario.
+    public interface Scenario<P extends SimProcess> {
+        /// Begins the storm, with all activity but the [Nemesis]. The nodes have been started.
+        void begin();
+
+        /// Number of operations that the clients have sent.
+        long operationCount();
+
+        /// The storm is over: no more faults. Nodes that are down are started next.
+        default void calm() {}
+
+        /// True if every partition has a leader that serves.
+        boolean isServing();
+
+        /// Longest time until [#isServing()] after the last fault.
+        long recoveryNanosMax();
+
+        /// Reads every key and checks all replicas, once the cluster serves; reports violations to the run.
+        void check();
+
+        /// The first wrong reply to a client; empty if all can be explained.
+        Optional<String> verdict();
+
+        // ---- Requests during a fault ----
+
+        /// All clients ask for one key at once.
+        void rush();
+
+        /// Unseats a leader that does not hear of it, while clients ask both.
+        ///
+        /// @return the deposed leader; empty if there is none
+        Optional<SimNode<P>> usurp();
+
+        /// Cuts off a leader that holds a lease and lets another node take over, while clients ask both. Does
+        /// nothing if there are no leases.
+        default void outliveLease() {}
+
+        // ---- Events of the nodes ----
+
+        /// True if a node never starts again.
+        default boolean isGone(SimNode<P> node) {
+            return false;
+        }
+
+        default void started(SimNode<P> node) {}
+
+        /// A replica serves as leader from now on.
+        default void serving(int partition, Assignment assignment) {}
+
+        /// A replica has received the first piece of a snapshot.
+        default void snapshotBegins(int partition) {}
+
+        /// A replica has switched to the state of a snapshot, and has applied nothing since.
+        default void switchedIn(int partition, NodeId node) {}
+    }
+
+    private static final long STORM_NANOS_MIN = 60_000_000_000L;
+    /// Fewest operations of a run; the storm goes on until then.
+    private static final int OPERATIONS_MIN = 1_000;
+    /// Longest time that a storm is extended to reach [#OPERATIONS_MIN].
+    private static final long PATIENCE_NANOS = 240_000_000_000L;
+    /// Time between two looks at an awaited condition.
+    private static final long LOOK_NANOS = 10_000_000;
+
+    private final long seed;
+    private final Run run = new Run();
+    private final Chance chance;
+    private final Fleet<P> fleet;
+    private final FaultPoints faults;
+    private final Map<Integer, LogOracle> oracles = new TreeMap<>();
+    private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
+    private BiConsumer<PartitionId, Assignment> onServing = (_, _) -> {};
+    private Consumer<P> onStart = _ -> {};
+    private final List<Consumer<P>> onEnd = new ArrayList<>();
+    private final Scenario<P> scenario;
+    private final Nemesis<P> nemesis;
+    private boolean isOpen = true;
+    private boolean isPowerLost;
+
+    /// @param scenarios creates the scenario, which adds the nodes
+    public ClusterRun(long seed, Function<ClusterRun<P>, Scenario<P>> scenarios) {
+        this.seed = seed;
+        chance = new Chance(seed);
+        fleet = new Fleet<>(run.time(), chance.split(), run.trace());
+        faults = new FaultPoints(run, chance.split());
+        scenario = scenarios.apply(this);
+        nemesis = new Nemesis<>(this, scenario, chance.split());
+    }
+
+    public SeedResult run() {
+        return run(STORM_NANOS_MIN, OPERATIONS_MIN);
+    }
+
+    /// Runs with a storm of another size. The storm lasts up to a quarter longer than its least time.
+    public SeedResult run(long stormNanosMin, int operationsMin) {
+        try {
+            storm(stormNanosMin, operationsMin);
+            if (isClean()) calm();
+        } catch (RuntimeException e) {
+            violate(e.toString());
+        }
+        if (isClean()) scenario.verdict().ifPresent(this::violate);
+        return new SeedResult(
+                seed,
+                run.violation(),
+                run.trace().hash(),
+                run.nowNanos(),
+                scenario.operationCount(),
+                nemesis.faultCount(),
+                run.trace().counts());
+    }
+
+    private void storm(long nanosMin, int operationsMin) {
+        fleet.nodes().forEach(this::start);
+        scenario.begin();
+        nemesis.begin();
+        fleet.network().beginReplays();
+        long end = chance.between(nanosMin, nanosMin + nanosMin / 4);
+        while (isClean() && (nowNanos() < end || scenario.operationCount() < operationsMin)) {
+            runUntil(nowNanos() + 1_000_000_000);
+            if (nowNanos() > end + PATIENCE_NANOS) {
+                violate("the clients have sent only " + scenario.operationCount() + " operations");
+            }
+        }
+        isOpen = false;
+    }
+
+    private void calm() {
+        fleet.network().heal();
+        faults.calm();
+        fleet.nodes().forEach(node -> node.machine().heal());
+        scenario.calm();
+        for (SimNode<P> node : fleet.nodes()) if (!node.isUp()) start(node);
+        if (await(scenario::isServing, scenario.recoveryNanosMax())) {
+            scenario.check();
+        } else {
+            violate("no leader serves " + scenario.recoveryNanosMax() / 1_000_000_000 + " s after the last fault");
+        }
+    }
+
+    // ---- Shared parts ----
+
+    /// The source of all chance in the run.
+    public Chance chance() {
+        return chance;
+    }
+
+    public VirtualTime time() {
+        return run.time();
+    }
+
+    public Trace trace() {
+        return run.trace();
+    }
+
+    public Fleet<P> fleet() {
+        return fleet;
+    }
+
+    public FaultPoints faults() {
+        return faults;
+    }
+
+    /// True while the storm lasts and clients send requests.
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    /// True if any node has lost its power, or its disk.
+    public boolean isPowerLost() {
+        return isPowerLost;
+    }
+
+    public boolean isClean() {
+        return run.isClean();
+    }
+
+    /// Ends the run with a violation.
+    public void violate(String what) {
+        run.violate(what);
+    }
+
+    public void after(long delayNanos, Runnable action) {
+        run.after(delayNanos, action);
+    }
+
+    public void runUntil(long nanos) {
+        run.runUntil(nanos);
+    }
+
+    /// Lets time pass until a condition holds.
+    ///
+    /// @param nanosMax longest time to wait
+    /// @return true if the condition holds and the run is clean
+    public boolean await(BooleanSupplier isSo, long nanosMax) {
+        return await(isSo, nanosMax, LOOK_NANOS);
+    }
+
+    /// As above, for a condition that is costly to check.
+    ///
+    /// @param lookNanos time between two looks at the condition
+    public boolean await(BooleanSupplier isSo, long nanosMax, long lookNanos) {
+        return run.await(isSo, nanosMax, lookNanos);
+    }
+
+    // ---- The nodes ----
+
+    public void start(SimNode<P> node) {
+        if (node.isUp() || scenario.isGone(node)) return;
+        try {
+            node.start();
+        } catch (DamagedLogException e) {
+            violate(e.toString());
+            return;
+        }
+        scenario.started(node);
+        onStart.accept(node.running());
+    }
+
+    /// Starts a node again after a while.
+    public void startLater(SimNode<P> node) {
+        long delay = chance.oneIn(2) ? chance.between(1_000_000, 100_000_000) : chance.between(0, 5_000_000_000L);
+        after(delay, () -> start(node));
+    }
+
+    /// Takes the power of a node, and with it all writes that are not synced.
+    public void losePower(SimNode<P> node) {
+        isPowerLost = true;
+        node.losePower();
+    }
+
+    /// Ends a node's process, and flips a bit of its commit log.
+    ///
+    /// @param rules rules in force for recovery
+    /// @return true if the node does not start with that log: the damage may have hit promises, so the node can
+    ///     only return with an empty folder
+    public boolean rots(SimNode<P> node, Rules rules, Chance its) {
+        try {
+            BitRot rot = node.rot(rules, its);
+            if (rot == BitRot.UNNOTICED) violate("recovery does not refuse the damaged commit log of " + node.id());
+            count(rot == BitRot.REFUSED ? "a rotten log is refused" : "a bit rots that nobody needs");
+            return rot == BitRot.REFUSED;
+        } catch (DamagedLogException e) {
+            violate(e.toString());
+            return false;
+        }
+    }
+
+    /// Deletes everything on a node's disks.
+    public void loseFolder(SimNode<P> node) {
+        isPowerLost = true;
+        node.loseFolder();
+    }
+
+    // ---- Callbacks of the processes ----
+
+    @Override
+    public void send(NodeId from, NodeId to, byte[] frame) {
+        fleet.network().send(from, to, frame);
+    }
+
+    @Override
+    public boolean hasConfirmed(NodeId node, NodeId leader, long sinceNanos) {
+        return fleet.network().audit().confirmedNanos(node, leader) >= sinceNanos;
+    }
+
+    @Override
+    public void failed(ProcessId process) {
+        fleet.find(process.node()).ifPresent(node -> {
+            if (!node.isUp() || !node.incarnation().equals(process)) return;
+            if (node.disk().hasForgotten()) losePower(node);
+            else node.kill();
+            startLater(node);
+        });
+    }
+
+    @Override
+    public LogOracle oracle(int partition) {
+        return oracles.computeIfAbsent(partition, code -> {
+            var oracle = new LogOracle(PartitionId.of(code), run.trace(), this::violate);
+            oracle.onCommit(entry -> onCommit.accept(PartitionId.of(code), entry));
+            return oracle;
+        });
+    }
+
+    /// Adds a receiver of the entries of all partitions: see [LogOracle#onCommit].
+    public void onCommit(BiConsumer<PartitionId, Entry> then) {
+        onCommit = onCommit.andThen(then);
+    }
+
+    /// Adds a receiver of each leader that begins to serve.
+    public void onServing(BiConsumer<PartitionId, Assignment> then) {
+        onServing = onServing.andThen(then);
+    }
+
+    /// Adds a receiver of each process that has started.
+    public void onStart(Consumer<P> then) {
+        onStart = onStart.andThen(then);
+    }
+
+    /// Adds a receiver of each process of a whole node that has ended, and its connections with it.
+    public void onEnd(Consumer<P> then) {
+        onEnd.add(then);
+    }
+
+    public void ended(P process) {
+        List.copyOf(onEnd).forEach(then -> then.accept(process));
+    }
+
+    @Override
+    public void serving(int partition, Assignment assignment) {
+        count("a takeover is complete");
+        scenario.serving(partition, assignment);
+        onServing.accept(PartitionId.of(partition), assignment);
+    }
+
+    @Override
+    public void snapshotBegins(int partition) {
+        scenario.snapshotBegins(partition);
+    }
+
+    @Override
+    public void switchedIn(int partition, NodeId node) {
+        scenario.switchedIn(partition, node);
+    }
+
+    @Override
+    public void count(String rare) {
+        run.count(rare);
+    }
+
+    @Override
+    public long nowNanos() {
+        return run.nowNanos();
+    }
+}

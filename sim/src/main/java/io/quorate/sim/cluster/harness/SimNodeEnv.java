@@ -1,0 +1,38 @@
+package io.quorate.sim.cluster.harness;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.sim.machine.Life;
+import io.quorate.sim.machine.SimClocks;
+
+/// The environment of a node's real code: its simulated machine and the run around it.
+public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundings around) implements NodeEnv {
+    /// Time for which a turn gathers messages.
+    private static final long TURN_NANOS = 20_000;
+
+    @Override
+    public long monotonicNanos() {
+        return clocks.monotonicNanos();
+    }
+
+    @Override
+    public long wallMicros() {
+        return clocks.wallMicros();
+    }
+
+    @Override
+    public void schedule(long delayNanos, Runnable task) {
+        life.after(Math.max(TURN_NANOS, delayNanos), task);
+    }
+
+    @Override
+    public void send(NodeId to, byte[] frame, boolean isUrgent) {
+        around.send(self.node(), to, frame);
+    }
+
+    @Override
+    public void failed(String why) {
+        around.failed(self);
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.sim.cluster.harness;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.sim.machine.Life;
+
+/// A process of a simulated node.
+public interface SimProcess {
+    /// The process's environment.
+    SimNodeEnv env();
+
+    default ProcessId self() {
+        return env().self();
+    }
+
+    default Life life() {
+        return env().life();
+    }
+
+    /// True if the node belongs to a cluster. Until then it serves nobody.
+    default boolean takesPart() {
+        return true;
+    }
+
+    /// The machine of another node has said that a process is gone.
+    default void ended(ProcessId process) {}
+
+    /// A frame has arrived.
+    void receive(NodeId from, byte[] frame);
+}

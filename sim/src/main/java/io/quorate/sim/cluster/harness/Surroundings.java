@@ -1,0 +1,38 @@
+package io.quorate.sim.cluster.harness;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Assignment;
+import io.quorate.sim.cluster.check.LogOracle;
+
+/// A run as the processes of its nodes see it.
+public interface Surroundings {
+    void send(NodeId from, NodeId to, byte[] frame);
+
+    /// A process's disk or store has failed: the process ends.
+    void failed(ProcessId process);
+
+    /// The record of a partition, which checks the partition's replicas.
+    ///
+    /// @param partition the partition's number
+    LogOracle oracle(int partition);
+
+    /// A replica serves as leader from now on.
+    void serving(int partition, Assignment assignment);
+
+    /// A replica has received the first piece of a snapshot.
+    default void snapshotBegins(int partition) {}
+
+    /// A replica has switched to the state of a snapshot, and has applied nothing since.
+    default void switchedIn(int partition, NodeId node) {}
+
+    /// False if a node is known to have confirmed no reads of a leader since a moment.
+    default boolean hasConfirmed(NodeId node, NodeId leader, long sinceNanos) {
+        return true;
+    }
+
+    /// Counts a rare event.
+    void count(String rare);
+
+    long nowNanos();
+}

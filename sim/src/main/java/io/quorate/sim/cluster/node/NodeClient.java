@@ -1,0 +1,161 @@
+package io.quorate.sim.cluster.node;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.User;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.Replies;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A client that sends one request at a time, each on its own connection, to the node that it takes for the leader of
+/// the key.
+public final class NodeClient {
+    private static final Pattern LEADER =
+            Pattern.compile("(?:TRYAGAIN node |MOVED \\d+ 10\\.0\\.0\\.)(\\d+)(?: leads |:).*");
+
+    private final ClusterRun<NodeProcess> run;
+    private final Chance chance;
+    private final Connection.Kind kind;
+    /// The node that answered last, by key.
+    private final Map<String, NodeId> leaders = new TreeMap<>();
+
+    private @Nullable Asked underWay;
+    private User user = User.DEFAULT;
+
+    public NodeClient(ClusterRun<NodeProcess> run) {
+        this(run, Connection.Kind.DIRECT);
+    }
+
+    public NodeClient(ClusterRun<NodeProcess> run, Connection.Kind kind) {
+        this.kind = kind;
+        this.run = run;
+        run.onEnd(this::ended);
+        chance = run.chance().split();
+    }
+
+    /// A request, with its connection.
+    private final class Asked implements Client {
+        final NodeProcess process;
+        final String about;
+        final User askingUser = user;
+        final Consumer<Optional<Reply>> then;
+        /// Number of replies before the one that counts: those to `MULTI` and to the commands that it queues.
+        int before;
+
+        @Nullable
+        Connection connection;
+
+        Asked(NodeProcess process, String about, int before, Consumer<Optional<Reply>> then) {
+            this.process = process;
+            this.about = about;
+            this.before = before;
+            this.then = then;
+        }
+
+        void send(List<String[]> requests) {
+            process.life().after(0, () -> {
+                Connection made = process.shard().connect(this, kind);
+                connection = made;
+                for (String[] request : requests) process.shard().receive(made, bytes(request));
+            });
+        }
+
+        @Override
+        public void reply(Reply reply) {
+            if (underWay != this) return;
+            run.trace().add(Replies.toString(reply));
+            if (reply instanceof Reply.Error(String text)) {
+                Matcher known = LEADER.matcher(text);
+                if (known.matches()) leaders.put(about, new NodeId(Long.parseLong(known.group(1))));
+                else if (text.startsWith("CLUSTERDOWN")) leaders.remove(about);
+            }
+            if (before-- == 0) end(Optional.of(reply));
+        }
+
+        @Override
+        public User user() {
+            return askingUser;
+        }
+
+        void end(Optional<Reply> reply) {
+            if (underWay != this) return;
+            underWay = null;
+            if (reply.isEmpty()) leaders.remove(about);
+            process.life().after(0, () -> {
+                if (connection != null) process.shard().disconnect(connection);
+            });
+            then.accept(reply);
+        }
+    }
+
+    /// Sends later requests as another user.
+    public void logIn(User other) {
+        user = other;
+    }
+
+    /// True if the request is unanswered.
+    public boolean isWaiting() {
+        return underWay != null;
+    }
+
+    /// Sends a request.
+    ///
+    /// @param about the key by which the client chooses the node
+    /// @param then takes the reply; empty if none came in time
+    /// @return false if the node is down
+    public boolean ask(String about, long timeoutNanos, Consumer<Optional<Reply>> then, String... words) {
+        return askAll(about, timeoutNanos, then, List.<String[]>of(words));
+    }
+
+    /// Sends commands as one transaction, whose reply counts.
+    public boolean askTogether(String about, long timeoutNanos, Consumer<Optional<Reply>> then, String[]... commands) {
+        List<String[]> all = new ArrayList<>();
+        all.add(new String[] {"MULTI"});
+        all.addAll(List.of(commands));
+        all.add(new String[] {"EXEC"});
+        return askAll(about, timeoutNanos, then, all);
+    }
+
+    /// Sends requests on one connection. The reply to the last one counts.
+    public boolean askAll(String about, long timeoutNanos, Consumer<Optional<Reply>> then, List<String[]> requests) {
+
+        NodeId leader = leaders.computeIfPresent(
+                about, (_, known) -> run.fleet().find(known).isPresent() ? known : null);
+        NodeId node = leader == null || chance.oneIn(30) ? run.fleet().any(chance) : leader;
+        Optional<NodeProcess> process = run.fleet().process(node);
+        if (process.isEmpty()) {
+            leaders.remove(about);
+            return false;
+        }
+        if (leader == null) leaders.put(about, node);
+        var asked = new Asked(process.get(), about, requests.size() - 1, then);
+        underWay = asked;
+        asked.send(requests);
+        run.after(timeoutNanos, () -> asked.end(Optional.empty()));
+        return true;
+    }
+
+    private static byte[][] bytes(String[] words) {
+        byte[][] request = new byte[words.length][];
+        for (int i = 0; i < words.length; i++) request[i] = words[i].getBytes(StandardCharsets.ISO_8859_1);
+        return request;
+    }
+
+    /// A process has ended, and its connections with it.
+    private void ended(NodeProcess process) {
+        Asked asked = underWay;
+        if (asked != null && asked.process == process) asked.end(Optional.empty());
+    }
+}

@@ -1,0 +1,272 @@
+package io.quorate.sim.cluster.node;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.catalog.DataCommands;
+import io.quorate.core.command.table.TableCommands;
+import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.commitlog.DamagedLogException;
+import io.quorate.core.commitlog.Recovered;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Placements;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Assignment;
+import io.quorate.core.log.LogLimits;
+import io.quorate.core.log.Position;
+import io.quorate.core.log.Replica;
+import io.quorate.core.log.ReplicaPorts;
+import io.quorate.core.log.Snapshots;
+import io.quorate.core.node.Node;
+import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.node.metadata.NodeSetup;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.route.RouteEvent;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.runtime.NodeHooks;
+import io.quorate.core.runtime.NodePorts;
+import io.quorate.core.runtime.NodeRuntime;
+import io.quorate.core.runtime.NodeServices;
+import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.replicated.ReplicatedPartition;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.tracking.Tracking;
+import io.quorate.core.users.ClusterUsers;
+import io.quorate.sim.cluster.control.AssignedLeaders;
+import io.quorate.sim.cluster.control.AssignedProcess;
+import io.quorate.sim.cluster.control.GovernedProcess;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.harness.Machine;
+import io.quorate.sim.cluster.harness.OneTable;
+import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.cluster.harness.SimNodeEnv;
+import io.quorate.sim.machine.SimClocks;
+import io.quorate.sim.machine.SimScripts;
+import io.quorate.sim.run.Chance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The process of a whole node: the product's [NodeRuntime] on a simulated machine.
+
+public final class NodeProcess implements GovernedProcess, AssignedProcess {
+    /// The source of the decisions about leaders and replicas.
+    public sealed interface Control {
+        /// The real control plane: see [NodeSetup].
+        record Real(Optional<Change.Formed> founding, List<NodeId> contacts) implements Control {}
+
+        /// The simulator, which decides worse than the control plane ever would. The node joins no cluster.
+        record Simulated(SlotMap map, List<NodeId> members) implements Control {}
+    }
+
+    /// The configuration of a node's processes.
+    ///
+    /// @param isSteady whether the node keeps its time as in production. Otherwise every jump of the wall clock
+    ///     reaches the partitions
+    public record Settings(
+            Control control,
+            Partitioning partitioning,
+            NodeConfig node,
+            RouteConfig route,
+            boolean isSteady,
+            Rules rules) {}
+
+    private static final CommandLimits LIMITS = new CommandLimits(1 << 20, 1_000, 1 << 20);
+
+    private final SimNodeEnv env;
+    private final Settings settings;
+    private final AssignedLeaders assigned;
+    private final NodeServices services;
+    private final NodeRuntime runtime;
+    private final List<WitnessedReplica> witnessed = new ArrayList<>();
+
+    /// @throws DamagedLogException never while the simulated disk keeps what it has synced
+    public NodeProcess(SimNodeEnv env, Machine machine, Settings settings, Chance chance) throws DamagedLogException {
+        this.env = env;
+        this.settings = settings;
+        assigned = new AssignedLeaders(env);
+        if (machine.notedLsn() > 0) env.around().count("a recycled log is recovered");
+        Recovered recovered = machine.recover(Rules.ALL);
+        recovered.tornTail().ifPresent(_ -> env.around().count("torn tail cut"));
+
+        var plain = new SimShardEnv(self(), life(), machine.clocks(), chance, env.around());
+        ShardEnv shardEnv = settings.isSteady() ? SteadyShardEnv.of(plain, settings.node(), settings.rules()) : plain;
+        ClusterUsers.Host users = machine.files().users();
+        services = new SimScripts(plain.aside())
+                .services(life(), machine.files(), () -> users.present().accounts(), settings.rules());
+        List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS));
+        commands.addAll(new TableCommands(() -> node().tables()).commands());
+        runtime = new NodeRuntime(
+                new NodeRuntime.Settings(
+                        setup(),
+                        settings.partitioning(),
+                        settings.route(),
+                        Draws.shard(chance),
+                        commands,
+                        (_, _, _, _, _) -> {},
+                        settings.rules()),
+                new NodePorts(
+                        env,
+                        shardEnv,
+                        machine.store(),
+                        listener -> new CommitLog(machine.disk(), Draws.log(chance), recovered, Rules.ALL, listener),
+                        users),
+                services,
+                new Hooks());
+        shard().longScript().refuseOthersAfter(SimScripts.PATIENCE);
+        if (shardEnv instanceof SteadyShardEnv steady) steady.look(runtime);
+        runtime.start(recovered.records());
+    }
+
+    /// A node with empty disks that runs this program.
+    public static SimNode<NodeProcess> node(
+            ClusterRun<NodeProcess> run, NodeId id, Settings settings, SimClocks clocks, Chance chance) {
+        return new SimNode<>(
+                id,
+                run.time(),
+                () -> Machine.empty(run.time(), chance, run.trace(), settings.rules(), clocks),
+                SimNode.Program.of(
+                        (self, life, machine) -> new NodeProcess(
+                                new SimNodeEnv(self, life, clocks, run), machine, settings, chance.split()),
+                        run::ended));
+    }
+
+    private NodeSetup setup() {
+        Newcomer newcomer = Draws.newcomer(self().node(), self().start());
+        return switch (settings.control()) {
+            case Control.Real real -> new NodeSetup(newcomer, real.founding(), real.contacts(), settings.node());
+            case Control.Simulated _ ->
+                new NodeSetup(newcomer, Optional.empty(), List.of(self().node()), settings.node());
+        };
+    }
+
+    @Override
+    public SimNodeEnv env() {
+        return env;
+    }
+
+    public NodeRuntime runtime() {
+        return runtime;
+    }
+
+    public NodeServices services() {
+        return services;
+    }
+
+    @Override
+    public Node node() {
+        return runtime.node();
+    }
+
+    public Shard shard() {
+        return runtime.shard();
+    }
+
+    public Tracking tracking() {
+        return services.tracking();
+    }
+
+    /// Shows a check each write that this process executes.
+    public void onWrite(Consumer<WriteSet> check) {
+        shard().listen((writes, _) -> {
+            tracking().wrote(writes, null);
+            check.accept(writes);
+        });
+    }
+
+    @Override
+    public void receive(NodeId from, byte[] frame) {
+        node().receive(from, frame);
+    }
+
+    @Override
+    public void ended(ProcessId process) {
+        node().ended(process);
+        assigned.ended(process);
+    }
+
+    @Override
+    public boolean isServing(int partition, long epoch) {
+        return node().replicas().find(partition) instanceof ReplicatedPartition hosted
+                && hosted.isServing()
+                && hosted.replica().promised() == epoch;
+    }
+
+    /// True while a replica receives a snapshot.
+    public boolean isReceiving() {
+        return witnessed.stream().anyMatch(WitnessedReplica::isReceiving);
+    }
+
+    /// True if this process has nothing left of deleted partitions but promises.
+    public boolean hasDroppedWhatEnded(Placements placements) {
+        return node().replicas().partitions().entrySet().stream()
+                .noneMatch(each -> each.getValue() instanceof ReplicatedPartition copy
+                        && placements.hasEnded(PartitionId.of(each.getKey()))
+                        && (!copy.replica().log().end().equals(Position.START) || copy.storedOffset() > 0));
+    }
+
+    // ---- Decisions of the simulator ----
+
+    private ReplicatedPartition hosted(int number) {
+        return (ReplicatedPartition) node().replicas().host(OneTable.id(number).code());
+    }
+
+    @Override
+    public Replica replica(int partition) {
+        return hosted(partition).replica();
+    }
+
+    @Override
+    public boolean isServing(int partition) {
+        return hosted(partition).isServing();
+    }
+
+    @Override
+    public void assign(int partition, Assignment assignment) {
+        int code = OneTable.id(partition).code();
+        assigned.heard(code, assignment);
+        node().replicas().assign(code, assignment);
+    }
+
+    @Override
+    public void retire(int partition, long epoch) {
+        Position end = replica(partition).log().end();
+        hosted(partition).retire(epoch);
+        if (!replica(partition).log().end().equals(end)) env.around().count("a replica is removed");
+        node().replicas().touch(OneTable.id(partition).code());
+    }
+
+    private final class Hooks implements NodeHooks {
+        @Override
+        public void serving(int partition, Assignment assignment) {
+            env.around().serving(partition, assignment);
+        }
+
+        @Override
+        public void routed(RouteEvent event) {
+            env.around().count(event.text());
+        }
+
+        @Override
+        public Replica replica(
+                ReplicaPorts ports, Replica.Listener listener, Snapshots snapshots, LogLimits limits, Rules rules) {
+            witnessed.add(new WitnessedReplica(env, ports, limits, rules, listener, snapshots));
+            return witnessed.getLast().replica();
+        }
+
+        @Override
+        public Routing routing(Routing byMetadata) {
+            if (!(settings.control() instanceof Control.Simulated simulated)) return byMetadata;
+            List<NodeId> peers = new ArrayList<>(simulated.members());
+            peers.remove(self().node());
+            return new Routing(simulated.map(), assigned, () -> peers);
+        }
+    }
+}

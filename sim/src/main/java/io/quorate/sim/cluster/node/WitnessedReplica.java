@@ -1,0 +1,115 @@
+package io.quorate.sim.cluster.node;
+
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.LogLimits;
+import io.quorate.core.log.Reign;
+import io.quorate.core.log.Replica;
+import io.quorate.core.log.ReplicaPorts;
+import io.quorate.core.log.Snapshot;
+import io.quorate.core.log.Snapshots;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.check.LogOracle;
+import io.quorate.sim.cluster.harness.SimNodeEnv;
+import io.quorate.sim.cluster.harness.Surroundings;
+
+/// A replica under a real shard. Every event that it reports is checked against [LogOracle] on the way to the partition
+/// above.
+final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Witness {
+    private final ProcessId self;
+    private final int partition;
+    private final Replica.Listener above;
+    private final Surroundings around;
+    private final LogOracle oracle;
+    private final WitnessedSnapshots snapshots;
+    private final Replica replica;
+    private long toldCommitted;
+
+    /// @param above the listener of the partition above
+    WitnessedReplica(
+            SimNodeEnv env,
+            ReplicaPorts ports,
+            LogLimits limits,
+            Rules rules,
+            Replica.Listener above,
+            Snapshots snapshots) {
+        self = env.self();
+        this.above = above;
+        around = env.around();
+        partition = ports.partition();
+        oracle = around.oracle(partition);
+        this.snapshots = new WitnessedSnapshots(snapshots, this);
+        replica = new Replica(ports, this, this.snapshots, limits, rules);
+    }
+
+    Replica replica() {
+        return replica;
+    }
+
+    /// True while a snapshot is being received.
+    boolean isReceiving() {
+        return snapshots.isReceiving();
+    }
+
+    @Override
+    public void appended(Entry entry) {
+        above.appended(entry);
+    }
+
+    @Override
+    public void cut(long after) {
+        around.count("a tail is cut");
+        above.cut(after);
+    }
+
+    @Override
+    public void committed(long offset) {
+        oracle.committed(self.node(), replica.log(), toldCommitted);
+        toldCommitted = Math.max(toldCommitted, offset);
+        above.committed(offset);
+    }
+
+    @Override
+    public void begun() {
+        around.snapshotBegins(partition);
+    }
+
+    @Override
+    public void installed(Snapshot snapshot) {
+        long last = snapshot.coverage().last().offset();
+        oracle.checkCommitted(self.node(), snapshot.coverage().last());
+        toldCommitted = Math.max(toldCommitted, last);
+        around.count("a snapshot is switched in");
+        if (oracle.committedCount() > last) around.count("snapshot during load");
+        if (replica.isTakingOver()) around.count("snapshot during a takeover");
+        around.switchedIn(partition, self.node());
+    }
+
+    @Override
+    public void count(String rare) {
+        around.count(rare);
+    }
+
+    @Override
+    public void serving(long epoch) {
+        Reign reign = replica.reign();
+        if (reign != null) oracle.leads(self, epoch, reign.assignment());
+        above.serving(epoch);
+    }
+
+    @Override
+    public void refusedConfirmation(long newer) {
+        around.count("a confirmation is asked for after a newer promise");
+        above.refusedConfirmation(newer);
+    }
+
+    @Override
+    public void deposed(long epoch) {
+        above.deposed(epoch);
+    }
+
+    @Override
+    public void reached() {
+        above.reached();
+    }
+}

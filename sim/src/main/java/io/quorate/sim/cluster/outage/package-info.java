@@ -1,0 +1,9 @@
+/// The profile `outage`: nodes that are lost for good.
+///
+/// Begin at [OutageSimulation].
+///
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`.
+@NullMarked
+package io.quorate.sim.cluster.outage;
+
+import org.jspecify.annotations.NullMarked;

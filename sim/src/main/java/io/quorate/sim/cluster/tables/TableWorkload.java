@@ -1,0 +1,119 @@
+package io.quorate.sim.cluster.tables;
+
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Placements;
+import io.quorate.core.control.TableEntry;
+import io.quorate.core.membership.Sight;
+import io.quorate.sim.cluster.control.ControlPlaneView;
+import io.quorate.sim.cluster.control.Unfinished;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import java.util.Optional;
+
+/// Tables that are created, altered and dropped while clients use their keys.
+public final class TableWorkload implements ClusterWorkload {
+    /// Longest time until all replica sets are as they should be, changed one after the other, and every node has
+    /// dropped the replicas that moved away.
+    private static final long UPKEEP_NANOS_MAX = 240_000_000_000L;
+
+    private final ClusterRun<NodeProcess> run;
+    private final ControlPlaneView<NodeProcess> view;
+    private final Unfinished<NodeProcess> unfinished;
+    private final TableClients clients;
+
+    public TableWorkload(ClusterRun<NodeProcess> run) {
+        this.run = run;
+
+        view = new ControlPlaneView<>(run.fleet());
+        unfinished = NodeCluster.unfinished(run.fleet());
+        run.onServing((_, _) -> {
+            boolean isUnderWay = view.newest().tables().byName().values().stream()
+                    .anyMatch(entry -> entry.phase().isClosing());
+            if (isUnderWay) run.count("a takeover while a table comes or goes");
+        });
+        clients = new TableClients(run);
+    }
+
+    // ---- The storm ----
+
+    @Override
+    public void begin() {
+        clients.begin();
+    }
+
+    @Override
+    public long operationCount() {
+        return clients.operationCount();
+    }
+
+    @Override
+    public void rush() {
+        clients.rush();
+    }
+
+    // ---- The calm ----
+
+    @Override
+    public void check() {
+        if (!run.await(this::isSettled, PATIENCE_NANOS)) {
+            run.violate("changes of tables are not complete " + PATIENCE_NANOS / 1_000_000_000
+                    + " s after the last fault: " + view.newest().tables());
+        }
+        countPlacements(view.newest().placements());
+        define("TABLE", "CREATE", "c");
+        define("TABLE", "ALTER", "c", "ack=all");
+        define("TABLE", "DROP", "c");
+        clients.readAll(PATIENCE_NANOS);
+        unfinished.await(run, UPKEEP_NANOS_MAX);
+        if (run.isClean()) clients.verdict().ifPresent(run::violate);
+    }
+
+    private boolean isSettled() {
+        return !clients.isAnyWaiting()
+                && view.newest().tables().byName().values().stream()
+                        .allMatch(entry -> entry.phase() == TableEntry.Phase.OPEN)
+                && hasOnlyWhatIsNeeded()
+                && doAllHearEachOther();
+    }
+
+    /// True if no process is paused any more, and every node hears all others. Until then a definition may be answered
+    /// before every node knows it, since the controller does not wait for nodes that are not heard.
+    private boolean doAllHearEachOther() {
+        return run.fleet()
+                .processes()
+                .allMatch(process -> !process.life().isStandingStill()
+                        && process.node().membership().verdicts().stream()
+                                .allMatch(verdict -> verdict.sight() == Sight.HEARD));
+    }
+
+    /// True if unneeded partitions are gone, and nodes have dropped their replicas of them.
+    private boolean hasOnlyWhatIsNeeded() {
+        Metadata newest = view.newest();
+        return newest.placements().byId().values().stream()
+                        .allMatch(placement -> newest.tables().use(placement.of()))
+                && run.fleet().nodes().stream()
+                        .flatMap(node -> node.process().stream())
+                        .allMatch(process -> process.hasDroppedWhatEnded(newest.placements()));
+    }
+
+    private void countPlacements(Placements placements) {
+        if (placements.lastId() > 1) run.count("a table has partitions of its own");
+        if (placements.lastId() > placements.byId().size()) run.count("partitions that no table needs are dropped");
+    }
+
+    /// Changes a table when all is at rest. Since every node is heard, all must know the change when it is answered.
+    private void define(String... words) {
+        clients.defineAtRest(PATIENCE_NANOS, () -> checkKnown(words), words);
+    }
+
+    private void checkKnown(String... words) {
+        Optional<TableEntry> decided = view.newest().tables().find(words[2]);
+        boolean isKnown = run.fleet()
+                .processes()
+                .allMatch(process ->
+                        process.node().metadata().tables().find(words[2]).equals(decided));
+        if (!isKnown) run.violate(String.join(" ", words) + " is answered before every node knows it");
+    }
+}

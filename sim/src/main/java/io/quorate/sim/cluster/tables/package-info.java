@@ -1,0 +1,10 @@
+/// The profile `tables`: tables that are created, altered and dropped.
+///
+/// Begin at [TableSimulation].
+///
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`, `verify`,
+/// `workload`.
+@NullMarked
+package io.quorate.sim.cluster.tables;
+
+import org.jspecify.annotations.NullMarked;

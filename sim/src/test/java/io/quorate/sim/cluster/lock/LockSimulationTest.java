@@ -1,0 +1,39 @@
+package io.quorate.sim.cluster.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class LockSimulationTest {
+    private static final int SEEDS = 4;
+
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(LockSimulation.run(seed).violation())
+                    .as("./quorate sim --profile lock --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(LockSimulation.run(1).traceHash())
+                .isEqualTo(LockSimulation.run(1).traceHash());
+    }
+
+    static List<Rule> simulated() {
+        return LockSimulation.RULES;
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("lock", rule, LockSimulation::runWithout);
+    }
+}

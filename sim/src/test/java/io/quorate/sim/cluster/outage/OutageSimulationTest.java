@@ -1,0 +1,33 @@
+package io.quorate.sim.cluster.outage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class OutageSimulationTest {
+    private static final int SEEDS = 3;
+
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(OutageSimulation.run(seed).violation())
+                    .as("./quorate sim --profile outage --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    static Stream<Rule> simulated() {
+        return OutageSimulation.RULES.stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("outage", rule, OutageSimulation::runWithout);
+    }
+}

@@ -1,0 +1,45 @@
+package io.quorate.sim.cluster.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class QuorumSimulationTest {
+    /// Few enough for a test, and the same ones each time until the protocol is in use; `./quorate sim` runs fresh
+    /// ones.
+    private static final int SEEDS = 40;
+
+    @Test
+    void theSameSeedTwiceIsTheSameRun() {
+        for (long seed = 1; seed < 4; seed++) {
+            assertThat(QuorumSimulation.run(seed)).isEqualTo(QuorumSimulation.run(seed));
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(QuorumSimulation.run(seed).violation())
+                    .as("./quorate sim --profile quorum --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    static Stream<Rule> simulated() {
+        return QuorumSimulation.RULES.stream().filter(rule -> !QuorumSimulation.UNIT_TESTED.containsKey(rule));
+    }
+
+    /// A simulator that finds nothing proves nothing.
+    @ParameterizedTest
+    @MethodSource("simulated")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::runWithout);
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorate.sim.cluster.watermark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class WatermarkSimulationTest {
+    private static final int SEEDS = 6;
+
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(WatermarkSimulation.run(seed).violation())
+                    .as("./quorate sim --profile watermark --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(WatermarkSimulation.run(1).traceHash())
+                .isEqualTo(WatermarkSimulation.run(1).traceHash());
+    }
+
+    static Stream<Rule> simulated() {
+        return WatermarkSimulation.RULES.stream().filter(rule -> !WatermarkSimulation.UNIT_TESTED.containsKey(rule));
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation::runWithout);
+    }
+}
