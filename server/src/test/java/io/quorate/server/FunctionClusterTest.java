@@ -125,9 +125,14 @@ class FunctionClusterTest {
                     .isEqualTo(
                             List.of("OK", "fresh", new RespClient.Refused("ERR Library not found"), List.of(), "PONG"));
             client.ask("MULTI");
-            client.ask("GET", "k");
+            client.ask("SET", "k", "v");
             client.ask("FUNCTION", "FLUSH");
-            assertThat(client.ask("EXEC")).asString().contains("in a transaction with keys");
+            assertThat(client.ask("EXEC")).asString().contains("EXECABORT", "in a transaction with keys");
+            assertThat(client.ask("GET", "k")).isNull();
+            client.ask("MULTI");
+            client.ask("FUNCTION", "LOAD", library("called"));
+            client.ask("FCALL", "called", "0");
+            assertThat(client.ask("EXEC")).asString().contains("EXECABORT");
         }
         for (int node = 0; node < NODES; node++) assertThat(names(node)).containsExactly("fresh");
     }
