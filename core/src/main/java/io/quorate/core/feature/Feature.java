@@ -2,8 +2,7 @@ package io.quorate.core.feature;
 
 import io.quorate.core.identity.FeatureLevel;
 
-/// Features whose first use raises the feature level of an upgraded cluster. Clients recognize the refusals by their
-/// texts.
+/// Features that an upgraded cluster may lack. Clients recognize the refusals by their texts.
 public enum Feature {
     DATABASES(FeatureLevel.DATABASES, "the cluster has only database 0 until all its nodes run this version"),
     STREAMS(FeatureLevel.STREAMS, "the cluster has no streams until all its nodes run this version"),
@@ -31,8 +30,9 @@ public enum Feature {
         return refusal;
     }
 
-    /// True if the first row of the feature raises the level; false if the first request does.
-    public boolean isRaisedByRow() {
-        return this == STREAMS || this == FIELD_TIMES || this == KEPT_ROWS;
+    /// True if the first request raises the level. The other features need only that all nodes know them: their first
+    /// row raises the level, and sessions have no rows.
+    public boolean isRaisedByRequest() {
+        return this == DATABASES || this == WATERMARKS || this == ARRIVALS;
     }
 }

@@ -39,7 +39,9 @@ class FirstUsesTest {
                 "RENEW lock 1 1000",
                 "XADD text * a b",
                 "XGROUP CREATE s g nonsense MKSTREAM",
-                "MOVE text 99"
+                "MOVE text 99",
+                "AT causal GET hash",
+                "AT causal GET text"
             })
     void aRequestThatWritesNothingAsksForNoLevel(String line) {
         assertThat(answer(line)).doesNotStartWith("TRYAGAIN");
@@ -52,8 +54,7 @@ class FirstUsesTest {
         "LOCK lock 1000, 3",
         "XADD s 1-1 a b, 1",
         "HEXPIRE hash 100 FIELDS 1 f, 1",
-        "SELECT 1, 1",
-        "AT causal GET text, 3"
+        "SELECT 1, 1"
     })
     void theRequestThatRaisesTheClusterIsCarriedOut(String line, int level) {
         ClusterNode.Session session = cluster.node(1).connectPlain().say(line).say("EXISTS none");
@@ -71,6 +72,13 @@ class FirstUsesTest {
         tables.knownLevel = knownLevel;
         assertThat(answer(line)).startsWith("TRYAGAIN the cluster has no");
         assertThat(answer("EXISTS n")).isEqualTo("0");
+    }
+
+    @Test
+    void aCausalReadNeedsOnlyThatAllNodesKnowIt() {
+        assertThat(answer("AT causal GET text")).isEqualTo("a");
+        tables.knownLevel = FeatureLevel.FIRST;
+        assertThat(answer("AT causal GET text")).startsWith("TRYAGAIN the cluster has no causal reads");
     }
 
     @Test

@@ -300,9 +300,10 @@ class SessionStoryTest {
     // ---- Upgrades ----
 
     @Test
-    void aClusterBelowTheLevelRefusesCausalCommandsAndHonoursItsTokensOnceItIsRaised() {
+    void aClusterWithAnOlderNodeRefusesCausalCommandsAndHonoursItsTokensOnceAllAreUpgraded() {
         var map = new MixedTables();
         map.level = FeatureLevel.SESSIONS - 1;
+        map.knownLevel = map.level;
         var upgraded = new ShardCluster(Rules.ALL, _ -> map).lead(1, 1).seat();
         var client = upgraded.node(3).connectPlain().say("SET a old");
         upgraded.rest();
@@ -317,7 +318,7 @@ class SessionStoryTest {
         upgraded.rest();
         assertThat(early.heard()).hasSize(5).allMatch(reply -> reply.startsWith("TRYAGAIN the cluster has no causal"));
 
-        map.level = FeatureLevel.SESSIONS;
+        map.knownLevel = FeatureLevel.SESSIONS;
         var behind = upgraded.node(2).connectPlain().say("AT eventual GET a", after + " GET a");
         early.say(after + " GET a");
         upgraded.rest(Duration.ofSeconds(10));

@@ -184,7 +184,7 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public void require(Feature feature) {
-        if (!(feature.isRaisedByRow() ? isKnownToAll(feature) : isRaisedFor(feature)))
+        if (!(feature.isRaisedByRequest() ? isRaisedFor(feature) : isKnownToAll(feature)))
             throw new Refusal(feature.refusal());
     }
 
