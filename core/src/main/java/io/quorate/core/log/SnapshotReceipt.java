@@ -1,6 +1,7 @@
 package io.quorate.core.log;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.Arrays;
@@ -115,6 +116,7 @@ final class SnapshotReceipt {
                 fetch();
             }
         });
+        if (rules.strikes(Fault.ABANDONED_SNAPSHOT)) giveUp();
     }
 
     private void install(Snapshot whole) {

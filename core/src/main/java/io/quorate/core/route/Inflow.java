@@ -1,5 +1,6 @@
 package io.quorate.core.route;
 
+import io.quorate.core.rule.Rules;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,14 @@ final class Inflow {
     private static final int AHEAD_MAX = 65_536;
 
     private final TreeMap<Long, byte[]> early = new TreeMap<>();
+    private final int aheadMax;
     private long taken;
     /// True if an acknowledgement is due.
     private boolean isTellingDue;
+
+    Inflow(Rules rules) {
+        aheadMax = rules.limit(AHEAD_MAX, 4);
+    }
 
     /// The number up to which all messages were taken, for an acknowledgement that is sent now.
     long tell() {
@@ -31,7 +37,7 @@ final class Inflow {
             isTellingDue = true; // the sender repeats a message because the acknowledgement was lost
             return false;
         }
-        if (number - taken > AHEAD_MAX) return true;
+        if (number - taken > aheadMax) return true;
         return early.putIfAbsent(number, body) == null;
     }
 

@@ -2,6 +2,7 @@ package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Shard;
@@ -32,7 +33,7 @@ final class Inlet {
     private final Shard shard;
     private final Rules rules;
     private final Outflow outflow;
-    private final Inflow inflow = new Inflow();
+    private final Inflow inflow;
     /// Sessions with answers that wait for room, served in turn, so that a small answer does not wait for all large
     /// ones of another session. Answers are encoded when they are sent: until then they share their bytes with the
     /// rows.
@@ -52,7 +53,8 @@ final class Inlet {
         this.shard = shard;
         this.rules = rules;
         heardNanos = router.nowNanos();
-        outflow = new Outflow(this::say);
+        outflow = new Outflow(this::say, rules);
+        inflow = new Inflow(rules);
     }
 
     LinkName name() {
@@ -112,7 +114,7 @@ final class Inlet {
         RemoteSession session = sessions.get(ask.session());
         if (session == null) {
             if (ask.isEnd()) return;
-            if (sessions.size() >= SESSIONS_MAX) {
+            if (sessions.size() >= SESSIONS_MAX || rules.strikes(Fault.FULL_INLET)) {
                 var refusal = new Answer(ask.session(), ask.number(), true, TOO_MANY, Optional.empty());
                 outflow.say(refusal.encoded(), router.nowNanos());
                 return;

@@ -19,7 +19,7 @@ final class Link {
     private final RouteConfig config;
     private final Router router;
     private final Outflow outflow;
-    private final Inflow inflow = new Inflow();
+    private final Inflow inflow;
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
     private final int unansweredMax;
     private long lastSessionId;
@@ -35,7 +35,8 @@ final class Link {
         this.router = router;
         unansweredMax = router.rules().limit(UNANSWERED_MAX, 4);
         heardNanos = router.nowNanos();
-        outflow = new Outflow(this::say);
+        outflow = new Outflow(this::say, router.rules());
+        inflow = new Inflow(router.rules());
     }
 
     LinkName name() {

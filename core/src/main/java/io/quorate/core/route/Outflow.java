@@ -1,5 +1,6 @@
 package io.quorate.core.route;
 
+import io.quorate.core.rule.Rules;
 import java.util.ArrayDeque;
 
 /// Sends numbered messages to another process, and repeats them until they are acknowledged.
@@ -19,11 +20,12 @@ final class Outflow {
     private static final long NANOS_A_BYTE = 32;
 
     /// Most bytes repeated at a time, but at least one message; the next follow when these are acknowledged.
-    private static final long AGAIN_BYTES_MAX = 256 << 10;
+    private static final int AGAIN_BYTES_MAX = 256 << 10;
 
     private record Message(long number, byte[] body) {}
 
     private final Voice voice;
+    private final int againBytesMax;
     private final ArrayDeque<Message> untaken = new ArrayDeque<>();
     private long bytes;
     private long lastNumber;
@@ -34,8 +36,9 @@ final class Outflow {
 
     private long againNumber;
 
-    Outflow(Voice voice) {
+    Outflow(Voice voice, Rules rules) {
         this.voice = voice;
+        againBytesMax = rules.limit(AGAIN_BYTES_MAX, 64);
     }
 
     /// Time that bytes may take before they count as lost. To repeat 64 MiB too early would hold up everything else to
@@ -90,7 +93,7 @@ final class Outflow {
         long again = 0;
         for (Message message : untaken) {
             if (message.number() <= againNumber) continue;
-            if (message.number() > missedNumber || again >= AGAIN_BYTES_MAX) return;
+            if (message.number() > missedNumber || again >= againBytesMax) return;
             again += message.body().length;
             againNumber = message.number();
             voice.say(message.number(), message.body());

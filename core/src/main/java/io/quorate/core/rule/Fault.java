@@ -7,6 +7,8 @@ public enum Fault {
     NEEDLESS_SNAPSHOT,
     /// The sender of a snapshot closes its view before the receiver has all chunks.
     CLOSED_VIEW,
+    /// The receiver of a snapshot gives it up while a chunk is being written.
+    ABANDONED_SNAPSHOT,
     /// A replica keeps no entries for slow followers.
     EARLY_RELEASE,
     /// An elected leader steps down, as if it heard no majority.
@@ -21,6 +23,8 @@ public enum Fault {
     LOST_LINK,
     /// A router closes the receiving end of a link, as if the other process were silent.
     CLOSED_INLET,
+    /// The receiving end of a link refuses a session, as if it had too many.
+    FULL_INLET,
     /// A router gives up the session of a client, as if an answer were overdue.
     OVERDUE_ANSWER
 }

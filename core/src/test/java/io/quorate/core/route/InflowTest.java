@@ -2,12 +2,13 @@ package io.quorate.core.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rule.Rules;
 import org.junit.jupiter.api.Test;
 
 class InflowTest {
     private static final int AHEAD_MAX = 65_536;
 
-    private final Inflow inflow = new Inflow();
+    private final Inflow inflow = new Inflow(Rules.ALL);
 
     private static byte[] body(int what) {
         return new byte[] {(byte) what};

@@ -2,6 +2,7 @@ package io.quorate.core.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OutflowTest {
     private final List<Long> said = new ArrayList<>();
-    private final Outflow outflow = new Outflow((number, _) -> said.add(number));
+    private final Outflow outflow = new Outflow((number, _) -> said.add(number), Rules.ALL);
 
     private void tickAt(long millis) {
         outflow.tick(TimeUnit.MILLISECONDS.toNanos(millis));

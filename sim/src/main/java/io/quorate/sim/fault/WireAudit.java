@@ -1,5 +1,6 @@
 package io.quorate.sim.fault;
 
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSource;
 import java.util.LinkedHashMap;
@@ -7,12 +8,17 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Follows the links of routers and the confirmations of reads, by the messages that nodes send.
+/// Follows the links of routers, the epochs of leaders and the confirmations of reads, by the messages that nodes send.
 public final class WireAudit {
     // Kind bytes within the protocols.
     private static final int ASKING = 1;
     private static final int ANSWERING = 2;
     private static final int CONFIRMED = 10;
+    private static final int APPEND = 6;
+    private static final int NOTED = 4;
+    private static final int HAND_OVER = 5;
+
+    private record Copy(long node, long partition) {}
 
     private record Direction(long from, long to, int kind) {
         Direction(NodeId from, NodeId to, int kind) {
@@ -29,9 +35,12 @@ public final class WireAudit {
     private final Map<Direction, NavigableMap<Long, LinkEnd>> links = new LinkedHashMap<>();
     private final Map<Direction, Long> confirmedNanos = new LinkedHashMap<>();
 
+    /// The newest epoch in which each copy has sent entries.
+    private final Map<Copy, Long> ledEpochs = new LinkedHashMap<>();
+
     /// Takes a message that is sent now.
     ///
-    /// @throws IllegalStateException if the sender has mixed up two links
+    /// @throws IllegalStateException if the sender has mixed up two links or epochs
     public void sent(WireMessage message, long nowNanos) {
         switch (message.protocol()) {
             case DETOUR -> message.wrapped().forEach(inner -> sent(inner, nowNanos));
@@ -40,13 +49,37 @@ public final class WireAudit {
             case ROUTE -> {
                 if (message.kind() <= ANSWERING) checkNumbers(message);
             }
-            case LOG, QUORUM, CONTROL, OTHER -> {}
+            case LOG -> {
+                if (message.kind() == APPEND)
+                    ledEpochs.put(new Copy(message.from().value(), message.partition()), message.round());
+            }
+            case CONTROL -> {
+                if (message.kind() == NOTED
+                        && hasLedAfter(
+                                message.from(),
+                                PartitionId.SYSTEM.code(),
+                                fields(message).getVarint())) {
+                    throw new IllegalStateException(
+                            message.from() + " takes a report that was meant for a former controller");
+                }
+            }
+            case QUORUM, OTHER -> {}
         }
     }
 
+    private boolean hasLedAfter(NodeId node, long partition, long epoch) {
+        return ledEpochs.getOrDefault(new Copy(node.value(), partition), 0L) > epoch;
+    }
+
+    /// The bytes behind the kind that a message has within its protocol.
+    private static ByteSource fields(WireMessage message) {
+        ByteSource fields = message.body();
+        fields.getByte();
+        return fields;
+    }
+
     private void checkNumbers(WireMessage message) {
-        ByteSource body = message.body();
-        body.getByte();
+        ByteSource body = fields(message);
         for (int part = 0; part < 3; part++) body.getVarint(); // the link's name
         long taken = body.getVarint();
         LinkEnd own =
@@ -68,8 +101,12 @@ public final class WireAudit {
         return ends(message.to(), message.from(), message.kind() == ASKING ? ANSWERING : ASKING);
     }
 
-    /// True for a message between routers whose receiver has already used a later link.
-    public boolean isOfFormerLink(WireMessage message) {
+    /// True for a message of a link that its receiver has replaced, or an order to hand over a reign that has ended.
+    public boolean isObsolete(WireMessage message) {
+        if (message.protocol() == WireMessage.Protocol.CONTROL && message.kind() == HAND_OVER) {
+            ByteSource fields = fields(message);
+            return hasLedAfter(message.to(), fields.getVarint(), fields.getVarint());
+        }
         return message.protocol() == WireMessage.Protocol.ROUTE
                 && otherEnds(message).higherKey(message.round()) != null;
     }

@@ -113,13 +113,13 @@ public final class Fleet<P extends SimProcess> {
         });
     }
 
-    /// Routers report each session that they give up, so an effect shows in the trace.
+    /// A session that is given up shows in the trace, and so does a hand-over.
     private void deliverObsolete(NodeId from, P process, byte[] frame) {
         process.life().after(0, () -> {
             long before = trace.hash();
             process.receive(from, frame);
             if (trace.hash() != before) {
-                throw new IllegalStateException(process.self() + " acts on a message of a former link with " + from);
+                throw new IllegalStateException(process.self() + " acts on an obsolete message of " + from);
             }
         });
     }

@@ -126,9 +126,7 @@ public final class SimNetwork {
     /// Delivers a message again, before all that are sent from now on.
     public void replay(WireMessage message) {
         trace.count("stale message");
-        time.after(
-                0,
-                () -> receiver.deliver(message.from(), message.to(), message.frame(), audit.isOfFormerLink(message)));
+        time.after(0, () -> receiver.deliver(message.from(), message.to(), message.frame(), audit.isObsolete(message)));
     }
 
     /// Holds some messages back while the others in their frames arrive.

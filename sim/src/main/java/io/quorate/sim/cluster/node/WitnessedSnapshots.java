@@ -3,6 +3,7 @@ package io.quorate.sim.cluster.node;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.Snapshots;
+import io.quorate.core.rule.Invariant;
 import io.quorate.sim.cluster.control.Unfinished;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,6 +25,9 @@ final class WitnessedSnapshots implements Snapshots {
     private Optional<Snapshot> receiving = Optional.empty();
     /// True if the snapshot was begun by a former process.
     private boolean isUnfinished;
+
+    /// Number of receipts that were begun or discarded.
+    private long receiptCount;
 
     WitnessedSnapshots(Snapshots snapshots, Witness witness) {
         this.snapshots = snapshots;
@@ -52,6 +56,7 @@ final class WitnessedSnapshots implements Snapshots {
     public void begin(Snapshot snapshot) {
         receiving = Optional.of(snapshot);
         isUnfinished = false;
+        receiptCount++;
         snapshots.begin(snapshot);
         witness.begun();
     }
@@ -60,7 +65,11 @@ final class WitnessedSnapshots implements Snapshots {
     public void receive(SnapshotChunk chunk, Runnable then) {
         if (isUnfinished && chunk.after().length > 0) witness.count("snapshot resumed");
         isUnfinished = false;
-        snapshots.receive(chunk, then);
+        long receipt = receiptCount;
+        snapshots.receive(chunk, () -> {
+            Invariant.check("a stored chunk belongs to the current receipt", receipt == receiptCount);
+            then.run();
+        });
     }
 
     @Override
@@ -75,6 +84,7 @@ final class WitnessedSnapshots implements Snapshots {
     @Override
     public void discard() {
         receiving = Optional.empty();
+        receiptCount++;
         snapshots.discard();
     }
 
