@@ -90,6 +90,9 @@ final class ControlPlane {
     private boolean wasServing;
 
     private boolean hasBegun;
+
+    /// Index of the metadata since which the members are known to be unchanged.
+    private long membersIndex;
     /// Nodes that are to leave and do not answer, each with the time since when.
     private final Map<NodeId, Long> silentSince = new TreeMap<>();
     private OptionalLong skewMicros = OptionalLong.empty();
@@ -338,7 +341,9 @@ final class ControlPlane {
     /// Proposes a change to the leader of `system`; if that is unknown, to all known nodes.
     void propose(Change change) {
         List<NodeId> asked = system.leader().map(List::of).orElseGet(this::everyoneKnown);
-        for (NodeId node : asked) messenger.send(node, new ControlMessage.Proposed(change, false));
+        for (NodeId node : asked)
+            messenger.send(
+                    node, ControlMessage.Proposed.of(change, system.metadata().index()));
     }
 
     private List<NodeId> everyoneKnown() {
@@ -404,6 +409,7 @@ final class ControlPlane {
             // A change is proposed again until it is seen to be made, so one that the metadata refuses need not be
             // logged.
             boolean isAllowed = loop.isRead(proposed.change(), system.metadata(), node -> !isAlive(node))
+                    && proposed.seen().orElse(membersIndex) >= membersIndex
                     && isDue(proposed.change())
                     && system.metadata().apply(proposed.change(), rules) instanceof Metadata.Outcome.Changed;
             // All partitions close at the same time, and these changes do not conflict.
@@ -412,7 +418,7 @@ final class ControlPlane {
         } else if (!proposed.isPassedOn()) {
             system.leader()
                     .filter(leader -> !leader.equals(self.node()))
-                    .ifPresent(leader -> messenger.send(leader, new ControlMessage.Proposed(proposed.change(), true)));
+                    .ifPresent(leader -> messenger.send(leader, proposed.passedOn()));
         }
     }
 
@@ -432,6 +438,9 @@ final class ControlPlane {
     /// Carries out the difference between two versions of the metadata.
     void carryOut(Metadata before, Metadata after) {
         if (!hasBegun) return; // the recovered metadata is carried out as a whole
+        if (after.index() != before.index() + 1 || !before.members().equals(after.members())) {
+            membersIndex = after.index();
+        }
         loop.changed(before, after);
         reach.changed();
         tables.changed();

@@ -16,6 +16,7 @@ import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -59,6 +60,7 @@ public final class ControlCodec {
             case ControlMessage.Proposed proposed -> {
                 sink.putByte(proposed.isPassedOn() ? PASSED_ON : PROPOSED);
                 ChangeCodec.encode(proposed.change(), sink);
+                proposed.seen().ifPresent(sink::putVarint);
             }
             case ControlMessage.Reported reported -> {
                 sink.putByte(REPORTED);
@@ -195,7 +197,11 @@ public final class ControlCodec {
 
     private static ControlMessage message(int kind, ByteSource source) {
         return switch (kind) {
-            case PROPOSED, PASSED_ON -> new ControlMessage.Proposed(ChangeCodec.decode(source), kind == PASSED_ON);
+            case PROPOSED, PASSED_ON ->
+                new ControlMessage.Proposed(
+                        ChangeCodec.decode(source),
+                        kind == PASSED_ON,
+                        source.remaining() > 0 ? OptionalLong.of(natural(source)) : OptionalLong.empty());
             case REPORTED ->
                 new ControlMessage.Reported(
                         natural(source),

@@ -14,6 +14,7 @@ import io.quorate.core.table.TableFigures;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,7 +26,21 @@ public sealed interface ControlMessage extends Versioned {
     /// shows that the change was made, or that it is no longer needed.
     ///
     /// @param isPassedOn whether a node that does not lead has passed it on; that happens only once
-    record Proposed(Change change, boolean isPassedOn) implements ControlMessage {
+    /// @param seen for a change of a member's state, the index of the proposer's metadata: a late proposal must not
+    ///     undo a later one. Empty for other changes, and from older versions
+    record Proposed(Change change, boolean isPassedOn, OptionalLong seen) implements ControlMessage {
+        /// The proposal of a node whose metadata has some index.
+        public static Proposed of(Change change, long index) {
+            boolean isDated = change instanceof Change.Admitted
+                    || change instanceof Change.Replaced
+                    || change instanceof Change.Leaving;
+            return new Proposed(change, false, isDated ? OptionalLong.of(index) : OptionalLong.empty());
+        }
+
+        public Proposed passedOn() {
+            return new Proposed(change, true, seen);
+        }
+
         @Override
         public int levelNeeded() {
             return change.levelNeeded();

@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,8 +54,8 @@ class ControlCodecTest {
         reports.put(PARTITION, new PartitionReport(5, true, new TreeSet<>(List.of(N1, FAR)), Optional.of(FAR)));
         reports.put(new PartitionId(1, 0), new PartitionReport(1, false, new TreeSet<>(), Optional.empty()));
         return Stream.of(
-                new ControlMessage.Proposed(new Change.Leaving(FAR), false),
-                new ControlMessage.Proposed(new Change.Established(PARTITION, 4), true),
+                new ControlMessage.Proposed(new Change.Leaving(FAR), false, OptionalLong.empty()),
+                new ControlMessage.Proposed(new Change.Established(PARTITION, 4), true, OptionalLong.empty()),
                 new ControlMessage.Reported(2, 7, 1L << 40, reports, ControlMessage.Reported.UNDATED),
                 new ControlMessage.Reported(1, 1, 1, new TreeMap<>(), ControlMessage.Reported.UNDATED),
                 new ControlMessage.Noted(7, 12),

@@ -124,6 +124,10 @@ final class QuietCluster implements Surroundings {
         fleet.network().healCuts();
     }
 
+    SimNetwork network() {
+        return fleet.network();
+    }
+
     void run(long nanos) {
         long until = time.nowNanos() + nanos;
         while (time.step(until)) {}

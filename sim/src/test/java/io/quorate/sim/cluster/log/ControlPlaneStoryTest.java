@@ -8,6 +8,7 @@ import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.ReplicaLog;
 import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.fault.WireMessage;
 import org.junit.jupiter.api.Test;
 
 /// Stories of clusters with the real control plane. All times are simulated.
@@ -47,6 +48,36 @@ class ControlPlaneStoryTest {
             if (node.isUp()) assertThat(node.running().node().voters()).doesNotContain(lost.id());
         }
         awaitAllWriting();
+    }
+
+    @Test
+    void aLateProposalToAddANodeDoesNotCancelItsRemoval() {
+        awaitAllWriting();
+        SimNode<ControlledProcess> added = cluster.add();
+        cluster.run(2 * SECOND);
+        Runnable release = cluster.network()
+                .hold(message ->
+                        message.from().equals(added.id()) && message.protocol() == WireMessage.Protocol.CONTROL);
+        added.running().propose(new Change.Admitted(added.id()));
+        cluster.change(new Change.Admitted(added.id()), _ -> is(added.id(), Member.State.MEMBER));
+        assertThat(cluster.runUntil(() -> cluster.metadata().isInvolved(added.id()), 60 * SECOND))
+                .isTrue();
+        cluster.nodes().getFirst().running().propose(new Change.Leaving(added.id()));
+        assertThat(cluster.runUntil(() -> is(added.id(), Member.State.LEAVING), SECOND))
+                .isTrue();
+
+        release.run();
+
+        assertThat(cluster.runUntil(() -> is(added.id(), Member.State.REMOVED), 30 * SECOND))
+                .isTrue();
+    }
+
+    private boolean is(NodeId node, Member.State state) {
+        return cluster.metadata()
+                .members()
+                .find(node)
+                .filter(member -> member.is(state))
+                .isPresent();
     }
 
     @Test
