@@ -2,6 +2,7 @@ package io.quorate.mutants;
 
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.Simulation;
+import io.quorate.sim.cluster.all.AllSimulation;
 import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
 import io.quorate.sim.cluster.lock.LockSimulation;
@@ -31,7 +32,8 @@ enum Storm {
     ONCE,
     SESSION,
     CLOCKS,
-    OUTAGE;
+    OUTAGE,
+    ALL;
 
     private static final String PREFIX = "seed:";
 
@@ -70,6 +72,7 @@ enum Storm {
             case SESSION -> SessionSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
+            case ALL -> AllSimulation.run(seed);
         };
     }
 }

@@ -136,6 +136,7 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
         for (SimNode<NodeProcess> node : fleet.nodes()) {
             node.machine().store().miscount().ifPresent(run::violate);
         }
+        new ForwardingCheck(run, partitioning).check();
     }
 
     /// The first replica whose rows are not what its log says, or row that belongs to no key; empty if there is none.

@@ -18,6 +18,7 @@ import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.OneTable;
 import io.quorate.sim.cluster.harness.SimFolder;
+import io.quorate.sim.cluster.harness.SimNetwork;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.harness.Surroundings;
 import io.quorate.sim.run.Chance;

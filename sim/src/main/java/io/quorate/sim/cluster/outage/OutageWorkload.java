@@ -5,6 +5,8 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.Lineage;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
@@ -145,6 +147,7 @@ final class OutageWorkload implements ClusterWorkload {
             run.count("a node returns after a table was dropped without it");
             startLost();
         } else {
+            watchRebuilds(view.newest());
             lost.forEach(this::giveUp);
             await("the rebuild", this::isInPlace);
             if (chance.oneIn(2)) letLostNodesTry();
@@ -185,6 +188,21 @@ final class OutageWorkload implements ClusterWorkload {
         lost.forEach(SimNode::kill);
         isWriting = false;
         run.fleet().network().healCuts();
+    }
+
+    /// Checks that a partition is rebuilt from all its surviving copies: any of them may have the longest log.
+    private void watchRebuilds(Metadata before) {
+        List<NodeId> lostIds = lost.stream().map(SimNode::id).toList();
+        run.onServing((id, assignment) -> before.placements()
+                .find(id)
+                .filter(state -> !state.isChanging() && assignment.epoch() == Lineage.after(state.epoch()))
+                .ifPresent(state -> {
+                    for (NodeId node : state.established().nodes()) {
+                        if (!lostIds.contains(node) && !assignment.replicas().contains(node)) {
+                            run.violate("partition " + id + " is rebuilt without the copy of " + node);
+                        }
+                    }
+                }));
     }
 
     private void giveUp(SimNode<NodeProcess> node) {
