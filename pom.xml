@@ -85,6 +85,7 @@
          libraries, and Netty allocates its memory through Unsafe. Without the flags, JDK 25 prints warnings, or
          Netty works without Unsafe. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quorate.jvm.flags>
+    <quorate.test.flags>-Xmx768m</quorate.test.flags>
   </properties>
 
   <dependencyManagement>
@@ -359,7 +360,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.0</version>
         <configuration>
-          <argLine>-Xmx768m -Xshare:auto ${quorate.jvm.flags}</argLine>
+          <argLine>${quorate.test.flags} ${quorate.jvm.flags}</argLine>
           <groups>${quorate.module.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>

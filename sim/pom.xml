@@ -13,6 +13,12 @@
   <name>Quorate sim</name>
   <description>A simulated world for the protocols: network, disks, clocks, faults, seeds</description>
 
+  <properties>
+    <!-- Simulations do not notice pauses, so they take the collector that costs least. The limits of inlining are
+         those of a node, and shorten the compiler's work. Only Linux knows the flag for huge pages. -->
+    <quorate.test.flags>-Xms768m -Xmx1200m -XX:+UseParallelGC -XX:FreqInlineSize=120 -XX:InlineSmallCode=800 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quorate.test.flags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
