@@ -93,11 +93,15 @@ public final class StaleMessages {
     }
 
     /// Takes a message that is sent now, whether it will arrive or not.
-    public void sent(WireMessage fresh) {
+    ///
+    /// @param isCutOff whether its link is cut. Such a message is not kept: news must not leak through a network
+    ///     partition, or deposed leaders would learn of their end
+    public void sent(WireMessage fresh, boolean isCutOff) {
         if (fresh.protocol() == WireMessage.Protocol.OTHER || fresh.protocol() == WireMessage.Protocol.DETOUR) return;
         var topic = new Topic(fresh.from().value(), fresh.to().value(), fresh.protocol(), fresh.partition());
         List<History> answers = isReplaying ? topics.get(topic.reversed()) : null;
         if (answers != null) chance.oneOf(answers).replayAny();
+        if (isCutOff) return;
         List<History> kinds = topics.computeIfAbsent(topic, _ -> new ArrayList<>());
         for (History history : kinds) {
             if (history.newest().kind() != fresh.kind()) continue;

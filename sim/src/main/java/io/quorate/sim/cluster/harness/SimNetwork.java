@@ -172,7 +172,7 @@ public final class SimNetwork {
         List<WireMessage> messages = WireMessage.split(from, to, frame);
         for (WireMessage message : messages) {
             audit.sent(message, time.nowNanos());
-            stale.sent(message);
+            stale.sent(message, isCut(from, to));
         }
         byte[] rest = holds.isEmpty() ? frame : withoutHeld(messages);
         if (rest.length > 0) transmit(from, to, rest);

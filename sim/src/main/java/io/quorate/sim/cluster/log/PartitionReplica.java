@@ -54,6 +54,9 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         /// When a read was executed that a majority must confirm; -1 for other replies.
         long readNanos = -1;
 
+        /// The newest entry that the command has read, unless it was committed.
+        long seen;
+
         Reply(Request request, Object result, Optional<Position> written, Request.Answer answer) {
             this.request = request;
             this.result = result;
@@ -305,6 +308,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
             reply.readNanos = surroundings.nowNanos();
         }
 
+        reply.seen = seen;
         held.hold(reply, request.dial().demand(), seen, done, request.mayWrite());
     }
 
@@ -322,8 +326,11 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
             audit.checkRead(
                     reign, reply.readNanos, node -> surroundings.hasConfirmed(node, self.node(), reply.readNanos));
         }
-        if (reply.done() == 0 || !reply.request.dial().isReplicated()) return;
+        if (!reply.request.dial().isReplicated()) return;
         Demand demand = reply.request.dial().demand();
+        // Voters may have changed since a majority held the entry.
+        if (election == null)
+            audit.checkHeld(reign, reply.seen, reign.assignment().majority(), demand.isSynced());
         int needed = demand.ack() == Ack.ALL
                 ? reign.assignment().replicas().size()
                 : reign.assignment().majority();
@@ -375,6 +382,9 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     @Override
     public void endTurn() {
+        Invariant.check(
+                "L5: the log begins within the state",
+                replica.log().base().offset() <= machine.coverage().last().offset());
         application.advance();
         held.release();
         replica.sendGathered();
@@ -420,6 +430,9 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     public void serving(long epoch) {
         Invariant.check("a reign says once that it serves", isServing() && epoch > servedEpoch);
         servedEpoch = epoch;
+        Invariant.check(
+                "a leader serves once it has committed in its epoch",
+                replica.log().history().epochAt(replica.log().committed()) == epoch);
         Reign reign = replica.reign();
         if (reign == null) return;
         oracle.leads(self, epoch, reign.assignment());
