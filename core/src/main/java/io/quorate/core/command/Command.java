@@ -137,6 +137,12 @@ public record Command(
         return new Declaration(name);
     }
 
+    /// The flags. The set itself is not wrapped, because each request asks [#is] a dozen times.
+    @Override
+    public Set<Flag> flags() {
+        return Collections.unmodifiableSet(flags);
+    }
+
     /// True if the command has a flag.
     public boolean is(Flag flag) {
         return flags.contains(flag);
@@ -357,7 +363,7 @@ public record Command(
                     name,
                     CommandNames.numberOf(name),
                     arity,
-                    Collections.unmodifiableSet(flags.clone()),
+                    flags.clone(),
                     List.copyOf(keys),
                     List.copyOf(channels),
                     reach,

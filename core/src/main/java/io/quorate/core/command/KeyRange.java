@@ -152,7 +152,7 @@ public record KeyRange(
     }
 
     /// True if this is one key at a fixed place: the most common case, checked for every request.
-    boolean isOneKey() {
+    public boolean isOneKey() {
         return first == last && first > 0; // a key that is found otherwise has neither
     }
 

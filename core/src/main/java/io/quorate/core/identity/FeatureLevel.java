@@ -56,8 +56,7 @@ public final class FeatureLevel {
     public static final int KEPT_ROWS = 3;
 
     /// The level that all nodes must know for causal requests: an older leader refuses their sessions. Only a table
-    /// with
-    /// `read=causal` raises a cluster.
+    /// with `read=causal` raises a cluster.
     public static final int SESSIONS = 3;
 
     /// The level that a cluster needs for users: an older node would let everybody do everything. A cluster that is

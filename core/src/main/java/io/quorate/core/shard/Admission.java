@@ -26,7 +26,7 @@ record Admission(Lifecycle lifecycle, Authorizer authorizer) {
 
     Verdict admit(Request request) {
         Verdict verdict = request.command().is(Command.Flag.INTERNAL) ? admitInternal(request) : CONTINUE;
-        if (verdict.goesOn()) verdict = Verdict.refuse(refusal(request));
+        if (verdict.goesOn()) verdict = Verdict.refuseIf(refusal(request));
         if (verdict.goesOn()) verdict = authorizer.admit(request);
         if (verdict.goesOn()) verdict = Shortcut.take(request);
         return verdict;

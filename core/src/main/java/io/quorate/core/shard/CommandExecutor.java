@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /// The stage *execute*: runs a request's command, inside its prefixes, in a transaction on its partition.
 ///
 /// A run has no effect before the [Committer] applies all of it or nothing. So a run that misses rows is dropped, and
-/// the request runs again later. A request with more work than fits into one turn runs in [Pieces], and each piece
+/// the request runs again later. A request with more work than fits into one turn runs in `Pieces`, and each piece
 /// follows the same rules. A script that takes longer than a turn is dropped as well, and runs again beside the shard's
 /// thread ([LongScript]).
 final class CommandExecutor {
@@ -66,13 +66,13 @@ final class CommandExecutor {
         if (!verdict.goesOn()) return verdict;
         long beganNanos = shard.env().monotonicNanos();
         Execution execution = executionOf(request, inTurn);
-        return settle(request, execution, () -> run(request, execution), beganNanos);
+        return runAndCommit(request, execution, () -> run(request, execution), beganNanos);
     }
 
     private Execution executionOf(Request request, PartObserver parts) {
         var execution = new Execution(
                 request.arguments(),
-                begin(request),
+                transactionOf(request),
                 request.connection(),
                 request.seed(),
                 request.options().database());
@@ -81,7 +81,7 @@ final class CommandExecutor {
         return execution;
     }
 
-    private Transaction begin(Request request) {
+    private Transaction transactionOf(Request request) {
         Partition partition = request.target().partition();
         if (!request.readsNewest()) return partition.beginReading(request.fetched(), request.shownOffset());
         // Beside a long script nothing may write, be it only the deletion of an expired key that WATCH has found.
@@ -101,7 +101,7 @@ final class CommandExecutor {
         // EXEC ends its transaction even if a prefix answers in its place.
         if (request.isExec() && !prefixes.isEmpty())
             execution.effect(() -> features.transactions.end(request.connection()));
-        Reply reply = prefixes.isEmpty() ? runCommand(request, execution) : runInside(prefixes, request, execution);
+        Reply reply = runInside(prefixes, request, execution);
         features.blocking.remote().keepReply(request, execution, reply);
         return reply;
     }
@@ -116,18 +116,20 @@ final class CommandExecutor {
         Command command = request.command();
         Continuation rest = features.pieces.restOf(request);
         if (rest != null) return command.run(execution, () -> rest.run(execution));
-        if (command.keyPlaces(request.arguments()).length > 1) { // the command itself asks for a single key
-            if (command.readsValues())
-                execution.transaction().require(request.invocation().keys());
-            else execution.transaction().requirePrefixes(request.invocation().keys());
+        boolean hasOneKey =
+                command.keys().size() == 1 && command.keys().getFirst().isOneKey();
+        List<Key> keys = hasOneKey ? List.of() : request.invocation().keys();
+        if (keys.size() > 1) { // the command itself asks for a single key
+            if (command.readsValues()) execution.transaction().require(keys);
+            else execution.transaction().requirePrefixes(keys);
         }
         return command.run(execution);
     }
 
-    /// Commits a run, or drops it and has the request wait.
+    /// Hands a run to the next stage, or drops it and has the request wait.
     ///
     /// @param run returns the reply, or throws the reason why there is none
-    private Verdict settle(Request request, Execution execution, Supplier<Reply> run, long beganNanos) {
+    private Verdict runAndCommit(Request request, Execution execution, Supplier<Reply> run, long beganNanos) {
         Reply reply;
         try {
             reply = shard.errors()
@@ -174,7 +176,9 @@ final class CommandExecutor {
     private Verdict resumeAside(Request request) {
         if (longScript.isUnderWay()) return new Verdict.Wait(WaitReason.ASIDE);
         LongScript.Attempt ended = longScript.ended();
-        return ended == null ? beginAside(request) : settle(request, ended.execution, ended::outcome, ended.beganNanos);
+        return ended == null
+                ? beginAside(request)
+                : runAndCommit(request, ended.execution, ended::outcome, ended.beganNanos);
     }
 
     /// Reports the scripts and commands within a run.

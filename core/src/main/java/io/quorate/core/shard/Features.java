@@ -38,7 +38,7 @@ import java.util.List;
 
 /// The features of a shard's request path. Each lives in a package of its own, and is made and listed here.
 ///
-/// A command or a [Prefix] needs one line in [#commands]. A feature that acts on every request also has a line in the
+/// A command or a `Prefix` needs one line in [#commands]. A feature that acts on every request also has a line in the
 /// stage where it acts.
 final class Features {
     final Authorizer authorizer;

@@ -87,7 +87,7 @@ final class FirstUses {
 
     /// Refuses a request that could not be routed, unless the refusal is worth waiting out.
     Verdict pauseOrRefuse(Request request, Reply refusal) {
-        if (!isWorthWaiting(refusal)) return Verdict.refuse(refusal);
+        if (!isWorthWaiting(refusal)) return new Verdict.Refuse(refusal);
         env.schedule(PAUSE_NANOS, scheduler.pause(request));
         return TAKEN;
     }

@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes each request through the stages, in a fixed order: parse, admit, route, execute, commit, reply.
 ///
-/// Every step returns a [Verdict], and the first one that does not go on decides. A request is parsed, admitted and
-/// routed once. After a wait it makes a new attempt, because tables and leaders change meanwhile.
+/// Every step returns a [Verdict], and the first one that does not go on decides. The last three stages
+/// hand their run on directly: [CommandExecutor] to [Committer] to [Responder]. After a wait a request makes a new
+/// attempt, because tables and leaders change meanwhile.
 record RequestDispatcher(
         ShardContext shard,
         Features features,
-        RequestParser parser,
+
         Admission admission,
         RequestRouter router,
         CommandExecutor executor,
@@ -46,7 +47,7 @@ record RequestDispatcher(
         var committer = new Committer(backpressure, features.room, features.firstUses, responder);
         var executor =
                 new CommandExecutor(shard, features, new LookAhead(features.parser, router), committer, observer);
-        return new RequestDispatcher(shard, features, features.parser, admission, router, executor, responder);
+        return new RequestDispatcher(shard, features, admission, router, executor, responder);
     }
 
     @Override
@@ -61,9 +62,9 @@ record RequestDispatcher(
         if (features.forwarding.refusesAll(connection)) return true;
         Request request;
         try {
-            request = parser.parse(connection, words, partition, epoch);
+            request = features.parser.parse(connection, words, partition, epoch);
         } catch (Refusal invalid) {
-            responder.refuse(connection, parser.isExec(words), invalid.reply());
+            responder.refuse(connection, features.parser.isExec(words), invalid.reply());
             return true;
         }
         dispatch(request);
@@ -72,13 +73,12 @@ record RequestDispatcher(
 
     @Override
     public void dispatch(Request request) {
+        Connection connection = request.connection();
         Verdict verdict = admission.admit(request);
         if (verdict.goesOn()) verdict = router.route(request);
         if (verdict == ROUTED) start(request);
-        else if (verdict instanceof Verdict.Answer(PendingReply reply))
-            shard.gate().answer(request.connection(), reply);
-        else if (verdict instanceof Verdict.Refuse(Reply error))
-            responder.refuse(request.connection(), request.isExec(), error);
+        else if (verdict instanceof Verdict.Answer(var reply)) shard.gate().answer(connection, reply);
+        else if (verdict instanceof Verdict.Refuse(Reply error)) responder.refuse(connection, request.isExec(), error);
         else Invariant.check("a request is routed before it waits", verdict == TAKEN);
     }
 
@@ -114,7 +114,7 @@ record RequestDispatcher(
             responder.leave(request);
             return null;
         }
-        if (shard.lifecycle().hasStopped()) return settle(request, Verdict.refuse(stopped(request)));
+        if (shard.lifecycle().hasStopped()) return settle(request, new Verdict.Refuse(stopped(request)));
         Reply reply = killed != null ? killed : answer;
         if (reply == null) return settle(request, attempt(request));
         if (killed != null || BlockingRequests.hasWaited(request)) responder.count(request, reply);

@@ -76,11 +76,14 @@ public final class RequestParser {
         Command command = commands.find(request[0]);
         while (command != null && command.body() instanceof Prefix prefix) {
             if (!command.accepts(request.length - place)) throw new Refusal(Errors.wrongArity(command.name()));
-            if (options.has(prefix::equals))
-                throw new Refusal("ERR " + Errors.quoted(request[place]) + " is given twice");
+
             byte[][] words = Arrays.copyOfRange(request, place, place + wordCount(command));
             words[0] = command.name().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
-            given.add(new RequestOptions.Given(command, prefix, words, prefix.parse(words)));
+            var next = new RequestOptions.Given(command, prefix, words, prefix.parse(words));
+            if (options.has(prefix::equals)) {
+                throw new Refusal("ERR " + Errors.quoted(request[place]) + " is given twice");
+            }
+            given.add(next);
             place += words.length;
             command = commands.find(request[place]);
         }
@@ -131,11 +134,8 @@ public final class RequestParser {
 
     /// The prefixes that act on a request, the outermost first. For `EXEC` these include those of its commands.
     List<Prefix> prefixesOf(Request request) {
-        if (request.isExec()
-                ? !MultiState.of(request.connection()).isWhole()
-                : request.options().prefixes().isEmpty()) {
-            return List.of();
-        }
+        boolean isBare = request.options().prefixes().isEmpty();
+        if (request.isExec() ? !MultiState.of(request.connection()).isWhole() : isBare) return List.of();
         List<Prefix> acting = new ArrayList<>(2);
         for (Prefix prefix : prefixes) {
             boolean isQueued = request.isExec()

@@ -71,7 +71,7 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
     /// would mistake the positions of the two partitions in its client's session.
     private static Verdict refuseIfMisdirected(Request request) {
         int found = request.target().number();
-        return Verdict.refuse(request.partition() >= 0 && found >= 0 && request.partition() != found ? MOVED : null);
+        return Verdict.refuseIf(request.partition() >= 0 && found >= 0 && request.partition() != found ? MOVED : null);
     }
 
     // ---- The replica ----
@@ -112,11 +112,11 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         if (request.target().version() == shard.partitions().version()) return CONTINUE;
         try {
             Target now = targetOf(request);
-            if (now.number() != request.target().number()) return Verdict.refuse(MOVED);
+            if (now.number() != request.target().number()) return new Verdict.Refuse(MOVED);
             request.routeTo(now);
             return CONTINUE;
         } catch (Refusal refused) {
-            return Verdict.refuse(refused.reply());
+            return new Verdict.Refuse(refused.reply());
         }
     }
 
@@ -134,7 +134,7 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         Reply refusal = features.causal.refusal(request);
         boolean isPassed =
                 CausalRequests.BEHIND.equals(refusal) && !request.command().is(Command.Flag.BLOCKING);
-        return isPassed ? features.forwarding.pass(request, CausalRequests.BEHIND) : Verdict.refuse(refusal);
+        return isPassed ? features.forwarding.pass(request, CausalRequests.BEHIND) : Verdict.refuseIf(refusal);
     }
 
     /// @param refusal the reply if no other node carries the request out, either

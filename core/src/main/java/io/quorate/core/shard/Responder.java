@@ -19,7 +19,7 @@ import io.quorate.core.shard.request.WaitReason;
 /// The stage *reply*: lets a committed run take effect, and puts its reply into the connection's line.
 ///
 /// The partition's log releases the reply when all that the run has seen and written is as durable as its tables ask.
-/// The [ReplyGate] then sends it in its turn.
+/// The `ReplyGate` then sends it in its turn.
 record Responder(ShardContext shard, Features features, KeyspaceCounts counts, CommandObserver observer) {
     /// Answers a run, unless its request goes on: with its next piece, or when its keys have data.
     ///

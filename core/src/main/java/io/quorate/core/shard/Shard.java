@@ -100,7 +100,7 @@ public final class Shard {
 
     /// A single node's shard, which serves requests once [#start] has replayed the log.
     ///
-    /// @param commands without those for transactions and consistency levels, which the shard adds
+    /// @param commands without those that the shard adds: see [Features]
     /// @param log makes the commit log, given its listener
     public Shard(
             ShardEnv env,

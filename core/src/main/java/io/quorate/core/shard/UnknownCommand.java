@@ -14,13 +14,12 @@ final class UnknownCommand {
     private static final int REPEATED_CHARACTERS_MAX = 128;
 
     /// Stands for the command of such a request.
-    static final Command COMMAND =
-            Command.named("").internal().does(new Shortcut(UnknownCommand::refuse, _ -> Reply.OK));
+    static final Command COMMAND = Command.named("").internal().does(new Shortcut(UnknownCommand::refuse));
 
     private UnknownCommand() {}
 
     static Verdict refuse(Request request) {
-        return Verdict.refuse(reply(request.arguments()));
+        return new Verdict.Refuse(reply(request.arguments()));
     }
 
     private static Reply reply(byte[][] request) {

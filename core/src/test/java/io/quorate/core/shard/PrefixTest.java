@@ -58,4 +58,15 @@ class PrefixTest {
         assertThat(client.say("DRYRUN DBSIZE").lastHeard()).contains("names no key, so DRYRUN has no meaning");
         assertThat(client.say("MULTI").say("DRYRUN INCR a").lastHeard()).contains("DRYRUN inside MULTI is not allowed");
     }
+
+    @Test
+    void aLeaderlessTableRefusesAPrefixThatItWouldIgnore() {
+        var cluster =
+                new ShardCluster(Rules.ALL, _ -> new MixedTables()).lead(1, 1).seat();
+        ClusterNode.Session client =
+                cluster.node(2).connectPlain().say("DRYRUN SET lww:a 1").say("GET lww:a");
+        cluster.rest();
+        assertThat(client.heard().getFirst()).contains("this prefix needs one");
+        assertThat(client.heard().getLast()).isEqualTo("nil");
+    }
 }

@@ -56,8 +56,7 @@ public final class UserFile {
     }
 
     /// Reads the users as [#read(Configuration)] does, for `ACL LOAD`. A `default` that would take `requirepass` keeps
-    /// its present
-    /// passwords, unless it is open: the value of that key may have been retired since the start.
+    /// its present passwords, unless it is open: the value of that key may have been retired since the start.
     ///
     /// @return a pure function from the present users to the new ones
     /// @throws ConfigurationException if the file cannot be read, or a line is wrong

@@ -20,8 +20,7 @@ public final class Shape implements Serializable {
     private static final int WHOLE_DIGITS_MAX = 18;
 
     /// A decimal is narrow, because Spark rounds a product to as few as 6 places if the precisions of its factors add
-    /// up
-    /// to 38. Three factors of this precision stay exact.
+    /// up to 38. Three factors of this precision stay exact.
     private static final int PRECISION_MIN = 12;
     /// Digits in front of the point for values that are written later.
     private static final int SPARE_DIGITS = 3;

@@ -125,6 +125,7 @@ public final class Authorizer {
 
     private @Nullable Denial denial(Account account, Invocation invocation, Predicate<Prefix> isChecked) {
         Denial denial = account.denial(invocation.command(), invocation.arguments(), tables);
+        if (invocation.options().prefixes().isEmpty()) return denial;
         for (RequestOptions.Given given : invocation.options().prefixes()) {
             if (denial != null || !isChecked.test(given.prefix())) continue;
             byte[][] keys = given.prefix().keys(given.words()).toArray(byte[][]::new);
@@ -152,7 +153,7 @@ public final class Authorizer {
         Client client = request.connection().client();
         client.asksFor(request.command());
         Reply refusal = refusal(request);
-        return Verdict.refuse(refusal != null ? refusal : client.refusal(request.command()));
+        return Verdict.refuseIf(refusal != null ? refusal : client.refusal(request.command()));
     }
 
     private @Nullable Reply refusal(Request request) {

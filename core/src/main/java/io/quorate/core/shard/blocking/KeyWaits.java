@@ -53,7 +53,7 @@ public final class KeyWaits {
         private boolean isReading;
         /// The reply if the request finds nothing once more; null to go on waiting.
         private @Nullable Reply answer;
-        /// The moment of the data for which the request runs again: see [Client#isPresent].
+        /// The moment of the data for which the request runs again: see `Client#isPresent`.
         private long moment;
 
         private Wait(long place, Request request, Reply.Blocked blocked, long nowNanos) {
@@ -177,7 +177,7 @@ public final class KeyWaits {
     /// True while waiting requests run.
     private boolean isServing;
 
-    /// @param epochs the newest epoch of each partition: [RemoteLeaders#epochOf]
+    /// @param epochs the newest epoch of each partition: `RemoteLeaders#epochOf`
     KeyWaits(IntToLongFunction epochs) {
         this.epochs = epochs;
     }
@@ -478,7 +478,7 @@ public final class KeyWaits {
     /// The requests that must run again because another reign has begun or tables have changed: writes of another
     /// leader wake nobody here.
     ///
-    /// @param version [Partitions#version()]
+    /// @param version `Partitions#version()`
     List<Wait> outdated(long version) {
         List<Wait> outdated = new ArrayList<>();
         groups.forEach((partition, group) -> {

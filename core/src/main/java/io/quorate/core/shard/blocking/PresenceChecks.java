@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /// Waiting requests of other nodes that have data, until their node confirms that their clients are still there.
 ///
-/// A pop is never undone, so the leader asks first ([Client#isPresent]). Other requests for the same keys wait for
+/// A pop is never undone, so the leader asks first (`Client#isPresent`). Other requests for the same keys wait for
 /// that round trip, or they would take the data.
 final class PresenceChecks {
     /// The checks under way for one key, and the connections that wait for them.

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The leader's side of blocking commands that other nodes have forwarded.
 ///
 /// A request without data is told to wait, and is promised its place. It runs here as soon as there are data
-/// ([Client#runsUnasked]), so that nobody takes them first. A pop is never undone, so the client's node is asked before
+/// (`Client#runsUnasked`), so that nobody takes them first. A pop is never undone, so the client's node is asked before
 /// whether the client is still there.
 public final class RemoteWaiters {
     private static final Tag<Promise> STATE = new Tag<>();
@@ -54,7 +54,7 @@ public final class RemoteWaiters {
     }
 
     public Command command() {
-        return Command.named(END_OF_WAIT).arity(1).internal().does(new Shortcut(this::endWait, _ -> Reply.OK));
+        return Command.named(END_OF_WAIT).arity(1).internal().does(new Shortcut(this::endWait));
     }
 
     public static boolean isEndOfWait(Request request) {

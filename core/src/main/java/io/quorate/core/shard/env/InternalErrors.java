@@ -49,15 +49,6 @@ public final class InternalErrors {
         }
     }
 
-    /// As above, but returns a refusal as the reply.
-    Reply reply(Command command, Supplier<Reply> made) {
-        try {
-            return guard(command, made);
-        } catch (Refusal refused) {
-            return refused.reply();
-        }
-    }
-
     /// Makes the reply of a request that was completed after its run. If that fails, the request may have taken
     /// effect.
     public Reply lateReply(Command command, Supplier<Reply> made) {
@@ -79,10 +70,14 @@ public final class InternalErrors {
             part.run();
             return reply;
         }
-        return reply(command, () -> {
-            part.run();
-            return reply;
-        });
+        try {
+            return guard(command, () -> {
+                part.run();
+                return reply;
+            });
+        } catch (Refusal refused) {
+            return refused.reply();
+        }
     }
 
     /// Runs a whole request. An exception that leaves it stops the shard, even if another request has started

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 public interface ScriptExecutor {
     /// Work that was started.
     interface Work {
-        /// Has the work end soon: it gets a [CutShort] when it asks for a turn, or earlier.
+        /// Has the work end soon: it gets a `CutShort` when it asks for a turn, or earlier.
         void cutShort();
 
         /// Waits without a turn for something that the shard's thread completes. Called by the work itself, in a turn.

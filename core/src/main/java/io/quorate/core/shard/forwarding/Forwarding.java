@@ -49,7 +49,8 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
 
     /// The route of a connection; null if it has forwarded nothing.
     public static @Nullable Route routeOf(Connection connection) {
-        return stateOf(connection).route;
+        ForwardingState state = connection.find(STATE);
+        return state == null ? null : state.route;
     }
 
     /// The route of a connection, which is opened if need be; null if there are no other nodes.
@@ -110,7 +111,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     /// Refuses a request, or redirects its client to the leader.
     public Verdict sendBack(Request request, Reply refusal) {
         if (!request.connection().isNode())
-            return Verdict.refuse(isOverloaded(request) ? refusal : moved(request, refusal));
+            return new Verdict.Refuse(isOverloaded(request) ? refusal : moved(request, refusal));
         if (!request.isUnasked()) stateOf(request.connection()).isBroken = true;
         return new Verdict.Answer(notDone(refusal));
     }
@@ -144,7 +145,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     public Verdict forward(Request request, Reply refusal) {
         Connection connection = request.connection();
         Route route = open(connection);
-        if (route == null) return Verdict.refuse(refusal);
+        if (route == null) return new Verdict.Refuse(refusal);
         MultiState multi = MultiState.of(connection);
         // Another node may have written the watched keys since this node was deposed.
         if (request.isExec() && multi.watchesHere()) return Verdict.answer(Reply.NULL_ARRAY);

@@ -41,7 +41,7 @@ public record ReplicaCounts(Partitions partitions, Forwarding forwarding) {
         return Command.named(QUESTION)
                 .arity(2)
                 .internal()
-                .does(new Shortcut(request -> Verdict.answer(answer(request)), _ -> Reply.NULL));
+                .does(new Shortcut(request -> Verdict.answer(answer(request))));
     }
 
     /// Answers a node, perhaps this one.

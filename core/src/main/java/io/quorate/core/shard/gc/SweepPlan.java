@@ -6,7 +6,7 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which rows a [Sweep] reads next and what it does about them, in steps of bounded size.
+/// Decides which rows a `Sweep` reads next and what it does about them, in steps of bounded size.
 public interface SweepPlan {
     /// The first step of a sweep, as a scan of rows; null if nothing is due.
     ///

@@ -29,6 +29,7 @@ import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Receipt;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
@@ -53,18 +54,15 @@ import java.util.function.Consumer;
 
 /// Carries out requests for tables without leaders, on this node's copy and with the help of the other replicas.
 public final class LeaderlessRequests {
-    private static final Tag<OpenKeys> STATE = new Tag<>();
+    /// The keys of a connection's requests that are under way: see [#mayBegin].
+    private static final Tag<SortedSet<RowKey>> OPEN_KEYS = new Tag<>();
     /// Most keys that the requests of one connection have under way.
     private static final int OPEN_KEYS_MAX = 1_000;
 
+    private static final Reply NO_TRANSACTION =
+            Reply.error("ERR the table has no leaders, and this prefix needs one: use a table with replication=log");
     /// Stands for the keys of a request that names none.
     private static final RowKey ALL = new RowKey(new byte[0]);
-
-    /// The state of a connection.
-    private static final class OpenKeys {
-        /// The keys of the requests that are under way: see [#mayBegin].
-        private final SortedSet<RowKey> keys = new TreeSet<>();
-    }
 
     private final ShardContext shard;
     private final ShardEnv env;
@@ -107,9 +105,9 @@ public final class LeaderlessRequests {
     /// True if the next request of a connection may begin beside those that are under way on tables without leaders: it
     /// is about such tables, too, and names other keys. Else it has to wait, so that it sees their effects.
     public boolean mayBegin(Connection connection, byte[][] arguments) {
-        OpenKeys open = connection.find(STATE);
-        if (open == null || open.keys.isEmpty()) return true;
-        if (open.keys.size() >= OPEN_KEYS_MAX || open.keys.contains(ALL)) return false;
+        SortedSet<RowKey> open = connection.find(OPEN_KEYS);
+        if (open == null || open.isEmpty()) return true;
+        if (open.size() >= OPEN_KEYS_MAX || open.contains(ALL)) return false;
         if (MultiState.isOpen(connection)) return false;
         Command named = commandTable.find(arguments[0]);
         Command command = named == null ? null : CommandTable.resolve(named, arguments);
@@ -117,13 +115,14 @@ public final class LeaderlessRequests {
         int[] places = command.keyPlaces(arguments);
         if (places.length != 1) return false;
         byte[] key = arguments[places[0]];
-        return !open.keys.contains(new RowKey(key)) && shard.partitions().isLeaderless(key);
+        return !open.contains(new RowKey(key)) && shard.partitions().isLeaderless(key);
     }
 
     /// Carries a request out if its table is leaderless.
     public Verdict execute(Request request) {
         LeaderlessPartition copy = LeaderlessPartition.of(request.target().partition());
         if (copy == null) return CONTINUE;
+        if (request.options().has(Prefix::isForwarded)) return new Verdict.Refuse(NO_TRANSACTION);
         Reply refusal = request.target().mayWrite() ? copy.writeRefusal() : null;
         if (refusal != null) return forwarding.pass(request, refusal);
         if (Watermarks.isPart(request.command())) closeTime(request, copy);
@@ -194,7 +193,7 @@ public final class LeaderlessRequests {
         void begin(LeaderlessCommands.Terms terms) {
             shard.gate().answer(connection, held);
             isBeginning = true;
-            connection.state(STATE, OpenKeys::new).keys.addAll(keys);
+            connection.state(OPEN_KEYS, TreeSet::new).addAll(keys);
             try {
                 shard.errors().guard(request.command(), () -> {
                     commands.run(request.arguments(), terms, coordinator, this::answer);
@@ -210,7 +209,7 @@ public final class LeaderlessRequests {
         private void answer(Reply reply) {
             if (isAnswered) return;
             isAnswered = true;
-            connection.state(STATE, OpenKeys::new).keys.removeAll(keys);
+            connection.state(OPEN_KEYS, TreeSet::new).removeAll(keys);
             if (reply instanceof Reply.Error(String text)) {
                 if (text.startsWith("CONFLICT")) copy.conflicted();
             } else {

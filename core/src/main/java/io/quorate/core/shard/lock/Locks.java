@@ -46,11 +46,8 @@ public final class Locks implements LockEnv, PartitionObserver {
     /// @throws Refusal if the table of a lock cannot keep the promise
     public Target route(Request request, Target target) {
         Fence fence = request.options().find(FencedPrefix.FENCE);
-        if (request.isExec()
-                ? !MultiState.of(request.connection()).isWhole()
-                : fence == null && !LockCommands.changesLock(request.command())) {
-            return target;
-        }
+        boolean isBare = fence == null && !LockCommands.changesLock(request.command());
+        if (request.isExec() ? !MultiState.of(request.connection()).isWhole() : isBare) return target;
         boolean isFenced = admit(fence);
         boolean changesLock = false;
         for (Invocation part : MultiState.partsOf(request)) {

@@ -61,7 +61,7 @@ public final class MultiState {
         if (queue.isAborted() || queue.add(new Invocation(request.command(), request.arguments(), options))) {
             return Verdict.answer(Reply.QUEUED);
         }
-        return Verdict.refuse(
+        return new Verdict.Refuse(
                 Reply.error("ERR transaction is larger than " + CommandQueue.BYTES_MAX + " bytes, use smaller ones"));
     }
 

@@ -133,7 +133,7 @@ public final class KeySearch {
 
     private void attempt(Scan scan, Fetches.Reader reader, Backpressure backpressure) {
         isUnderWay = false;
-        if (isGivenUp || !partition.log().isServing() || partition.log().isPaused() || partition.isKept()) {
+        if (isGivenUp || !partition.takesWrites()) {
             reader.release();
             return;
         }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The log under a partition: makes write sets durable, and decides when replies may leave.
 ///
-/// A single node's only partition has the commit log itself ([StandaloneLog]). A cluster's partitions are above
-/// replicas ([ReplicatedLog]).
+/// A single node's only partition has the commit log itself (`StandaloneLog`). A cluster's partitions are above
+/// replicas (`ReplicatedLog`).
 public interface PartitionLog {
     /// Stands for the offset of the newest state, which only the leader has.
     long NEWEST = -1;

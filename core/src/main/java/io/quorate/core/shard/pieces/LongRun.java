@@ -51,6 +51,11 @@ final class LongRun implements PartitionObserver {
         return isHeldBy(connection) && epoch == now ? rest : null;
     }
 
+    /// True from the first piece of a request to its end.
+    boolean isUnderWay() {
+        return rest != null;
+    }
+
     /// Takes the place for a connection, or puts the connection in line for it.
     ///
     /// @return whether the connection has the place

@@ -39,6 +39,7 @@ public final class Pieces {
 
     /// Holds any request up if it may write to a key that the request under way protects.
     public Verdict holdUp(Request request) {
+        if (!longRun.isUnderWay()) return CONTINUE;
         boolean isHeld = longRun.holdsUp(request.connection(), () -> MultiState.writtenKeys(request));
         return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
     }

@@ -238,8 +238,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
     }
 
     /// Libraries change in the log of `system`, after the transaction has run. So that change cannot be atomic with
-    /// keys,
-    /// and no call in the transaction can see it.
+    /// keys, and no call in the transaction can see it.
     private static void refuseLibraryChange(Request exec, boolean usesKeys) {
         boolean isChanging = false;
         for (Invocation part : MultiState.partsOf(exec)) {

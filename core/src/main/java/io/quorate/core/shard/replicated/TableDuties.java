@@ -25,7 +25,7 @@ import java.util.TreeSet;
 /// anew.
 ///
 /// As soon as the leader learns that a table is being created, moved or dropped, it refuses the table's keys
-/// ([TableMap]). Then:
+/// (`TableMap`). Then:
 /// 1. It commits a record. Everything in flight before the record is committed with it, and nothing that an
 ///    earlier leader left uncommitted can be committed after it.
 /// 2. It searches for keys of the table, if there must be none, or if the table is dropped with its keys.

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The state that features attach to a [Connection] or a [Request]: at most one value for each [Tag].
 ///
-/// The values are few, and a plain `GET` or `SET` has none. So they are searched in order.
+/// The values are few, so they are searched in order.
 public final class Attachments {
     public static final Attachments NONE = new Attachments(new Object[0]);
 
-    /// The name of a value. A feature keeps its tag private, so no other code reaches its state.
+    /// The name of a value. Only code that has the tag reaches the value.
     public static final class Tag<T> {
         /// A value under this tag, and no other.
         public Attachments of(T value) {

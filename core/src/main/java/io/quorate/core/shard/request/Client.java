@@ -41,7 +41,7 @@ public interface Client {
         return true;
     }
 
-    /// Disconnects a client that is leaving ([Shard#leaves]), inside the call: a leader is about to pop for it.
+    /// Disconnects a client that is leaving (`Shard#leaves`), inside the call: a leader is about to pop for it.
     default void drop() {}
 
     /// True if the client has come with TLS, and so is to be sent to the TLS ports of other nodes.

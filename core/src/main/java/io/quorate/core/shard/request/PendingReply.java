@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A reply in its connection's line. It leaves when it is released and all replies before it have left.
 ///
 /// [ReplyGate] keeps the order of the line. The log of the partition decides when a reply is released: by
-/// [io.quorate.core.log.HeldReplies] above a replica, by [DurableReplies] on a single node.
+/// [io.quorate.core.log.HeldReplies] above a replica, by `DurableReplies` on a single node.
 public final class PendingReply extends HeldReply {
     private final boolean wrote;
     private Reply reply;

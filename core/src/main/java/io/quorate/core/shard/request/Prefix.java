@@ -13,9 +13,8 @@ import java.util.function.Supplier;
 /// A command that stands in front of another one and changes how it runs, as in `ONCE token INCR k`.
 ///
 /// The prefix is the body of a command with [Command.Flag#PREFIX], whose arity counts the prefix's words and the name
-/// of
-/// the next command. Listing that command attaches the prefix to all stages: it is parsed, held to the user's rights,
-/// queued, and forwarded to the leader. Prefixes that are listed earlier enclose those that are listed later.
+/// of the next command. Listing that command attaches the prefix to all stages: it is parsed, held to the user's
+/// rights, queued, and forwarded to the leader. Prefixes that are listed earlier enclose those that are listed later.
 public interface Prefix extends Command.Body {
     /// Starts the declaration of a prefix that has no key of its own.
     ///
@@ -41,7 +40,8 @@ public interface Prefix extends Command.Body {
         return List.of();
     }
 
-    /// True if the prefix acts where the command runs, and so travels with a forwarded request.
+    /// True if the prefix acts where the command runs, and so travels with a forwarded request. Leaderless tables
+    /// refuse such a prefix: they have no transaction for [#run].
     default boolean isForwarded() {
         return true;
     }

@@ -12,6 +12,11 @@ import java.util.function.Function;
 /// @param step the verdict for an admitted request
 /// @param body runs if the request goes on
 public record Shortcut(Function<Request, Verdict> step, Command.Body body) implements Command.Body {
+    /// The body of a command whose run, if any, has nothing to do.
+    public Shortcut(Function<Request, Verdict> step) {
+        this(step, _ -> Reply.OK);
+    }
+
     /// The step of a request's command; `CONTINUE` if it has none.
     public static Verdict take(Request request) {
         return request.command().body() instanceof Shortcut its ? its.step.apply(request) : CONTINUE;

@@ -36,8 +36,8 @@ public sealed interface Verdict {
         return new Answer(PendingReply.released(reply));
     }
 
-    /// A refusal; [Signal#CONTINUE] if there is no error.
-    static Verdict refuse(@Nullable Reply error) {
+    /// A refusal if there is an error; else [Signal#CONTINUE].
+    static Verdict refuseIf(@Nullable Reply error) {
         return error == null ? Signal.CONTINUE : new Refuse(error);
     }
 

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// The one request whose script takes longer than a turn, and the requests that it holds up.
 ///
 /// Its run goes on beside the shard's thread ([ScriptExecutor]), and has no effect before its end. Until then the
-/// request keeps
-/// its partition for itself, so that the script finds one state, and that state is still the newest when the script's
-/// writes are appended. Other requests for the partition wait. After a time they are refused with `BUSY`, as in Redis.
+/// request keeps its partition for itself, so that the script finds one state, and that state is still the newest when
+/// the script's writes are appended. Other requests for the partition wait. After a time they are refused with `BUSY`,
+/// as in Redis.
 ///
 /// The run starts again if its state is not the newest any more, or if rows are missing that it cannot [wait
 /// for][#awaitRows].
@@ -275,7 +275,7 @@ public final class LongScript implements PartitionObserver {
 
     /// Refuses a request that would wait for a script which has run for long.
     public Verdict refuseIfBusy(Request its) {
-        return Verdict.refuse(isInTheWayOf(its) && isLate() && !its.target().mayBeStale() ? refusal(its) : null);
+        return Verdict.refuseIf(isInTheWayOf(its) && isLate() && !its.target().mayBeStale() ? refusal(its) : null);
     }
 
     private boolean isLate() {

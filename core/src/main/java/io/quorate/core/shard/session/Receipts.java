@@ -53,7 +53,7 @@ public record Receipts(Partitions partitions, Function<String, Optional<Leaderle
                         .summary("Tells what the last command about keys really got: table, level, version, how stale"
                                 + " it can be at most, and who had what it wrote. Nil if it was refused, or its outcome"
                                 + " is uncertain. The field session is the connection's token (see SESSION).")
-                        .does(new Shortcut(this::last, _ -> Reply.NULL)));
+                        .does(new Shortcut(this::last)));
     }
 
     /// True if the client gets a request's receipt together with the reply.

@@ -23,8 +23,8 @@ import java.util.zip.CRC32C;
 /// ```
 /// A token without marks has only version and checksum, and is valid everywhere.
 ///
-/// @param origin see [Partitions#origin()]
-/// @param tablesIndex see [Partitions#tablesIndex()]
+/// @param origin see `Partitions#origin()`
+/// @param tablesIndex see `Partitions#tablesIndex()`
 /// @param marks by partition
 public record SessionToken(long origin, long tablesIndex, SortedMap<Integer, SessionMark> marks) {
     /// Longest text that is read. It bounds the work of a turn.

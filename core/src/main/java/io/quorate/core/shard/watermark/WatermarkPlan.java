@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The course of `WATERMARK` in a cluster: each partition closes a time, and the least one is the answer.
+/// The plan of `WATERMARK` in a cluster: each partition closes a time, and the least one is the answer.
 ///
 /// The leaders then learn the result. So other nodes, too, can say where the watermark stands once it cannot go on.
 final class WatermarkPlan implements ScatterPlan {
