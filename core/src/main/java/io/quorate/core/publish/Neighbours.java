@@ -204,11 +204,11 @@ final class Neighbours implements PeerService {
     private void tick() {
         env.scheduleTick(TICK_NANOS, this::tick);
         Collection<NodeId> all = others.get();
-        neighbours.keySet().retainAll(all);
         long now = env.monotonicNanos();
-        for (Neighbour its : neighbours.values()) {
-            if (its.isSilent(now, SILENCE_NANOS)) its.forget();
-        }
+        // The position of a node that is no member stays: this node's metadata may only be behind.
+        neighbours.forEach((node, its) -> {
+            if (!all.contains(node) || its.isSilent(now, SILENCE_NANOS)) its.forget();
+        });
         wish(wishes);
         wished.run(); // a node may have gone with its wishes
         for (NodeId node : all) {

@@ -154,6 +154,20 @@ class NeighboursTest {
     }
 
     @Test
+    void aLateMessageOfANodeThatIsNoMemberHereYetIsDropped() {
+        areMembers = false;
+        List<Reply> inbox = new ArrayList<>();
+        subscriber(join(A, B, 1), inbox);
+        for (long position : List.of(200L, 100L)) {
+            var sink = new ByteSink(64);
+            new PublishMessage.Published(1, position, false, Kind.CHANNEL, CHANNEL, bytes("m")).encode(sink);
+            passengers.getFirst().receive(B, new ByteSource(sink.toByteArray()));
+            time.run(2);
+        }
+        assertThat(inbox).hasSize(1);
+    }
+
+    @Test
     void theClientsOfASilentNodeAreNotCounted() {
         Exchange a = join(A, B, 1);
         subscriber(join(B, A, 1), new ArrayList<>());
