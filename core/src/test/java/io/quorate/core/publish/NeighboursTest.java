@@ -158,6 +158,7 @@ class NeighboursTest {
         areMembers = false;
         List<Reply> inbox = new ArrayList<>();
         subscriber(join(A, B, 1), inbox);
+        join(B, A, 1);
         for (long position : List.of(200L, 100L)) {
             var sink = new ByteSink(64);
             new PublishMessage.Published(1, position, false, Kind.CHANNEL, CHANNEL, bytes("m")).encode(sink);

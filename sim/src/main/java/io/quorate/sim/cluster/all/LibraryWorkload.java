@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.all;
 
 import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.check.SetHistory;
+import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
 /// the acknowledged ones, and their functions run.
 final class LibraryWorkload implements ClusterWorkload {
     static final String CHANGED = "a library is changed";
+
+    /// The library that raises the feature level. Until then only the later of two concurrent changes stays.
+    private static final String FIRST = "first";
 
     private static final long THINK_NANOS_MAX = 2_000_000_000L;
 
@@ -44,14 +48,18 @@ final class LibraryWorkload implements ClusterWorkload {
     }
 
     private void change(NodeClient client) {
+        if (!new ControlPlaneView<>(run.fleet()).newest().libraries().isUsed()) {
+            callers.ask(client, _ -> {}, "FUNCTION", "LOAD", "REPLACE", source(FIRST));
+            return;
+        }
         SetHistory.Edit edit = history.next(chance);
         String name = edit.member();
         Consumer<Reply> then = reply -> {
             if (!(reply instanceof Reply.Error)) run.count(CHANGED);
+            if (Callers.isError(reply, "ERR")) run.violate("a change of " + name + ": " + Replies.toString(reply));
             edit.outcome().accept(reply);
         };
-        if (edit.isAddition())
-            callers.ask(client, then, "FUNCTION", "LOAD", "#!lua name=" + name + "\nSET K1 " + name + "\nGET K1");
+        if (edit.isAddition()) callers.ask(client, then, "FUNCTION", "LOAD", source(name));
         else callers.ask(client, then, "FUNCTION", "DELETE", name);
     }
 
@@ -74,12 +82,17 @@ final class LibraryWorkload implements ClusterWorkload {
         }
     }
 
+    private static String source(String name) {
+        return "#!lua name=" + name + "\nSET K1 " + name + "\nGET K1";
+    }
+
     private List<String> namesAt(NodeProcess process) {
         List<Optional<Reply>> replies = new ArrayList<>();
         new NodeCall(run, process, replies::add).send("FUNCTION LIST");
         boolean _ = run.await(() -> !replies.isEmpty(), PATIENCE_NANOS);
         return Replies.elements(replies.getFirst().orElseThrow()).stream()
                 .map(library -> Replies.toString(Replies.elements(library).get(1)))
+                .filter(name -> !name.equals(FIRST))
                 .toList();
     }
 }

@@ -1,0 +1,38 @@
+package io.quorate.sim.cluster.all;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import io.quorate.sim.run.SeedResult;
+import org.junit.jupiter.api.Test;
+
+class AllSimulationTest {
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= 3; seed++) {
+            assertThat(AllSimulation.run(seed).violation())
+                    .as("./quorate sim --profile all --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aSeedWithEveryWorkloadIsCleanAndGivesTheSameTraceTwice() {
+        SeedResult result = AllSimulation.run(8);
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.counts())
+                .containsKeys(
+                        AllSimulation.EVERYTHING,
+                        ExportWorkload.READ,
+                        ExportWorkload.BACKED_UP,
+                        LibraryWorkload.CHANGED,
+                        UserWorkload.CHANGED);
+        assertThat(AllSimulation.run(8).traceHash()).isEqualTo(result.traceHash());
+    }
+
+    @Test
+    void aChangeOfOutdatedLibrariesIsCaught() {
+        KnownSeeds.assertCaught("all", Rule.LIBRARIES_CHANGE_IN_TURN, AllSimulation::runWithout);
+    }
+}
