@@ -219,7 +219,11 @@ final class CommandClient {
         NodeId known = leader;
         NodeId node =
                 known == null || chance.oneIn(isPlain() ? 2 : 30) ? run.fleet().any(chance) : known;
-        session = run.fleet().process(node).map(Session::new).orElse(null);
+        session = run.fleet()
+                .process(node)
+                .filter(NodeProcess::admitsClients)
+                .map(Session::new)
+                .orElse(null);
         return session;
     }
 

@@ -199,6 +199,12 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                 && hosted.replica().promised() == epoch;
     }
 
+    /// False until the node knows its cluster. The server keeps clients out until then.
+    public boolean admitsClients() {
+        return settings.control() instanceof Control.Simulated
+                || node().metadata().index() > 0;
+    }
+
     /// True while a replica receives a snapshot.
     public boolean isReceiving() {
         return witnessed.stream().anyMatch(WitnessedReplica::isReceiving);
