@@ -2,6 +2,8 @@ package io.quorate.sim.fault;
 
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.MessageCodec;
+import io.quorate.core.log.ShardMessage;
 import io.quorate.core.wire.ByteSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,6 +36,7 @@ public final class WireAudit {
 
     private final Map<Direction, NavigableMap<Long, LinkEnd>> links = new LinkedHashMap<>();
     private final Map<Direction, Long> confirmedNanos = new LinkedHashMap<>();
+    private final Map<Direction, Long> grantedNanos = new LinkedHashMap<>();
 
     /// The newest epoch in which each copy has sent entries.
     private final Map<Copy, Long> ledEpochs = new LinkedHashMap<>();
@@ -44,8 +47,9 @@ public final class WireAudit {
     public void sent(WireMessage message, long nowNanos) {
         switch (message.protocol()) {
             case DETOUR -> message.wrapped().forEach(inner -> sent(inner, nowNanos));
-            case CONFIRMATION ->
-                confirmedNanos.put(new Direction(message.from(), message.to(), message.kind()), nowNanos);
+            case CONFIRMATION -> {
+                if (message.kind() == CONFIRMED) confirms(message, nowNanos);
+            }
             case ROUTE -> {
                 if (message.kind() <= ANSWERING) checkNumbers(message);
             }
@@ -65,6 +69,13 @@ public final class WireAudit {
             }
             case QUORUM, OTHER -> {}
         }
+    }
+
+    private void confirms(WireMessage message, long nowNanos) {
+        var direction = new Direction(message.from(), message.to(), CONFIRMED);
+        confirmedNanos.put(direction, nowNanos);
+        var answer = (ShardMessage.Confirmed) MessageCodec.decodeBetweenShards(CONFIRMED, message.body());
+        if (answer.leaseNanos() > 0) grantedNanos.put(direction, nowNanos);
     }
 
     private boolean hasLedAfter(NodeId node, long partition, long epoch) {
@@ -114,5 +125,10 @@ public final class WireAudit {
     /// The last time that a node has confirmed the reads of another; -1 if it never has.
     public long confirmedNanos(NodeId from, NodeId to) {
         return confirmedNanos.getOrDefault(new Direction(from, to, CONFIRMED), -1L);
+    }
+
+    /// The last time that a node has granted another a lease; the lowest `long` if it never has.
+    public long grantedNanos(NodeId from, NodeId to) {
+        return grantedNanos.getOrDefault(new Direction(from, to, CONFIRMED), Long.MIN_VALUE);
     }
 }

@@ -298,6 +298,11 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     }
 
     @Override
+    public boolean hasGranted(NodeId node, NodeId leader, long sinceNanos) {
+        return fleet.network().audit().grantedNanos(node, leader) >= sinceNanos;
+    }
+
+    @Override
     public void failed(ProcessId process) {
         fleet.find(process.node()).ifPresent(node -> {
             if (!node.isUp() || !node.incarnation().equals(process)) return;

@@ -31,6 +31,11 @@ public interface Surroundings {
         return true;
     }
 
+    /// As [#hasConfirmed], for confirmations that grant a lease.
+    default boolean hasGranted(NodeId node, NodeId leader, long sinceNanos) {
+        return true;
+    }
+
     /// Counts a rare event.
     void count(String rare);
 

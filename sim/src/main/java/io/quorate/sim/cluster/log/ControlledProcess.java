@@ -68,8 +68,13 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
         this.settings = settings;
         this.around = around;
         random = new SplittableRandom(seed);
-        hosted =
-                new RegisterReplicas(env, machine.states(), settings.node().logLimits(), settings.rules(), this::touch);
+        hosted = new RegisterReplicas(
+                env,
+                machine.states(),
+                settings.node().logLimits(),
+                settings.node().leaseTerms(),
+                settings.rules(),
+                this::touch);
         if (machine.notedLsn() > 0) around.count("a recycled log is recovered");
         recovered = machine.recover(settings.rules());
         arrival = new SimArrival(

@@ -80,6 +80,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     private final Life life;
     private final SimNodeEnv env;
     private final ReplicaAudit audit;
+    private final LeaseAudit leases;
 
     /// Number of committed entries in the whole partition, by this process's monotonic clock.
     private final NavigableMap<Long, Long> committedCounts = new TreeMap<>();
@@ -113,12 +114,14 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
             Rules rules,
             SimStateDisk disk,
             SimNodeEnv env,
+            LeaseAudit leases,
             Runnable progressed,
             Optional<Voting> voting) {
         self = unaudited.self();
         code = unaudited.partition();
         int partition = PartitionId.of(code).number();
         this.env = env;
+        this.leases = leases;
         surroundings = env.around();
         oracle = surroundings.oracle(code);
         this.progressed = progressed;
@@ -239,6 +242,9 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
                         ? replica.receive(from, message)
                         : election.receive(from, message, surroundings.nowNanos()));
         if (reception != Reception.TAKEN) surroundings.count("message ignored: " + reception.reason());
+        if (message instanceof Message.Fence && replica.promised() > before) {
+            Invariant.check("a restarted node sits out its grants", leases.hasSatOut());
+        }
         if (message instanceof Message.Fence && message.epoch() > before && replica.promised() == before) {
             surroundings.count("a promise waits for a lease");
         }
@@ -303,7 +309,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         var reply = new Reply(request, effect.result(), written, answer);
         if (done == 0 && request.dial().demand().mayLease() && reign.isLeased()) {
             surroundings.count("a read is proven by a lease");
-            audit.checkRead(reign, surroundings.nowNanos(), _ -> true);
+            audit.checkRead(reign, surroundings.nowNanos(), leases::isGrantedBy);
         } else if (done == 0 && request.dial().isReplicated()) {
             reply.readNanos = surroundings.nowNanos();
         }

@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster.log;
 
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.ReplicaPorts;
@@ -26,16 +27,19 @@ final class RegisterReplicas {
     private final SimStateDisk disk;
     private final LogLimits limits;
     private final Rules rules;
+    private final LeaseAudit leases;
 
     private final IntConsumer touch;
     private final SortedMap<Integer, PartitionReplica> byNumber = new TreeMap<>();
 
     /// @param touch called with the code of a partition that has work to do
-    RegisterReplicas(SimNodeEnv env, SimStateDisk disk, LogLimits limits, Rules rules, IntConsumer touch) {
+    RegisterReplicas(
+            SimNodeEnv env, SimStateDisk disk, LogLimits limits, LeaseTerms terms, Rules rules, IntConsumer touch) {
         this.env = env;
         this.disk = disk;
         this.limits = limits;
         this.rules = rules;
+        leases = new LeaseAudit(env, terms, env.monotonicNanos());
 
         this.touch = touch;
     }
@@ -45,7 +49,7 @@ final class RegisterReplicas {
     /// @param voting empty if epochs are handed out
     PartitionReplica host(ReplicaPorts ports, Optional<Voting> voting) {
         int code = ports.partition();
-        var made = new PartitionReplica(ports, limits, rules, disk, env, () -> touch.accept(code), voting);
+        var made = new PartitionReplica(ports, limits, rules, disk, env, leases, () -> touch.accept(code), voting);
         byNumber.put(PartitionId.of(code).number(), made);
         return made;
     }

@@ -59,7 +59,8 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         keptRecords = settings.keptRecords();
         Recovered recovered = machine.recover(settings.rules());
         recovered.tornTail().ifPresent(_ -> around.count("torn tail cut"));
-        partitions = new RegisterReplicas(env, stateDisk, settings.limits(), settings.rules(), this::touch);
+        partitions = new RegisterReplicas(
+                env, stateDisk, settings.limits(), settings.leaseTerms(), settings.rules(), this::touch);
         replicas = new Replicas(
                 self,
                 env,
