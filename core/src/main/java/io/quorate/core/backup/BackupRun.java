@@ -2,6 +2,7 @@ package io.quorate.core.backup;
 
 import io.quorate.core.backup.BackupMessage.Subject;
 import io.quorate.core.backup.Section.Part;
+import io.quorate.core.command.Layout;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.host.RowPieces;
@@ -151,6 +152,7 @@ final class BackupRun {
 
     private void tick() {
         if (isOver) return;
+        if (!isWriting) passEnded();
         long now = env.monotonicNanos();
         List<Part> needed = needed();
         for (Part part : needed) {
@@ -170,6 +172,15 @@ final class BackupRun {
         }
         goOn();
         env.schedule(ASK_AGAIN_NANOS, this::tick);
+    }
+
+    /// Leaves out partitions that were dropped since the start. They had no keys at their end.
+    private void passEnded() {
+        List<Layout.Area> existing = cluster.partitions();
+        List<Part> ended = needed().stream()
+                .filter(part -> !part.isOpen && !existing.contains(part.area))
+                .toList();
+        if (!ended.isEmpty()) leaveOut(ended);
     }
 
     /// The parts with too few living replicas that hold the backup up.

@@ -55,7 +55,7 @@ public record Machine(SimDisk disk, SimStore store, SimStateDisk states, SimFile
     }
 
     /// Ends all faults of the disks.
-    void heal() {
+    public void heal() {
         disk.heal();
         store.heal();
     }

@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placements;
@@ -12,11 +13,14 @@ import io.quorate.core.log.Message;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.log.Position;
 import io.quorate.core.node.Node;
+import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableCatalog;
+import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.sim.cluster.control.ControlPlaneView;
@@ -79,6 +83,41 @@ class TablePartitionsStoryTest {
                 .satisfiesExactlyInAnyOrder(
                         created -> assertThat(created).contains("table early was not created"),
                         dropped -> assertThat(dropped).contains("table early was not open yet"));
+    }
+
+    @Test
+    void aBackupDoesNotWaitForPartitionsThatAreDroppedMeanwhile() {
+        run.fleet().nodes().forEach(node -> node.machine().heal());
+        run.fleet().nodes().forEach(run::start);
+        await(view::isServing);
+        NodeProcess maker = run.fleet().process(OTHER).orElseThrow();
+        var table = TableOptions.created("brief", List.of("n=1", "partition=one"));
+        List<TableCatalog.Outcome> created = new ArrayList<>();
+        maker.node().tables().define(new Definition.Created(table), created::add);
+        await(() -> !created.isEmpty());
+        var partition =
+                new PartitionId(placements().of(table.placement()).orElseThrow().id(), 0);
+        NodeId owner =
+                placements().find(partition).orElseThrow().current().nodes().getFirst();
+        Runnable release = run.fleet().network().hold(message -> message.kind() == MessageKind.BACKUP.code());
+        List<OrderedStore.Outcome> outcomes = new ArrayList<>();
+        run.fleet()
+                .process(owner.equals(OTHER) ? LEADER : OTHER)
+                .orElseThrow()
+                .runtime()
+                .backup()
+                .make(
+                        (_, then) -> run.after(0, () -> then.accept(new OrderedStore.Outcome.Done())),
+                        new Gaps(false),
+                        outcomes::add);
+        run.runUntil(run.nowNanos() + 3_000_000_000L); // the backup has listed its partitions
+
+        maker.node().tables().define(new Definition.Dropped("brief", false), _ -> {});
+        await(() -> placements().hasEnded(partition) && run.fleet().processes().allMatch(this::hasDroppedWhatEnded));
+        release.run();
+
+        await(() -> !outcomes.isEmpty());
+        assertThat(outcomes).containsExactly(new OrderedStore.Outcome.Done());
     }
 
     private static boolean hasHeardOf(PartitionId partition, NodeProcess process) {
