@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A backup in progress.
@@ -45,11 +46,13 @@ final class BackupRun {
     /// may be left out or had too few from the start.
     private static final long OUTAGE_NANOS = 10_000_000_000L;
 
+    /// Most times that all views are opened again, because tables have changed between their moments.
+    private static final int REOPENINGS_MAX = 10;
     /// The log position of all rows, as if one record had written them, for the node that starts from the backup.
     private static final long LSN = 1;
 
     private final ProcessId self;
-    private final long number;
+    private final LongSupplier numbers;
     private final ShardEnv env;
     private final KnownCluster cluster;
     private final SortedMap<Integer, Part> byPartition = new TreeMap<>();
@@ -63,6 +66,12 @@ final class BackupRun {
 
     private final SortedMap<String, Table> tables = new TreeMap<>();
     private final Generations generations = new Generations();
+    /// Names the present views.
+    private long number;
+
+    private int reopenings;
+    /// Null before the first row of a section.
+    private @Nullable TableHomes homes;
     /// Index of the section that is being copied.
     private int current;
     /// Number of restarted sections: a write that began before a restart does not count as progress.
@@ -84,10 +93,11 @@ final class BackupRun {
     private boolean isWriting;
     private boolean isOver;
 
+    /// @param numbers gives a new name for a set of views
     /// @param then receives the outcome, once
     BackupRun(
             ProcessId self,
-            long number,
+            LongSupplier numbers,
             ShardEnv env,
             KnownCluster cluster,
             RowSink sink,
@@ -95,7 +105,8 @@ final class BackupRun {
             BiConsumer<NodeId, BackupMessage> messenger,
             Consumer<OrderedStore.Outcome> then) {
         this.self = self;
-        this.number = number;
+        this.numbers = numbers;
+        number = numbers.getAsLong();
         this.env = env;
         this.cluster = cluster;
         this.sink = sink;
@@ -267,10 +278,22 @@ final class BackupRun {
         }
         erasing = section.erasing();
         generations.nextSlots();
+        homes = null;
         keyCount = keyCountBefore;
         expiringCount = expiringCountBefore;
         others = othersBefore;
         beginnings++;
+    }
+
+    /// Restarts the current section with new views of all partitions that are not copied yet.
+    private void reopen() {
+        if (++reopenings > REOPENINGS_MAX) {
+            end(new OrderedStore.Outcome.Failed("tables keep being created, moved or dropped; try again afterwards"));
+            return;
+        }
+        beginAnew();
+        number = numbers.getAsLong();
+        for (Part part : needed()) part.isOpen = false;
     }
 
     // ---- Rows ----
@@ -295,11 +318,16 @@ final class BackupRun {
         List<WriteSet.Change> changes = new ArrayList<>(erasing);
         erasing = List.of();
         boolean isAlone = sections.get(current).parts().size() == 1;
+        if (homes == null) homes = new TableHomes(sections.get(current));
         for (WriteSet.Change.Put row : RowPieces.rows(piece.chunk())) {
             if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
             if (KeptRows.isKept(row.key())) part.keptTime = part.viewTime;
             changes.add(isAlone ? row : generations.of(row));
             if (row.key().kind() != RowKey.HEAD_SPACE) continue;
+            if (!isAlone && !homes.add(part, row.key())) {
+                reopen();
+                return;
+            }
             Head head = Head.decode(row.value());
             keyCount++;
             if (head.expires()) expiringCount++;
@@ -332,6 +360,7 @@ final class BackupRun {
         while (current < sections.size()
                 && sections.get(current).parts().stream().allMatch(each -> each.isDone)) {
             generations.nextSlots();
+            homes = null;
             current++;
             keyCountBefore = keyCount;
             expiringCountBefore = expiringCount;

@@ -51,7 +51,7 @@ public final class ClusterBackup implements PeerService {
     /// @param then receives the outcome, once: whether the sink has all rows
     public void make(RowSink sink, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         if (copying != null && !copying.isOver()) throw new IllegalStateException("a backup is under way");
-        copying = new BackupRun(self, ++lastNumber, env, cluster, sink, gaps, this::say, then);
+        copying = new BackupRun(self, () -> ++lastNumber, env, cluster, sink, gaps, this::say, then);
         copying.begin();
     }
 

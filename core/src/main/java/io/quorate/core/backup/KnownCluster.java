@@ -14,7 +14,7 @@ public interface KnownCluster {
     /// @param nanos the moment, by this process's monotonic clock
     boolean isKnownUntil(long nanos);
 
-    /// The partitions of all tables.
+    /// The partitions of all tables, those of `default` last.
     List<Layout.Area> partitions();
 
     /// The tables with their options.

@@ -28,7 +28,9 @@ record KnownMetadata(NodeId self, Node node, SlotMap map) implements KnownCluste
 
     @Override
     public List<Layout.Area> partitions() {
-        return map.partitions();
+        return map.partitions().stream()
+                .sorted(Comparator.comparing(area -> map.isOfDefault(area.partition())))
+                .toList();
     }
 
     /// Tables that are open. Before that, their keys belong to `default`.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /// An environment whose clock stands still until the test advances it.
-final class HandEnv implements ShardEnv {
+public final class HandEnv implements ShardEnv {
     private record Task(long atNanos, long number, Runnable action) {}
 
     private final PriorityQueue<Task> tasks =
@@ -27,12 +27,12 @@ final class HandEnv implements ShardEnv {
     boolean toleratesBugs;
 
     /// @param nowNanos the first reading of the clock
-    HandEnv(long nowNanos) {
+    public HandEnv(long nowNanos) {
         this.nowNanos = nowNanos;
     }
 
     /// Runs the next task that is due; false if there is none.
-    boolean step() {
+    public boolean step() {
         Task next = tasks.peek();
         if (next == null || next.atNanos() > nowNanos) return false;
         tasks.remove();
@@ -40,7 +40,7 @@ final class HandEnv implements ShardEnv {
         return true;
     }
 
-    void advance(Duration duration) {
+    public void advance(Duration duration) {
         nowNanos += duration.toNanos();
     }
 
