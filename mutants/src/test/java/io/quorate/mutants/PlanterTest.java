@@ -102,9 +102,9 @@ class PlanterTest {
 
         assertThat(run(Switch.NONE)).isEqualTo(RIGHT);
         assertThat(new BranchCoverage(mutants, Switch.reached()).missed())
-                .singleElement()
-                .asString()
-                .contains("always jumps", "payments.isEmpty()");
+                .satisfiesExactly(
+                        branch -> assertThat(branch).contains("never jumps", "last().isPresent()"),
+                        branch -> assertThat(branch).contains("always jumps", "payments.isEmpty()"));
     }
 
     @Test
