@@ -1,6 +1,5 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.backup.ClusterBackup;
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.backup.RowSink;
 import io.quorate.core.clocks.ClockTable;
