@@ -25,7 +25,7 @@ public final class Numerals implements Serializable {
 
     private boolean isComplete = true;
 
-    /// Whether a value is certainly no version: -2.5, 0.05, 100.00, 0.125, 250.25, or 1,5.
+    /// Whether a value is certainly no version: -2.5, 0.05, 100.00, 0.125, 250.50, or 1,5.
     private boolean hasAmount;
 
     /// Adds a value of the column.
@@ -41,7 +41,7 @@ public final class Numerals implements Serializable {
         int scale = point < 0 ? 0 : text.length() - point - 1;
         long code = Long.parseLong(text.replace(".", "")) << SCALE_BITS | scale;
         boolean isLong = scale > 2 || scale == 2 && (point > 2 || text.charAt(point + 1) == '0');
-        hasAmount |= scale > 0 && code < 0 || isLong && !isSection(code, YEAR_MAX);
+        hasAmount |= scale > 0 && code < 0 || isLong && (point == 3 || !isSection(code, YEAR_MAX));
         add(code);
     }
 
@@ -72,9 +72,15 @@ public final class Numerals implements Serializable {
                 .findFirst();
     }
 
-    /// Two values that may be versions, and that no format of numbers writes both, as "1.9 and 1.10".
+    /// Two values that may be versions of one series, and that no format of numbers writes both, as "1.9 and 1.10".
     public Optional<String> versions() {
-        return firstSection(true).flatMap(brief -> firstSection(false).map(padded -> brief + " and " + padded));
+        List<BigDecimal> all = sections().mapToObj(Numerals::numberOf).toList();
+        return all.stream()
+                .filter(brief -> brief.scale() == 1)
+                .flatMap(brief -> all.stream()
+                        .filter(padded -> padded.scale() > 1 && padded.longValue() == brief.longValue())
+                        .map(padded -> brief + " and " + padded))
+                .findFirst();
     }
 
     /// The values whose fraction ends in a zero. All other numbers are written with their fewest places.
@@ -91,13 +97,6 @@ public final class Numerals implements Serializable {
                 .map(BigDecimal::toPlainString)
                 .filter(text -> text.contains(".") && text.endsWith("0"))
                 .toList());
-    }
-
-    private Optional<BigDecimal> firstSection(boolean hasOnePlace) {
-        return sections()
-                .mapToObj(Numerals::numberOf)
-                .filter(number -> (number.scale() == 1) == hasOnePlace)
-                .findFirst();
     }
 
     private LongStream sections() {

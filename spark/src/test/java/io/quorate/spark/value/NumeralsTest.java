@@ -12,6 +12,8 @@ class NumeralsTest {
             1.1 1.10 2.0        | 1.1 and 1.10   | 1.1 and 1.10 | none
             1.10 1.100          | 1.10 and 1.100 | none         | none
             1.9 1.10 20         | none           | 1.9 and 1.10 | [1.10]
+            9.5 12.50 19.99     | none           | none         | [12.50]
+            250.5 250.50        | none           | none         | none
             1.9 1.12            | none           | none         | []
             1.10 1.11           | none           | none         | none
             9.5 9.50 100.00     | none           | none         | none
