@@ -35,7 +35,7 @@ class FunctionClusterTest {
 
     @BeforeEach
     void start() throws StartException {
-        cluster = QuorateCluster.start(NODES, folder, _ -> List.of("proto-max-bulk-len=" + (20 << 20)));
+        cluster = QuorateCluster.start(NODES, folder);
     }
 
     @AfterEach
@@ -155,18 +155,18 @@ class FunctionClusterTest {
     }
 
     @Test
-    void largeLibrariesReachANewNodeAndTheLimitIsNamed() throws Exception {
+    void aLargeLibraryReachesANewNodeAndTheLimitIsNamed() throws Exception {
         String comment = "--" + "x".repeat(9 << 20);
         assertThat(ask(0, "FUNCTION", "LOAD", library("huge") + comment + comment))
                 .asString()
                 .contains("must be at most 16777216");
         assertThat(ask(1, "FUNCTION", "LOAD", library("large") + comment)).isEqualTo("large");
-        assertThat(ask(2, "FUNCTION", "LOAD", library("more") + comment)).isEqualTo("more");
+
         assertThat(ask(0, "FUNCTION", "LOAD", library("excess") + comment))
                 .asString()
-                .contains("must be at most 20971520");
+                .contains("must be at most 16777216");
         int added = cluster.join();
-        awaitFunction(added, "more");
-        assertThat(names(added)).containsExactly("large", "more");
+        awaitFunction(added, "large");
+        assertThat(names(added)).containsExactly("large");
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.LibraryRequests.Outcome;
 import io.quorate.core.shard.env.ShardEnv;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// While a node may run a release without libraries in the log, a change spreads as that release expects.
 final class ClusterLibraries {
-    /// Most code that one change adds. It is one entry of the log, and a leader whose followers take longer for an
-    /// entry than an election time-out is deposed.
-    private static final long CHANGE_BYTES_MAX = 16 << 20;
+    /// Largest size of all sources. After a restore they are one entry of the log, and a leader whose followers take
+    /// longer for an entry than an election time-out is deposed.
+    private static final long BYTES_MAX = 16 << 20;
 
     /// Pause before a node tries again to add its libraries.
     private static final long RETRY_NANOS = 1_000_000_000;
@@ -130,20 +129,13 @@ final class ClusterLibraries {
                 draft.discard();
             }
             long bytes = bytesOf(draft.sources());
-            if (bytes > libraries.clusterBytesMax() && bytes > bytesOf(before)) {
+            if (bytes > BYTES_MAX && bytes > bytesOf(before)) {
                 reply = Reply.error("ERR the libraries would have " + bytes + " bytes of code (must be at most "
-                        + libraries.clusterBytesMax()
-                        + " in a cluster, which follows proto-max-bulk-len up to 128 MiB):"
-                        + " delete one, or keep large data in keys");
+                        + BYTES_MAX
+                        + " in a cluster): delete one, or keep large data in keys");
                 return null;
             }
-            SortedMap<String, byte[]> added = new TreeMap<>(draft.sources());
-            before.forEach((name, source) -> added.remove(name, source)); // arrays are compared by identity
-            if (bytesOf(added) > CHANGE_BYTES_MAX) {
-                reply = Reply.error("ERR this change has " + bytesOf(added) + " bytes of code (must be at most "
-                        + CHANGE_BYTES_MAX + " in a cluster): load smaller libraries, one at a time");
-                return null;
-            }
+
             if (!draft.isChanged() && !isAhead(list)) return null;
             return new LibraryRequests.Plan(libraries.version() + 1, draft.sources());
         }
