@@ -8,7 +8,7 @@ public final class HashSlot {
     /// Number of slots.
     public static final int COUNT = 16_384;
 
-    /// CRC16 of each byte: polynomial 0x1021, no reflection, as in XMODEM.
+    /// CRC16 of each byte, then of each before 1, 2 and 3 zeros: polynomial 0x1021, no reflection, as in XMODEM.
     private static final short[] CRC16 = crc16Table();
 
     private HashSlot() {}
@@ -27,7 +27,15 @@ public final class HashSlot {
             }
         }
         int crc = 0;
-        for (int i = from; i < to; i++) crc = crc << 8 ^ CRC16[(crc >>> 8 ^ key[i]) & 0xff];
+        int i = from;
+        // Four lookups that do not wait for each other ("slicing by 4"): every request hashes its key.
+        for (; to - i >= 4; i += 4) {
+            crc = CRC16[0x300 | (crc >>> 8 ^ key[i]) & 0xff]
+                    ^ CRC16[0x200 | (crc ^ key[i + 1]) & 0xff]
+                    ^ CRC16[0x100 | key[i + 2] & 0xff]
+                    ^ CRC16[key[i + 3] & 0xff];
+        }
+        for (; i < to; i++) crc = crc << 8 ^ CRC16[(crc >>> 8 ^ key[i]) & 0xff];
         return crc & (COUNT - 1);
     }
 
@@ -37,11 +45,14 @@ public final class HashSlot {
     }
 
     private static short[] crc16Table() {
-        short[] table = new short[256];
+        short[] table = new short[4 * 256];
         for (int i = 0; i < 256; i++) {
             int crc = i << 8;
             for (int bit = 0; bit < 8; bit++) crc = (crc & 0x8000) != 0 ? crc << 1 ^ 0x1021 : crc << 1;
             table[i] = (short) crc;
+        }
+        for (int i = 256; i < table.length; i++) {
+            table[i] = (short) (table[i - 256] << 8 ^ table[table[i - 256] >>> 8 & 0xff]);
         }
         return table;
     }

@@ -3,8 +3,10 @@ package io.quorate.core.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HashSlotTest {
     // Redis cluster specification, "Key distribution model": CRC16 of "123456789" is 0x31C3.
@@ -43,5 +45,22 @@ class HashSlotTest {
             crc &= 0xffff;
         }
         return crc % HashSlot.COUNT;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3, 4, 5, 7, 8, 18, 255})
+    void theTablesAgreeWithTheDefinitionBitByBit(int length) {
+        var random = new Random(length);
+        byte[] key = new byte[length];
+        for (int round = 0; round < 1_000; round++) {
+            random.nextBytes(key);
+            int crc = 0;
+            for (int i = 0; i < length; i++) {
+                if (key[i] == '{') key[i] = 0;
+                crc ^= key[i] << 8;
+                for (int bit = 0; bit < 8; bit++) crc = (crc & 0x8000) != 0 ? crc << 1 ^ 0x1021 : crc << 1;
+            }
+            assertThat(HashSlot.of(key)).isEqualTo(crc & (HashSlot.COUNT - 1));
+        }
     }
 }

@@ -24,7 +24,7 @@ public interface SweepPlan {
     /// Learns that a step has failed, and stays due.
     void abandon();
 
-    /// Takes note of a write.
+    /// Takes note of a write. Writes of heads and elements alone may be left out.
     void wrote(WriteSet writeSet);
 
     /// Forgets all it knows about the rows, because they were cut or replaced.

@@ -15,6 +15,7 @@ import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Rows;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
@@ -215,7 +216,16 @@ public final class Partition {
     public void becomeNewest(long offset, WriteSet writeSet) {
         int repeatedCount = rows.write(offset, writeSet);
         feed.add(this, writeSet, repeatedCount);
-        for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
+        if (concernsSweeps(writeSet)) for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
+    }
+
+    /// False for most writes, which change only heads and elements.
+    private static boolean concernsSweeps(WriteSet writeSet) {
+        for (WriteSet.Change change : writeSet.changes()) {
+            if (!(change instanceof WriteSet.Change.OfRow row)) return true;
+            if (row.key().kind() != RowKey.HEAD_SPACE && row.key().kind() != RowKey.ELEMENT_SPACE) return true;
+        }
+        return false;
     }
 
     /// Drops everything above an offset, because this node no longer leads.

@@ -119,7 +119,8 @@ public final class ClientSession {
     void told(Reply reply, long seen) {
         ownOffset = Math.max(ownOffset, seen);
         // The error of a split write quotes that of its part.
-        if (loss.partitions().isEmpty() || !(reply instanceof Reply.Error(String text) && text.contains(LOST))) return;
+        if (!(reply instanceof Reply.Error(String text) && text.contains(LOST))
+                || loss.partitions().isEmpty()) return;
         for (int partition : loss.partitions()) put(partition, loss.forget(partition, markOf(partition)));
         merged = null;
     }
