@@ -28,7 +28,19 @@ public final class SteadyClock {
     /// A step that waits for the end of [#HOLD].
     private record Step(long offset, long sinceNanos) {}
 
-    private final LongSupplier wallMicros;
+    /// The machine's wall clock.
+    @FunctionalInterface
+    public interface Wall {
+        /// Microseconds since 1970.
+        long micros();
+
+        /// Milliseconds since 1970, which may be cheaper to read.
+        default long millis() {
+            return micros() / 1_000;
+        }
+    }
+
+    private final Wall wallClock;
     private final LongSupplier monotonicNanos;
     private final long allowed;
     private final Rules rules;
@@ -41,10 +53,12 @@ public final class SteadyClock {
 
     private @Nullable Step waiting;
 
-    /// @param wallMicros the machine's wall clock, microseconds since 1970
+    /// The wall time that was last found near the time, milliseconds; -1 if [#look] has run since.
+    private long followedMillis = -1;
+
     /// @param skewMax how far two clocks may differ; smaller steps are followed at once
-    public SteadyClock(LongSupplier wallMicros, LongSupplier monotonicNanos, Duration skewMax, Rules rules) {
-        this.wallMicros = wallMicros;
+    public SteadyClock(Wall wallClock, LongSupplier monotonicNanos, Duration skewMax, Rules rules) {
+        this.wallClock = wallClock;
         this.monotonicNanos = monotonicNanos;
         this.rules = rules;
         allowed = skewMax.toNanos() / 1_000;
@@ -54,9 +68,13 @@ public final class SteadyClock {
 
     /// The time, milliseconds since 1970.
     public long millis() {
-        long wall = wallMicros.getAsLong();
+        // One comparison a millisecond: reading both clocks for each request takes 3 % of a pipelined GET.
+        if (wallClock.millis() == followedMillis) return followedMillis;
+        long wall = wallClock.micros();
         long steady = monotonicNanos.getAsLong() / 1_000 + offset;
-        return (isNear(wall, steady) || !rules.hold(Rule.JUMP_NEEDS_MAJORITY) ? wall : steady) / 1_000;
+        if (!isNear(wall, steady) && rules.hold(Rule.JUMP_NEEDS_MAJORITY)) return steady / 1_000;
+        followedMillis = wall / 1_000;
+        return followedMillis;
     }
 
     /// False from the start until another node's clock is heard: nothing that lasts may be derived from the time.
@@ -79,6 +97,7 @@ public final class SteadyClock {
     /// Compares the time with all clocks.
     public void look(PeerClocks peers) {
         if (peers.nodeCount() == 0) return;
+        followedMillis = -1;
         long own = ownOffset();
         var votes = new Votes(own, peers);
         if (!isConfirmed && (peers.nodeCount() == 1 || !peers.heard().isEmpty())) begin(own, votes);
@@ -117,7 +136,7 @@ public final class SteadyClock {
     }
 
     private long ownOffset() {
-        return wallMicros.getAsLong() - monotonicNanos.getAsLong() / 1_000;
+        return wallClock.micros() - monotonicNanos.getAsLong() / 1_000;
     }
 
     private boolean isNear(long micros, long otherMicros) {

@@ -69,6 +69,14 @@ class SteadyClockTest {
     }
 
     @Test
+    void aJumpIsNotFollowedWithinTheMillisecondOfTheLastReading() {
+        after(0, 3, 0, 0);
+        own = DAY;
+        assertThat(error()).isZero();
+        assertThat(error()).as("read again").isZero();
+    }
+
+    @Test
     void aSmallStepIsFollowedAtOnce() {
         after(0, 3, 0, 0);
         own = 400;

@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.time.temporal.ChronoField;
 
 /// The wall clock of a node, which a test cluster can set wrong. Any thread may call.
-public final class WallClock {
+public final class WallClock implements SteadyClock.Wall {
     private volatile long aheadMillis;
 
-    /// Milliseconds since 1970.
+    @Override
     public long millis() {
         return System.currentTimeMillis() + aheadMillis;
     }
 
-    /// Microseconds since 1970.
+    @Override
     public long micros() {
         Instant now = Instant.now();
         return now.getEpochSecond() * 1_000_000 + now.getLong(ChronoField.MICRO_OF_SECOND) + aheadMillis * 1_000;
@@ -28,6 +28,6 @@ public final class WallClock {
 
     /// The node's time by this clock, for one thread.
     public SteadyClock steady(Duration skewMax) {
-        return new SteadyClock(this::micros, System::nanoTime, skewMax, Rules.ALL);
+        return new SteadyClock(this, System::nanoTime, skewMax, Rules.ALL);
     }
 }
