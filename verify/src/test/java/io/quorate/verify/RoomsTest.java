@@ -47,7 +47,7 @@ class RoomsTest {
 
     @Test
     void onlyExpiryUsesAnotherChecker() {
-        for (var room : new String[] {"linearizability", "durability"}) {
+        for (var room : new String[] {"linearizability", "durability", "serializability"}) {
             classes()
                     .that()
                     .resideInAPackage("io.quorate.verify." + room)
