@@ -112,7 +112,7 @@ class FunctionClusterTest {
     }
 
     @Test
-    void aTransactionWithoutKeysIsOneChangeAndOneWithKeysIsRefused() throws Exception {
+    void aTransactionIsOneChangeWithOrWithoutKeys() throws Exception {
         ask(0, "FUNCTION", "LOAD", library("old"));
         try (var client = new RespClient(cluster.port(1))) {
             client.ask("MULTI");
@@ -127,14 +127,17 @@ class FunctionClusterTest {
             client.ask("MULTI");
             client.ask("SET", "k", "v");
             client.ask("FUNCTION", "FLUSH");
-            assertThat(client.ask("EXEC")).asString().contains("EXECABORT", "in a transaction with keys");
-            assertThat(client.ask("GET", "k")).isNull();
+            client.ask("FUNCTION", "LOAD", library("keyed"));
+            client.ask("FCALL", "keyed", "1", "k");
+            client.ask("FCALL", "keyed", "1", "k");
+            assertThat(client.ask("EXEC")).isEqualTo(List.of("OK", "OK", "keyed", 1L, 2L));
+            assertThat(client.ask("GET", "k")).isEqualTo("v");
             client.ask("MULTI");
             client.ask("FUNCTION", "LOAD", library("called"));
             client.ask("FCALL", "called", "0");
-            assertThat(client.ask("EXEC")).asString().contains("EXECABORT");
+            assertThat(client.ask("EXEC")).isEqualTo(List.of("called", 1L));
         }
-        for (int node = 0; node < NODES; node++) assertThat(names(node)).containsExactly("fresh");
+        for (int node = 0; node < NODES; node++) assertThat(names(node)).containsExactly("called", "keyed");
     }
 
     /// The file stands for that of a founder with data, or of an upgraded node, that was away at the first change.

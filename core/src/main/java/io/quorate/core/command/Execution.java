@@ -36,6 +36,13 @@ public final class Execution {
     private @Nullable Execution outer;
 
     private @Nullable Object draft;
+    private @Nullable Held held;
+
+    /// State that the commands of a transaction share, and that must be freed whether or not their run counts.
+    public interface Held {
+        /// Called when the last command has run, or the run is dropped.
+        void release();
+    }
 
     /// @param arguments the name first
     /// @param seed of the random numbers: the same for every repetition
@@ -322,6 +329,17 @@ public final class Execution {
     /// The state that a command of this run has [noted][#draft] last; null if there is none.
     public @Nullable Object drafted() {
         return outer == null ? draft : outer.drafted();
+    }
+
+    /// Keeps a state for the later commands of the same run.
+    public void hold(Held state) {
+        if (outer == null) held = state;
+        else outer.hold(state);
+    }
+
+    /// The state that this run [holds][#hold]; null if there is none.
+    public @Nullable Held held() {
+        return outer == null ? held : outer.held();
     }
 
     /// Runs the deferred effects. The shard calls this once, for the run that counts.

@@ -120,6 +120,36 @@ public sealed interface Reply {
         private @Nullable Supplier<Reply> maker;
         private @Nullable Reply reply;
         private Runnable whenComplete = () -> {};
+        private @Nullable Runnable work;
+        private Reply standIn = this;
+
+        /// A reply to work in another log, which must not begin before the run's own writes are acknowledged.
+        ///
+        /// @param work completes the reply in the end
+        /// @param standIn the reply that `ONCE` stores while the outcome of the work is open
+        public static Later deferred(Runnable work, Reply standIn) {
+            var later = new Later();
+            later.work = work;
+            later.standIn = standIn;
+            return later;
+        }
+
+        /// True for a reply whose [work][#deferred] has not begun.
+        public boolean isDeferred() {
+            return work != null;
+        }
+
+        /// Begins the deferred work, if there is any.
+        public void begin() {
+            Runnable due = work;
+            work = null;
+            if (due != null) due.run();
+        }
+
+        /// The [stand-in][#deferred] of a deferred reply; any other reply itself.
+        public static Reply standInOf(Reply reply) {
+            return reply instanceof Later later ? later.standIn : reply;
+        }
 
         /// Completes with a reply.
         public void complete(Reply value) {
@@ -148,9 +178,13 @@ public sealed interface Reply {
             return reply;
         }
 
-        /// Sets an action to run on completion.
+        /// Adds an action to run on completion.
         public void whenComplete(Runnable action) {
-            whenComplete = action;
+            Runnable earlier = whenComplete;
+            whenComplete = () -> {
+                earlier.run();
+                action.run();
+            };
         }
     }
 

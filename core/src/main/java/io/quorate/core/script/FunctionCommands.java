@@ -186,12 +186,12 @@ public final class FunctionCommands {
         ClusterLibraries cluster = spread.clusterLibraries();
         return cluster == null
                 ? libraries.change(edit, execution.nowMillis())
-                : LibraryEdits.of(execution, cluster).add(edit);
+                : LibraryEdits.of(execution, libraries, cluster).add(edit);
     }
 
     /// Reads the libraries, with the changes of the earlier commands of a transaction.
     private Reply read(Execution execution, Function<LibrarySet, Reply> question) {
-        return execution.drafted() instanceof LibraryEdits edits
+        return execution.held() instanceof LibraryEdits edits
                 ? edits.add(question)
                 : question.apply(libraries.present());
     }
@@ -333,11 +333,10 @@ public final class FunctionCommands {
     // ---- Calls ----
 
     private Reply call(Execution execution, boolean isReadOnly) {
-        if (execution.drafted() instanceof LibraryEdits) {
-            throw new Refusal("ERR a cluster changes functions at the end of a transaction: call them after EXEC");
-        }
         String name = text(execution, 1);
-        Library library = libraries.withFunction(name);
+        Library library = execution.held() instanceof LibraryEdits edits
+                ? edits.preview().withFunction(name)
+                : libraries.withFunction(name);
         if (library == null) throw new Refusal("ERR Function not found");
         int keyCount = ScriptCommands.keyCount(execution, "ERR Bad number of keys provided");
         Set<Script.Flag> flags =

@@ -21,7 +21,9 @@ import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -108,21 +110,44 @@ public record TransactionCommands(
         execution.transaction().require(keysOf(queue, true));
         execution.transaction().requirePrefixes(keysOf(queue, false));
         List<Reply> replies = new ArrayList<>(queue.entries().size());
-        for (Invocation entry : queue.entries()) replies.add(run(entry, execution));
+        try {
+            for (Invocation entry : queue.entries()) replies.add(run(entry, execution));
+        } finally {
+            Execution.Held held = execution.held();
+            if (held != null) held.release();
+        }
         return whenComplete(replies);
     }
 
-    /// The replies of a transaction's commands as one. Those that come later are completed in their order.
+    /// The replies of a transaction's commands as one, which comes later if one of them does.
     private static Reply whenComplete(List<Reply> replies) {
-        for (Reply reply : replies.reversed()) {
-            if (!(reply instanceof Reply.Later last)) continue;
-            var all = new Reply.Later();
-            last.whenComplete(() -> all.complete(() -> Reply.array(replies.stream()
-                    .map(each -> each instanceof Reply.Later later ? later.reply() : each)
-                    .toList())));
-            return all;
+        Deque<Reply.Later> open = null;
+        for (Reply reply : replies) {
+            if (!(reply instanceof Reply.Later later)) continue;
+            if (open == null) open = new ArrayDeque<>();
+            open.add(later);
         }
-        return Reply.array(replies);
+        return open == null ? Reply.array(replies) : whenComplete(replies, open);
+    }
+
+    private static Reply whenComplete(List<Reply> replies, Deque<Reply.Later> open) {
+        List<Reply.Later> deferred =
+                open.stream().filter(Reply.Later::isDeferred).toList();
+        Reply.Later all = deferred.isEmpty()
+                ? new Reply.Later()
+                : Reply.Later.deferred(
+                        () -> deferred.forEach(Reply.Later::begin),
+                        Reply.array(replies.stream().map(Reply.Later::standInOf).toList()));
+        Runnable look = () -> {
+            while (!open.isEmpty() && open.getFirst().isComplete()) open.remove();
+            if (!open.isEmpty() || all.isComplete()) return;
+            all.complete(() -> Reply.array(replies.stream()
+                    .map(each -> each instanceof Reply.Later later ? later.reply() : each)
+                    .toList()));
+        };
+        open.forEach(later -> later.whenComplete(look));
+        look.run();
+        return all;
     }
 
     /// True if a watched key has changed. A key past its deadline has changed, too, even if it is not deleted

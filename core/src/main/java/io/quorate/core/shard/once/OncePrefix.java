@@ -100,12 +100,13 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
             reply = blocked.nothing();
         }
         if (!isCarriedOut(request, execution, reply) || !shard.rules().hold(Rule.TOKEN_IS_STORED)) return reply;
-        if (ReplyCodec.bytesOf(reply) > OnceToken.REPLY_BYTES_MAX) {
+        Reply kept = Reply.Later.standInOf(reply);
+        if (ReplyCodec.bytesOf(kept) > OnceToken.REPLY_BYTES_MAX) {
             transactions.takeBack(request, execution);
             throw OnceToken.uncovered("its reply is larger than " + (OnceToken.REPLY_BYTES_MAX >> 20) + " MiB");
         }
         try {
-            token.keep(reply, keeping.home(), keeping.millis());
+            token.keep(kept, keeping.home(), keeping.millis());
         } catch (IllegalArgumentException _) {
             transactions.takeBack(request, execution);
             throw OnceToken.uncovered("its reply is about the connection");

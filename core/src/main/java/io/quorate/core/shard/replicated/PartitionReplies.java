@@ -36,6 +36,9 @@ final class PartitionReplies {
     private static final Reply UNCONFIRMED =
             Reply.error("TRYAGAIN nothing was written: this node was deposed before what it read was confirmed");
 
+    /// The only deferred work is a transaction's change of functions.
+    private static final String FUNCTIONS_UNCHANGED = "; the functions are not changed";
+
     /// Longest time that a reply waits for a majority. A failover takes a fraction of it, and few clients wait
     /// longer.
     private static final long PATIENCE_NANOS = 5_000_000_000L;
@@ -154,9 +157,22 @@ final class PartitionReplies {
         List<NodeId> holders = reply.done() == 0 || reign == null ? List.of() : reign.holders(reply.done(), isSynced);
         got(reply.request(), reply, reply.seen(), holders);
         SessionState.of(reply.connection()).wrote(partition, reply.receipt(), isSynced);
-        reply.release();
         figures.answered(target, reply.done() > 0, reply.sinceNanos());
+        if (reply.reply() instanceof Reply.Later later) {
+            releaseAfter(later, reply);
+            return;
+        }
+        reply.release();
         deliverSoon(reply.connection());
+    }
+
+    /// Begins the deferred work of an acknowledged request, and releases the reply at its end.
+    private void releaseAfter(Reply.Later later, PendingReply reply) {
+        later.whenComplete(() -> {
+            reply.replaceWith(later.reply());
+            deliverSoon(reply.connection());
+        });
+        env.schedule(0, later::begin);
     }
 
     /// Gives up replies that have waited too long: this node believes that it leads, but hears no majority.
@@ -179,6 +195,10 @@ final class PartitionReplies {
 
     /// Answers a write with its uncertain outcome, or refuses a request that has written nothing.
     private void giveUp(PendingReply reply, Reply uncertain, Reply refusal) {
+        if (reply.reply() instanceof Reply.Later later) {
+            env.schedule(0, () -> later.complete(refusal)); // the connection's next requests wait for it
+            if (uncertain instanceof Reply.Error(String text)) uncertain = Reply.error(text + FUNCTIONS_UNCHANGED);
+        }
         if (reply.done() > 0) reply.replaceWith(uncertain);
         else reply.refuse(refusal);
         deliverSoon(reply.connection());

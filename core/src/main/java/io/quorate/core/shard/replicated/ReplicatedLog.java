@@ -175,7 +175,8 @@ final class ReplicatedLog implements AcknowledgingLog {
 
     @Override
     public void answer(Request request, Reply reply, long seen, long done) {
-        if (request.connection().isClosed()) return;
+        // Deferred work is part of the request, and is done even if the client has left.
+        if (request.connection().isClosed() && !(reply instanceof Reply.Later)) return;
         if (!request.readsNewest()) {
             replies.answerShown(request, reply);
             return;

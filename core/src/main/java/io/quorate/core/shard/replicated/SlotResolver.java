@@ -50,7 +50,6 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         boolean mayWrite = MultiState.mayWrite(request);
         if (keys.isEmpty()) {
             Target target = isExec ? targetOfQueue(request) : targetWithoutKeys(command);
-            if (isExec) refuseLibraryChange(request, target.number() >= 0);
             // A script, alone or in a transaction, may use keys that it does not name.
             boolean usesKeys =
                     target.number() >= 0 && (isExec || !command.keys().isEmpty());
@@ -58,10 +57,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             partitions.require(Feature.SESSIONS);
             return target.causal();
         }
-        if (isExec) {
-            refuseAllKeysOfSome(request);
-            refuseLibraryChange(request, true);
-        }
+        if (isExec) refuseAllKeysOfSome(request);
         int slot = HashSlot.of(keys.getFirst());
         Table first = map.tableOf(keys.getFirst());
         List<Command.Pattern> patterns = command.patternsOf(request.arguments());
@@ -235,20 +231,6 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         if (whole.isEmpty()) return partitions.nowhere();
         Target target = partitions.targetIn(whole.get(), request.command());
         return target.with(target.demand(), MultiState.mayWrite(request), false);
-    }
-
-    /// Libraries change in the log of `system`, after the transaction has run. So that change cannot be atomic with
-    /// keys, and no call in the transaction can see it.
-    private static void refuseLibraryChange(Request exec, boolean usesKeys) {
-        boolean isChanging = false;
-        for (Invocation part : MultiState.partsOf(exec)) {
-            Command command = part.command();
-            isChanging |= command.name().startsWith("function|") && command.is(Command.Flag.WRITE);
-            if (isChanging && (usesKeys || command.name().startsWith("fcall"))) {
-                throw new Refusal("EXECABORT Transaction discarded because a cluster cannot change functions"
-                        + " in a transaction with keys, or before FCALL: send the change first, by itself");
-            }
-        }
     }
 
     private void refuseAllKeysOfSome(Request exec) {
