@@ -30,9 +30,11 @@ public final class ReportSender {
     private long lastNumber;
     private boolean isStopping;
 
-    /// @param start start number of this process
+    /// @param start start number of this process, from 1
     public ReportSender(long start) {
         this.start = start;
+        // An acknowledgement names only a number, and may arrive after a restart: each process has its own range.
+        lastNumber = (start - 1) << Integer.SIZE;
     }
 
     /// Notes that this process is about to stop. From now on there is always a report, which says so.

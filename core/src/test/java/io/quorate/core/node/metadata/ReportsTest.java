@@ -70,6 +70,17 @@ class ReportsTest {
         assertThat(said(CONTROLLER, 5)).isEqualTo(second);
     }
 
+    @Test
+    void anAnswerToAFormerProcessCoversNoReport() {
+        current.put(A, report(1, true));
+        ControlMessage.Noted late = noted(said(CONTROLLER, 5));
+        var restarted = new ReportSender(2);
+        current.put(A, report(2, true));
+        var first = restarted.next(CONTROLLER, 5, reports());
+        restarted.noted(late);
+        assertThat(restarted.next(CONTROLLER, 5, reports())).isPresent().isEqualTo(first);
+    }
+
     /// The controller may know of the first change, even if its reply was lost.
     @Test
     void aChangeThatIsTakenBackBeforeItIsNotedIsSaidAsWell() {
