@@ -40,7 +40,8 @@ final class PrefixScan {
 
     /// @param route closed at the end
     /// @param level the cluster's feature level
-    static void begin(Route route, SlotMap map, int level, String name, Consumer<KeyProbe.Result> then) {
+    /// @return as [KeyProbe#search]
+    static Runnable begin(Route route, SlotMap map, int level, String name, Consumer<KeyProbe.Result> then) {
         Table owner = map.tableOf((name + ":").getBytes(US_ASCII));
         boolean hasDatabases = level >= FeatureLevel.DATABASES && owner.quorum().isEmpty();
         var scan =
@@ -51,6 +52,9 @@ final class PrefixScan {
             scan.ask(area, 0, area.start());
         }
         if (scan.openCount == 0) scan.end(KeyProbe.Result.UNKNOWN);
+        return () -> {
+            if (scan.openCount > 0) scan.end(KeyProbe.Result.UNKNOWN);
+        };
     }
 
     private void ask(Layout.Area area, int database, long from) {

@@ -14,5 +14,6 @@ public interface KeyProbe {
 
     /// @param table the table's name; it need not exist
     /// @param then receives the result once, perhaps inside the call
-    void search(String table, Consumer<Result> then);
+    /// @return ends the search early, with the result [Result#UNKNOWN]
+    Runnable search(String table, Consumer<Result> then);
 }

@@ -52,7 +52,10 @@ public final class TableRequests implements TableCatalog {
     private final RandomGenerator random;
     private final NodeEnv env;
     private final List<Waiting> waiting = new ArrayList<>();
-    private KeyProbe probe = (_, then) -> then.accept(KeyProbe.Result.NONE);
+    private KeyProbe probe = (_, then) -> {
+        then.accept(KeyProbe.Result.NONE);
+        return () -> {};
+    };
 
     /// A definition, and the client that waits for it.
     private static final class Waiting {
@@ -62,8 +65,10 @@ public final class TableRequests implements TableCatalog {
         final long wish;
         final Consumer<Outcome> then;
         long untilNanos;
-        /// True while keys are searched. Nothing is proposed meanwhile, and the time limit does not run.
+        /// True while keys are searched. Nothing is proposed meanwhile, and the time limit begins anew afterwards.
         boolean isProbing;
+        /// Ends that search.
+        Runnable endProbe = () -> {};
         /// Version of the table that the request refers to; 0 if there was none. The request may be sent more
         /// than once, but must not affect a table that has replaced this one.
         final long known;
@@ -218,7 +223,7 @@ public final class TableRequests implements TableCatalog {
         }
         waiting.add(asked);
         asked.isProbing = raisesBeforeSearch(asked, now);
-        if (asked.isProbing) probe.search(definition.name(), result -> probed(asked, result));
+        if (asked.isProbing) asked.endProbe = probe.search(definition.name(), result -> probed(asked, result));
         else proposer.accept(asked.next(now));
     }
 
@@ -249,7 +254,7 @@ public final class TableRequests implements TableCatalog {
                         it,
                         new Outcome.Refused(
                                 "table " + it.definition.name()
-                                        + ": nothing was done, because a partition could not be searched for its keys: try again"));
+                                        + ": nothing was done, because a partition could not be searched for its keys in time: try again"));
         }
     }
 
@@ -316,8 +321,9 @@ public final class TableRequests implements TableCatalog {
     /// requests whose time is up.
     public void tick() {
         for (Waiting each : List.copyOf(waiting)) {
-            if (each.isProbing) continue;
-            if (env.monotonicNanos() > each.untilNanos) {
+            if (each.isProbing) {
+                if (env.monotonicNanos() > each.untilNanos) each.endProbe.run();
+            } else if (env.monotonicNanos() > each.untilNanos) {
                 end(each, new Outcome.Uncertain(late(each)));
             } else if (each.outcome != null) {
                 reach.ask(each.decidedIndex);

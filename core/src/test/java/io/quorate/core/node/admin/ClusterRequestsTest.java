@@ -274,18 +274,35 @@ class ClusterRequestsTest {
     void nothingIsProposedUntilTheSearchHasFoundNoKey() {
         upgradeAllNodes();
         List<Consumer<KeyProbe.Result>> searches = new ArrayList<>();
-        tables.probeWith((_, then) -> searches.add(then));
+        tables.probeWith((_, then) -> {
+            searches.add(then);
+            return () -> then.accept(KeyProbe.Result.UNKNOWN);
+        });
         for (String name : List.of("a", "b", "c")) define(new Definition.Created(Preset.AVAILABLE.table(name)));
         searches.get(0).accept(KeyProbe.Result.FOUND);
         searches.get(1).accept(KeyProbe.Result.UNKNOWN);
-        hand.advance(Duration.ofMinutes(2));
+        hand.advance(Duration.ofSeconds(59));
         tables.tick();
         assertThat(proposed).isEmpty();
         searches.get(2).accept(KeyProbe.Result.NONE);
+        hand.advance(Duration.ofSeconds(59)); // the search has taken nothing from the time limit
         tables.tick();
         hand.advance(Duration.ZERO);
         assertThat(proposed).containsOnly(new Change.Raised(FeatureLevel.LEADERLESS));
         assertThat(ends).hasSize(2).hasOnlyElementsOfType(TableCatalog.Outcome.Refused.class);
+    }
+
+    @Test
+    void aSearchWithoutEndIsGivenUpAndLeavesNoTrace() {
+        upgradeAllNodes();
+        tables.probeWith((_, then) -> () -> then.accept(KeyProbe.Result.UNKNOWN));
+        define(new Definition.Created(Preset.AVAILABLE.table("a")));
+        hand.advance(Duration.ofSeconds(61));
+        tables.tick();
+        tables.tick();
+        hand.advance(Duration.ZERO);
+        assertThat(proposed).isEmpty();
+        assertThat(ends).singleElement().isInstanceOf(TableCatalog.Outcome.Refused.class);
     }
 
     @Test
