@@ -136,7 +136,7 @@ final class ShardHost implements Figures {
         interpreter = new LateInterpreter(storage.folder(), scriptBounds);
         longScripts = new LongScripts(this::inTurn, scriptBounds);
         LibraryFile libraryFile = new LibraryFile(storage.folder());
-        libraries = new Libraries(interpreter, libraryFile::write);
+        libraries = new Libraries(interpreter, libraryFile::write, configuration.get(Keys.PROTO_MAX_BULK_LEN));
         libraryFile.readInto(libraries);
         this.watch = watch;
         this.facts = facts;

@@ -35,7 +35,7 @@ class FunctionClusterTest {
 
     @BeforeEach
     void start() throws StartException {
-        cluster = QuorateCluster.start(NODES, folder);
+        cluster = QuorateCluster.start(NODES, folder, _ -> List.of("proto-max-bulk-len=" + (32 << 20)));
     }
 
     @AfterEach
@@ -158,18 +158,16 @@ class FunctionClusterTest {
     }
 
     @Test
-    void aLargeLibraryReachesANewNodeAndTheLimitIsNamed() throws Exception {
+    void largeLibrariesReachANewNodeAndTheLimitIsNamed() throws Exception {
         String comment = "--" + "x".repeat(9 << 20);
         assertThat(ask(0, "FUNCTION", "LOAD", library("huge") + comment + comment))
-                .asString()
-                .contains("must be at most 16777216");
+                .isEqualTo("huge");
         assertThat(ask(1, "FUNCTION", "LOAD", library("large") + comment)).isEqualTo("large");
-
         assertThat(ask(0, "FUNCTION", "LOAD", library("excess") + comment))
                 .asString()
-                .contains("must be at most 16777216");
+                .contains("must be at most 33554432");
         int added = cluster.join();
         awaitFunction(added, "large");
-        assertThat(names(added)).containsExactly("large");
+        assertThat(names(added)).containsExactly("huge", "large");
     }
 }

@@ -259,6 +259,18 @@ public sealed interface Change extends Versioned {
         }
     }
 
+    /// A part of an encoded [LibrariesChanged] that is too large for one entry. The last piece makes that change.
+    ///
+    /// @param version as in that change
+    /// @param wish as in that change
+    /// @param index number of the pieces before this one
+    record LibraryPiece(long version, long wish, int index, boolean isLast, LibraryList.Code bytes) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.LIBRARY_PIECES;
+        }
+    }
+
     /// Sets the time of all partitions back, by beginning the next era of hybrid time.
     ///
     /// @param millis the time at which they go on, in era milliseconds

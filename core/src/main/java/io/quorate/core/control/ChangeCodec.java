@@ -40,6 +40,7 @@ public final class ChangeCodec {
     private static final int TIME_REWOUND = 32;
     private static final int REBUILT = 30;
     private static final int TABLE_ABANDONED = 31;
+    private static final int LIBRARY_PIECE = 33;
 
     private ChangeCodec() {}
 
@@ -177,6 +178,14 @@ public final class ChangeCodec {
                 Fields.put(sink, changed.removed(), (name, to) -> to.putText(name));
                 sink.putLong(changed.wish());
             }
+            case Change.LibraryPiece piece -> {
+                sink.putByte(LIBRARY_PIECE);
+                sink.putVarint(piece.version());
+                sink.putLong(piece.wish());
+                sink.putVarint(piece.index());
+                sink.putByte(piece.isLast() ? 1 : 0);
+                sink.putSized(piece.bytes().bytes());
+            }
             case Change.TimeRewound rewound -> {
                 sink.putByte(TIME_REWOUND);
                 sink.putVarint(rewound.millis());
@@ -263,6 +272,13 @@ public final class ChangeCodec {
                         LibraryList.codes(source),
                         Fields.list(source, 1, ByteSource::getText),
                         source.getLong());
+            case LIBRARY_PIECE ->
+                new Change.LibraryPiece(
+                        source.getVarint(),
+                        source.getLong(),
+                        Fields.smallNumber(source),
+                        Fields.flag(source),
+                        new LibraryList.Code(source.getSized()));
             case TIME_REWOUND -> new Change.TimeRewound(source.getVarint());
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);

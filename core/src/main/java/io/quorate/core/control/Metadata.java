@@ -124,6 +124,7 @@ public record Metadata(
                         filled.partition(), seating -> seating.filled(filled.version(), filled.node())));
             case Change.UsersChanged changed -> with(users.changed(changed));
             case Change.LibrariesChanged changed -> with(libraries.changed(changed, rules));
+            case Change.LibraryPiece piece -> with(libraries.received(piece, rules));
             case Change.TimeRewound rewound -> with(tables.with(tables.times().rewound(rewound)));
             case Change.Raised raised -> raised(raised.level());
         };
@@ -395,13 +396,13 @@ public record Metadata(
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
         boolean hasTimes =
-                libraries.isUsed() || users.isUsed() || !tables.times().equals(TableTimes.NONE);
+                libraries.hasState() || users.isUsed() || !tables.times().equals(TableTimes.NONE);
         if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink);
         if (hasTimes) tables.times().encode(sink);
         // From this level on a flag says whether there are users, so that more can follow them.
         if (hasTimes && level >= FeatureLevel.LIBRARIES) sink.putByte(users.isUsed() ? 1 : 0);
         if (users.isUsed()) users.encode(sink);
-        if (libraries.isUsed()) libraries.encode(sink);
+        if (libraries.hasState()) libraries.encode(sink);
     }
 
     /// Reads what [#encode(ByteSink)] wrote.

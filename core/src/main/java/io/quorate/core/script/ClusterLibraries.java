@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// While a node may run a release without libraries in the log, a change spreads as that release expects.
 final class ClusterLibraries {
-    /// Largest size of all sources. After a restore they are one entry of the log, and a leader whose followers take
-    /// longer for an entry than an election time-out is deposed.
-    private static final long BYTES_MAX = 16 << 20;
-
     /// Pause before a node tries again to add its libraries.
     private static final long RETRY_NANOS = 1_000_000_000;
 
@@ -129,10 +125,10 @@ final class ClusterLibraries {
                 draft.discard();
             }
             long bytes = bytesOf(draft.sources());
-            if (bytes > BYTES_MAX && bytes > bytesOf(before)) {
+            if (bytes > libraries.clusterBytesMax() && bytes > bytesOf(before)) {
                 reply = Reply.error("ERR the libraries would have " + bytes + " bytes of code (must be at most "
-                        + BYTES_MAX
-                        + " in a cluster): delete one, or keep large data in keys");
+                        + libraries.clusterBytesMax()
+                        + " in a cluster): delete one, or raise proto-max-bulk-len");
                 return null;
             }
 

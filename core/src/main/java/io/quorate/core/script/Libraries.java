@@ -17,6 +17,13 @@ public final class Libraries {
     private static final Reply UNSAVED = Reply.error("UNCERTAIN the functions are changed, but a restart may take that"
             + " back: they cannot be written to the disk, see the node's log");
 
+    /// Size of all sources that even the smallest node takes in a cluster.
+    private static final long CLUSTER_BYTES_MIN = 16 << 20;
+
+    /// Half of the largest frame between nodes: until the log has them, all sources travel in one.
+    private static final long CLUSTER_BYTES_MAX = 128 << 20;
+
+    private final long clusterBytesMax;
     private final BiPredicate<Long, byte[]> disk;
     private LibrarySet present;
     private long version;
@@ -28,6 +35,12 @@ public final class Libraries {
 
     /// @param disk keeps the libraries, given their version and their dump; false if it cannot
     public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk) {
+        this(interpreter, disk, CLUSTER_BYTES_MIN);
+    }
+
+    /// @param valueBytesMax size of the largest value that the node has memory for
+    public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk, long valueBytesMax) {
+        clusterBytesMax = Math.clamp(valueBytesMax, CLUSTER_BYTES_MIN, CLUSTER_BYTES_MAX);
         present = new LibrarySet(interpreter);
         this.disk = disk;
     }
@@ -36,6 +49,11 @@ public final class Libraries {
 
     public long version() {
         return version;
+    }
+
+    /// Largest size of all sources in a cluster. They are part of the metadata, which each node stores as one value.
+    long clusterBytesMax() {
+        return clusterBytesMax;
     }
 
     /// The payload of `FUNCTION DUMP`.

@@ -65,6 +65,7 @@ class ChangeCodecTest {
                         4, new TreeMap<>(Map.of("anna", "on ~k\u00e4* +get", "bo", "off")), List.of("old"), true, -9),
                 new Change.LibrariesChanged(
                         0, 7, new TreeMap<>(Map.of("l", new LibraryList.Code(new byte[] {-1, 0}))), List.of("old"), -9),
+                new Change.LibraryPiece(7, -9, 2, true, new LibraryList.Code(new byte[] {-1, 0})),
                 new Change.TimeRewound((1L << 43) + 1_800_000_000_000L),
                 new Change.Rebuilt(new PartitionId(2, 7), 12, process(3)),
                 new Change.TableAbandoned("carts", 99),

@@ -85,6 +85,7 @@ final class MetadataJudge {
                 if (changed.version() != librariesVersion) broken("libraries were changed unseen");
                 librariesVersion = changed.next();
             }
+            case Change.LibraryPiece piece -> pieceAdded(piece, before.libraries(), after.libraries());
             case Change.Rebuilt rebuilt -> rebuilt(rebuilt, after);
             case Change.TableAbandoned abandoned -> {
                 if (after.tables().find(abandoned.name()).isPresent()) broken("an abandoned table stays");
@@ -113,6 +114,17 @@ final class MetadataJudge {
     }
 
     /// A new replica set stands alone only once each of its new replicas is filled or, if it has none, each one.
+    /// The storm's change with the wish `n` writes the library `wn`.
+    private void pieceAdded(Change.LibraryPiece piece, LibraryList before, LibraryList after) {
+        if (piece.version() != librariesVersion) broken("libraries were changed unseen");
+        if (piece.isLast()) {
+            librariesVersion++;
+            if (!after.byName().containsKey("w" + piece.wish())) broken("the last piece has not made its change");
+        } else if (!after.byName().equals(before.byName())) {
+            broken("libraries were changed before the last piece");
+        }
+    }
+
     private void filled(Change.SeatFilled fill, Metadata before, Metadata after) {
         SortedSet<NodeId> its = filled.computeIfAbsent(fill.partition(), _ -> new TreeSet<>());
         its.add(fill.node());

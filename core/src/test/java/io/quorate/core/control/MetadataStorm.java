@@ -19,6 +19,7 @@ import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,7 @@ final class MetadataStorm {
         changeLibraries();
         rewindTime();
         endOutages();
+        uploadLibraries();
         return judge.verdict();
     }
 
@@ -91,6 +93,22 @@ final class MetadataStorm {
             var written = new TreeMap<>(Map.of("l" + random.nextInt(3), new LibraryList.Code(new byte[step])));
             long version = random.nextInt(3);
             apply(new Change.LibrariesChanged(version, version + 1, written, List.of("l" + random.nextInt(3)), step));
+        }
+    }
+
+    /// Sends the pieces of two rival changes in any order, also twice.
+    private void uploadLibraries() {
+        apply(new Change.Raised(FeatureLevel.LIBRARY_PIECES));
+        long version = metadata.libraries().version();
+        for (int step = 0; step < 10; step++) {
+            int wish = 1 + random.nextInt(2);
+            var written = new TreeMap<>(Map.of("w" + wish, new LibraryList.Code(new byte[wish])));
+            var sink = new ByteSink(64);
+            ChangeCodec.encode(new Change.LibrariesChanged(version, version + 1, written, List.of(), wish), sink);
+            byte[] whole = sink.toByteArray();
+            int index = random.nextInt(2);
+            byte[] half = Arrays.copyOfRange(whole, index * whole.length / 2, (index + 1) * whole.length / 2);
+            apply(new Change.LibraryPiece(version, wish, index, index == 1, new LibraryList.Code(half)));
         }
     }
 

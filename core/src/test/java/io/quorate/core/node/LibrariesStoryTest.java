@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.control.Description;
 import io.quorate.core.control.LibraryList;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.LibraryRequests.Outcome;
 import io.quorate.core.node.admin.LibraryRequests.Plan;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +45,14 @@ class LibrariesStoryTest {
 
     /// Adds a library, which must be new: no change is planned again once it is made.
     private static LibraryRequests.Edit adding(String name) {
+        return adding(name, new byte[] {1});
+    }
+
+    private static LibraryRequests.Edit adding(String name, byte[] source) {
         return list -> {
             SortedMap<String, byte[]> sources = new TreeMap<>();
             list.byName().forEach((its, code) -> sources.put(its, code.bytes()));
-            assertThat(sources.put(name, new byte[] {1})).isNull();
+            assertThat(sources.put(name, source)).isNull();
             return new Plan(list.version() + 1, sources);
         };
     }
@@ -109,6 +116,58 @@ class LibrariesStoryTest {
         assertThat(cluster.metadata(1).level()).isEqualTo(RELEASED);
         assertThat(cluster.metadata(1).libraries()).isEqualTo(LibraryList.NONE);
         assertThat(change(cluster, 1, adding("a"))).isEqualTo(DONE);
+        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARIES);
+        assertThat(names(cluster, 3)).containsExactly("a");
+    }
+
+    /// A source that is too large for one entry.
+    private static byte[] large(long seed) {
+        byte[] source = new byte[17 << 20];
+        new SplittableRandom(seed).nextBytes(source);
+        return source;
+    }
+
+    private static int pieceCount(NodeCluster cluster, int node) {
+        return cluster.metadata(node).libraries().upload().pieces().size();
+    }
+
+    @Test
+    void largeChangesAtTwoNodesAtOnceBothArriveWhole() {
+        NodeCluster cluster = cluster();
+        List<Outcome> outcomes = new ArrayList<>();
+        cluster.node(1).libraries().ask(adding("a", large(1)), outcomes::add);
+        cluster.node(2).libraries().ask(adding("b", large(2)), outcomes::add);
+        cluster.runUntil(_ -> outcomes.size() == 2, LONG);
+        assertThat(outcomes).containsOnly(DONE);
+        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARY_PIECES);
+        assertThat(cluster.metadata(3).libraries().byName().values())
+                .containsExactly(new LibraryList.Code(large(1)), new LibraryList.Code(large(2)));
+        assertThat(pieceCount(cluster, 3)).isZero();
+    }
+
+    @Test
+    void thePiecesOfACrashedNodeChangeNothingAndBlockNoOtherChange() {
+        NodeCluster cluster = cluster();
+        cluster.node(1).libraries().ask(adding("lost", large(1)), _ -> {});
+        for (int left = 5_000; left > 0 && pieceCount(cluster, 1) == 0; left--) cluster.run(Duration.ofMillis(1));
+        cluster.crash(1);
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(pieceCount(cluster, 2)).isPositive();
+        assertThat(cluster.metadata(2).libraries().isUsed()).isFalse();
+        var sink = new ByteSink(64);
+        cluster.metadata(2).encode(sink);
+        assertThat(Metadata.decode(new ByteSource(sink.toByteArray()))).isEqualTo(cluster.metadata(2));
+
+        assertThat(change(cluster, 2, adding("b", large(2)))).isEqualTo(DONE);
+        cluster.restart(1);
+        cluster.runUntil(it -> !names(it, 1).isEmpty(), LONG);
+        assertThat(cluster.metadata(1).libraries().byName().values()).containsExactly(new LibraryList.Code(large(2)));
+    }
+
+    @Test
+    void aClusterWithANodeThatKnowsNoPiecesTakesALargeChangeWhole() {
+        NodeCluster cluster = cluster(number -> number == 3 ? FeatureLevel.LIBRARIES : FeatureLevel.NEWEST);
+        assertThat(change(cluster, 1, adding("a", large(1)))).isEqualTo(DONE);
         assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARIES);
         assertThat(names(cluster, 3)).containsExactly("a");
     }

@@ -21,9 +21,6 @@ public final class LibraryRequests {
     /// Longest wait for a majority to confirm the metadata: enough for an election of a leader of `system`.
     private static final long CONFIRMATION_NANOS = 3_000_000_000L;
 
-    /// A proposal is repeated at this pace, 8 MB a second, so that copies of a large one do not fill the connection.
-    private static final long NANOS_PER_BYTE = 125;
-
     /// A change of libraries, as a function of the present ones. It may be computed several times.
     @FunctionalInterface
     public interface Edit {
@@ -110,10 +107,8 @@ public final class LibraryRequests {
 
     private final class Steps implements EditQueue.Steps<Outcome> {
         private final Edit edit;
-        /// Pause between two proposals of the change.
-        private long pauseNanos;
-
-        private long proposedNanos;
+        /// The upload of the last plan; null before the first.
+        private @Nullable LibraryUpload upload;
 
         Steps(Edit edit) {
             this.edit = edit;
@@ -127,45 +122,47 @@ public final class LibraryRequests {
                         ? new Outcome.Refused("no majority of the nodes answers")
                         : null;
             }
-            if (waitedNanos > EditQueue.PATIENCE_NANOS) {
-                String why = "the cluster has not changed the functions within "
-                        + EditQueue.PATIENCE_NANOS / 1_000_000_000 + " s";
+            long patienceNanos = EditQueue.PATIENCE_NANOS + (upload == null ? 0 : upload.extraNanos());
+            if (waitedNanos > patienceNanos) {
+                String why = "the cluster has not changed the functions within " + patienceNanos / 1_000_000_000 + " s";
                 return it.proposal == null
                         ? new Outcome.Refused(why)
                         : new Outcome.Uncertain(why + ", and may still do so");
             }
             if (it.proposal == null) return begin(it, now);
-            if (env.monotonicNanos() - proposedNanos >= pauseNanos) propose(it.proposal.change());
+            propose(now);
             return null;
         }
 
         private @Nullable Outcome begin(EditQueue.Progress it, Metadata now) {
-            boolean isRaised = now.level() >= FeatureLevel.LIBRARIES;
-            if (!isRaised && (now.members().level() < FeatureLevel.LIBRARIES || !cluster.hearsAll())) {
+            if (now.level() < FeatureLevel.LIBRARIES && !mayRaise(now, FeatureLevel.LIBRARIES)) {
                 return new Outcome.NotRaised();
             }
             Plan plan = edit.plan(now.libraries());
             if (plan == null) return new Outcome.Done();
-            if (!isRaised) {
-                cluster.propose(new Change.Raised(FeatureLevel.LIBRARIES));
+            Change.LibrariesChanged change = difference(now.libraries(), plan);
+            // While a node is away or knows no pieces, a large change has to get through as one entry.
+            boolean wantsPieces = LibraryUpload.isLarge(change) && mayRaise(now, FeatureLevel.LIBRARY_PIECES);
+            int level = wantsPieces ? FeatureLevel.LIBRARY_PIECES : FeatureLevel.LIBRARIES;
+            if (now.level() < level) {
+                cluster.propose(new Change.Raised(level));
                 return null;
             }
-            Change.LibrariesChanged change = difference(now.libraries(), plan);
             if (now.apply(change, Rules.ALL) instanceof Metadata.Outcome.Refused(String reason)) {
                 return new Outcome.Refused(reason);
             }
             it.proposal = new EditQueue.Proposal(change, change.version(), change.wish());
-            pauseNanos = NANOS_PER_BYTE
-                    * change.written().values().stream()
-                            .mapToLong(code -> code.bytes().length)
-                            .sum();
-            propose(change);
+            upload = new LibraryUpload(change, now.level() >= FeatureLevel.LIBRARY_PIECES, env.monotonicNanos());
+            propose(now);
             return null;
         }
 
-        private void propose(Change change) {
-            proposedNanos = env.monotonicNanos();
-            cluster.propose(change);
+        private boolean mayRaise(Metadata now, int level) {
+            return now.members().level() >= level && cluster.hearsAll();
+        }
+
+        private void propose(Metadata now) {
+            if (upload != null) upload.advance(now.libraries().upload(), env.monotonicNanos(), cluster::propose);
         }
 
         @Override

@@ -34,7 +34,7 @@ final class SystemState implements Snapshots {
         }
 
         byte[] encode() {
-            var sink = new ByteSink(BYTES);
+            var sink = sinkFor(metadata);
             coverage.encode(sink);
             metadata.encode(sink);
             return sink.toByteArray();
@@ -92,6 +92,12 @@ final class SystemState implements Snapshots {
         this.owner = owner;
         atStart = Kept.decode(store.applied(PARTITION).outline());
         storedOffset = atStart.coverage().last().offset();
+    }
+
+    /// A sink that need not double for large libraries.
+    private static ByteSink sinkFor(Metadata metadata) {
+        long bytes = metadata.libraries().bytes();
+        return new ByteSink(Math.toIntExact(BYTES + bytes + bytes / 16));
     }
 
     /// The state that the store held when it was opened.
@@ -157,7 +163,7 @@ final class SystemState implements Snapshots {
 
         MetadataView(Kept kept) {
             coverage = kept.coverage();
-            var sink = new ByteSink(BYTES);
+            var sink = sinkFor(kept.metadata());
             kept.metadata().encode(sink);
             bytes = sink.toByteArray();
         }
