@@ -112,8 +112,8 @@ final class BenchCommand implements Runnable {
     @Command(
             name = "aging",
             description = {
-                "Keeps lists, sets, hashes, streams and keys at one size while it changes them, and compares the last"
-                        + " changes with the first.",
+                "Keeps lists, sets, hashes, streams and keys at one size while it changes them, and compares aged data"
+                        + " with fresh data in alternating windows.",
                 "Status 1 if a target is missed."
             },
             mixinStandardHelpOptions = true,
@@ -123,22 +123,23 @@ final class BenchCommand implements Runnable {
                 names = "--changes",
                 paramLabel = "N",
                 defaultValue = "1000000",
-                description = "Elements that each workload adds or removes (default: ${DEFAULT-VALUE}).")
+                description =
+                        "Elements that each workload adds or removes to age its data (default: ${DEFAULT-VALUE}).")
         private long changes;
 
         @Option(
                 names = "--window",
                 paramLabel = "N",
-                defaultValue = "20000",
-                description = "Changes in the first window, and in the last (default: ${DEFAULT-VALUE}).")
-        private int windowChanges;
+                defaultValue = "120000",
+                description = "Measured changes on each side, in windows of 1000 (default: ${DEFAULT-VALUE}).")
+        private int measuredChanges;
 
         @Option(
                 names = "--warm-up",
                 paramLabel = "N",
-                defaultValue = "60000",
-                description = "Changes of each workload on other data before any window (default: ${DEFAULT-VALUE}).")
-        private int warmUpChanges;
+                description = "Changes of each workload on other data before any window (default: a million, divided"
+                        + " among the workloads).")
+        private @Nullable Integer warmUpChanges;
 
         @Option(
                 names = "--only",
@@ -151,7 +152,7 @@ final class BenchCommand implements Runnable {
                 names = "--nodes",
                 paramLabel = "N",
                 defaultValue = "1",
-                description = "Number of nodes; more than one form a cluster (default: ${DEFAULT-VALUE}).")
+                description = "Nodes on each side; more than one form a cluster (default: ${DEFAULT-VALUE}).")
         private int nodes;
 
         @Option(
@@ -171,13 +172,13 @@ final class BenchCommand implements Runnable {
 
         @Override
         @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-        public Integer call() throws IOException, InterruptedException {
+        public Integer call() throws IOException {
             var options = new AgingOptions(
                     launcher(),
                     nodes,
                     changes,
-                    windowChanges,
-                    warmUpChanges,
+                    measuredChanges,
+                    warmUpChanges == null ? OptionalInt.empty() : OptionalInt.of(warmUpChanges),
                     only,
                     port == null ? OptionalInt.empty() : OptionalInt.of(port),
                     markdown,

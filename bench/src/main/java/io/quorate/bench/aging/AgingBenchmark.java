@@ -2,35 +2,34 @@ package io.quorate.bench.aging;
 
 import io.quorate.bench.figures.FigureTable;
 import io.quorate.bench.figures.Machine;
-import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.Ports;
-import io.quorate.bench.peer.ServerCommand;
-import io.quorate.bench.peer.ServerProcess;
-import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Runs each [Churn] on real nodes, through one connection with pipelines, and compares its last changes with its
-/// first.
+/// Runs each [Churn] on real nodes, and compares aged data with fresh data.
+///
+/// Short windows alternate between the two, so that a change in the machine's speed affects both alike. The totals
+/// count, with all pauses. The fresh data have nodes of their own: garbage slows a whole node, and on a shared node
+/// would hide the aging.
 public final class AgingBenchmark {
     private static final int CHANGES_PER_ROUND = 2;
     private static final int PIPELINE_ROUNDS = 100;
-    /// Parts of a window, of whose rates the median counts: one pause of the collector would decide a short window.
-    private static final int PARTS = 5;
-
-    private static final int ANSWER_MILLIS = 60_000;
-    /// Time in which an idle node compacts what `FLUSHALL` has left. Dead keys would slow down a first window.
+    /// Rounds in a pipeline that is not measured. Fewer syncs shorten the run.
+    private static final int UNMEASURED_PIPELINE_ROUNDS = 1_000;
+    /// Measured changes after which fresh data are replaced.
+    private static final int FRESH_CHANGES = 4_000;
+    /// Databases of a node. Fresh keys need an unused database, because `SCAN` meets the dead keys of a used one.
+    private static final int DATABASES = 16;
+    /// Time in which an idle node compacts what `FLUSHALL` has left. Dead keys would slow down the fresh side.
     private static final Duration SETTLING = Duration.ofSeconds(4);
 
     private final AgingOptions options;
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final Side fresh = new Side();
+    private final Side aged = new Side();
 
     public AgingBenchmark(AgingOptions options) {
         this.options = options;
@@ -40,111 +39,124 @@ public final class AgingBenchmark {
     ///
     /// @return true if all aims are met
     /// @throws IOException if a node does not start, refuses a request, or holds data of another size in the end
-    public boolean run(PrintStream report, PrintStream progress) throws IOException, InterruptedException {
-        try {
+    public boolean run(PrintStream report, PrintStream progress) throws IOException {
+        try (fresh;
+                aged) {
             start();
-            try (var client = new RespClient(servers.getFirst().address(), ANSWER_MILLIS)) {
-                return measure(client, report, progress);
+            progress.println("warming up");
+            for (Churn churn : options.workloads()) {
+                // The sides take turns, so that one compiles its code while the other works.
+                warmUp(fresh, churn);
+                warmUp(aged, churn);
             }
-        } finally {
-            for (ServerProcess server : servers) server.close();
+            return measure(report, progress);
         }
     }
 
     private void start() throws IOException {
-        int each = AgingOptions.PORTS_PER_NODE;
-        int count = options.nodes() * each;
+        int count = options.portCount();
         int first = options.firstPort().orElse(0);
         List<Integer> ports = options.firstPort().isPresent()
                 ? IntStream.range(first, first + count).boxed().toList()
                 : Ports.free(count);
-        String join = IntStream.range(0, options.nodes())
-                .mapToObj(i -> "127.0.0.1:" + ports.get(i * each + 3))
-                .collect(Collectors.joining(","));
-        for (int i = 0; i < options.nodes(); i++) {
-            List<Integer> its = ports.subList(i * each, (i + 1) * each);
-            ServerCommand command = options.nodes() == 1
-                    ? ServerCommand.quorate(options.launcher()).with(List.of("--admin-port", "-1"))
-                    : ServerCommand.member(options.launcher(), "n" + (i + 1), join, its.get(1), its.get(2), its.get(3));
-            servers.add(ServerProcess.launch(command, Durability.FSYNC, options.folder(), its.getFirst()));
-        }
-        for (ServerProcess server : servers) server.awaitReady(ServerProcess::isServing);
+        aged.launch(options, ports.subList(0, count / 2));
+        fresh.launch(options, ports.subList(count / 2, count));
+        aged.connect();
+        fresh.connect();
     }
 
-    private boolean measure(RespClient client, PrintStream report, PrintStream progress)
-            throws IOException, InterruptedException {
-        progress.println("warming up");
-        for (Churn churn : options.workloads()) {
-            Churn.Run run = churn.on("warm");
-            send(client, run.filling());
-            play(client, run, options.warmUpChanges());
-            client.call("FLUSHALL");
-        }
+    private void warmUp(Side side, Churn churn) throws IOException {
+        begin(side, churn, "warm", options.warmUpChangesOfEach());
+        side.call("FLUSHALL");
+    }
+
+    private boolean measure(PrintStream report, PrintStream progress) throws IOException {
         var table = new FigureTable(AgingRow.HEADER.toArray(String[]::new));
         boolean isMet = true;
         for (Churn churn : options.workloads()) {
-            AgingRow row = age(client, churn);
+            AgingRow row = compare(churn, age(churn));
             progress.println(String.join("  ", row.cells()));
             table.add(row.cells());
             isMet &= row.meetsAim();
         }
         report.println(Machine.describe(Runtime.getRuntime().availableProcessors(), options.folder()));
-        report.println("Nodes: " + options.nodes() + ". Changes of each workload: " + options.changes()
-                + ", in a window: " + options.windowChanges() + ". A round adds an element and removes one.");
-        report.println("Rates are rounds a second; CPU is microseconds of all nodes for a round.");
+        report.println("Nodes on each side: " + options.nodes() + ". Changes before the first window: "
+                + AgingOptions.YOUNG_CHANGES + " of fresh data, " + options.changes() + " of aged data.");
+        report.println("Measured changes on each side: " + options.measuredChanges() + ", in alternating windows of "
+                + AgingOptions.WINDOW_CHANGES + ". A round adds an element and removes one.");
+        report.println("Rates are rounds a second; CPU is microseconds of a side's nodes for a round.");
         report.println();
         report.println(options.markdown() ? table.markdown() : table.text());
         return isMet;
     }
 
-    private AgingRow age(RespClient client, Churn churn) throws IOException, InterruptedException {
-        client.call("FLUSHALL");
-        if (churn.isOfKeys()) Thread.sleep(SETTLING);
-        Churn.Run run = churn.on("aging");
-        send(client, run.filling());
-        play(client, run, AgingOptions.YOUNG_CHANGES);
-        AgingRow.Window first = window(client, run);
-        play(client, run, options.changes() - AgingOptions.YOUNG_CHANGES - 2L * options.windowChanges());
-        AgingRow.Window last = window(client, run);
+    /// Empties both sides, and ages the data of one.
+    private Churn.Run age(Churn churn) throws IOException {
+        fresh.call("FLUSHALL");
+        aged.call("FLUSHALL");
+        long began = System.nanoTime();
+        Churn.Run run = begin(aged, churn, "aged", options.changes());
+        // The aged side must not rest here: an idle node compacts its garbage.
+        while (churn.isOfKeys() && System.nanoTime() - began < SETTLING.toNanos()) {
+            play(aged, run, AgingOptions.WINDOW_CHANGES, PIPELINE_ROUNDS);
+        }
+        return run;
+    }
+
+    private AgingRow compare(Churn churn, Churn.Run old) throws IOException {
+        int windows = options.measuredChanges() / AgingOptions.WINDOW_CHANGES;
+        int windowsPerKey = FRESH_CHANGES / AgingOptions.WINDOW_CHANGES;
+        if (churn.isOfKeys()) windowsPerKey = Math.max(windowsPerKey, Math.ceilDiv(windows, DATABASES));
+        Duration freshCpu = fresh.cpuTime();
+        Duration agedCpu = aged.cpuTime();
+        long freshNanos = 0;
+        long agedNanos = 0;
+        int keys = 0;
+        for (int left = windows; left > 0; left -= windowsPerKey, keys++) {
+            if (churn.isOfKeys()) fresh.call("SELECT", Integer.toString(keys));
+            Churn.Run young = begin(fresh, churn, "f" + keys, AgingOptions.YOUNG_CHANGES);
+            for (int i = 0; i < Math.min(left, windowsPerKey); i++) {
+                // The aged side is first, so that no fresh window pays for the background work of its preparation.
+                agedNanos += play(aged, old, AgingOptions.WINDOW_CHANGES, PIPELINE_ROUNDS);
+                freshNanos += play(fresh, young, AgingOptions.WINDOW_CHANGES, PIPELINE_ROUNDS);
+            }
+            checkSize(fresh, churn, young);
+        }
+        freshCpu = fresh.cpuTime().minus(freshCpu);
+        agedCpu = aged.cpuTime().minus(agedCpu);
+        checkSize(aged, churn, old);
+        fresh.call("SELECT", "0");
+        double rounds = (double) windows * AgingOptions.WINDOW_CHANGES / CHANGES_PER_ROUND;
+        // Processor time includes the work between windows, and so the rounds that prepare fresh data.
+        double preparing = (double) keys * (churn.size() + AgingOptions.YOUNG_CHANGES) / CHANGES_PER_ROUND;
+        return new AgingRow(
+                churn.name(),
+                new AgingRow.Total(rounds * 1e9 / freshNanos, freshCpu.toNanos() / 1e3 / (rounds + preparing)),
+                new AgingRow.Total(rounds * 1e9 / agedNanos, agedCpu.toNanos() / 1e3 / rounds));
+    }
+
+    /// Fills a new key, and changes its elements.
+    private static Churn.Run begin(Side side, Churn churn, String key, long changes) throws IOException {
+        Churn.Run run = churn.on(key);
+        side.send(run.filling());
+        play(side, run, changes, UNMEASURED_PIPELINE_ROUNDS);
+        return run;
+    }
+
+    /// Makes changes, and returns the nanoseconds that they took.
+    private static long play(Side side, Churn.Run run, long changes, int pipelineRounds) throws IOException {
+        long began = System.nanoTime();
+        for (long left = changes / CHANGES_PER_ROUND; left > 0; left -= pipelineRounds) {
+            side.send(run.rounds((int) Math.min(left, pipelineRounds)));
+        }
+        return System.nanoTime() - began;
+    }
+
+    private static void checkSize(Side side, Churn churn, Churn.Run run) throws IOException {
         for (String[] request : run.counting()) {
-            Object size = client.call(request);
+            Object size = side.call(request);
             if (Objects.equals(size, (long) churn.size())) continue;
             throw new IOException(churn.name() + ": the size is " + size + " in the end, and not " + churn.size());
-        }
-        return new AgingRow(churn.name(), first, last);
-    }
-
-    private AgingRow.Window window(RespClient client, Churn.Run run) throws IOException {
-        int rounds = options.windowChanges() / CHANGES_PER_ROUND / PARTS;
-        double[] rates = new double[PARTS];
-        Duration before = cpuTime();
-        for (int i = 0; i < PARTS; i++) {
-            long began = System.nanoTime();
-            play(client, run, (long) rounds * CHANGES_PER_ROUND);
-            rates[i] = rounds * 1e9 / (System.nanoTime() - began);
-        }
-        Arrays.sort(rates);
-        return new AgingRow.Window(rates[PARTS / 2], cpuTime().minus(before).toNanos() / 1e3 / rounds / PARTS);
-    }
-
-    private Duration cpuTime() throws IOException {
-        Duration sum = Duration.ZERO;
-        for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
-        return sum;
-    }
-
-    private static void play(RespClient client, Churn.Run run, long changes) throws IOException {
-        for (long left = changes / CHANGES_PER_ROUND; left > 0; left -= PIPELINE_ROUNDS) {
-            send(client, run.rounds((int) Math.min(left, PIPELINE_ROUNDS)));
-        }
-    }
-
-    private static void send(RespClient client, List<String[]> requests) throws IOException {
-        client.send(requests);
-        for (String[] request : requests) {
-            if (client.receive() instanceof RespClient.Refused(String message)) {
-                throw new IOException(String.join(" ", request) + ": " + message);
-            }
         }
     }
 }

@@ -1,4 +1,4 @@
-/// Whether data of constant size get slower with age: the first changes of each workload beside its last.
+/// Whether data of constant size get slower with age: each workload on fresh data beside aged data.
 ///
 /// Begin at [AgingBenchmark]; [Churn] lists the workloads. Run it with `./quorate bench aging`.
 ///

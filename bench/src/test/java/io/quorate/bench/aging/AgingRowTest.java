@@ -19,21 +19,35 @@ class AgingRowTest {
         "top-500 list, 9000, 9999, false",
         "top-500 list, 20000, 12000, false"
     })
-    void aRowMeetsItsAimByRatioAndTheTopListByRateToo(String name, double first, double last, boolean isMet) {
-        var row = new AgingRow(name, new AgingRow.Window(first, 1), new AgingRow.Window(last, 1));
+    void aRowMeetsItsAimByRatioAndTheTopListByRateToo(String name, double fresh, double aged, boolean isMet) {
+        var row = new AgingRow(name, new AgingRow.Total(fresh, 1), new AgingRow.Total(aged, 1));
         assertThat(row.meetsAim()).isEqualTo(isMet);
         assertThat(row.cells().getLast()).endsWith(isMet ? "met" : "MISSED");
     }
 
     private static AgingOptions options(long changes, String... only) {
         return new AgingOptions(
-                "quorate", 1, changes, 1_000, 0, List.of(only), OptionalInt.empty(), false, Path.of("."));
+                "quorate",
+                1,
+                changes,
+                1_000,
+                OptionalInt.empty(),
+                List.of(only),
+                OptionalInt.empty(),
+                false,
+                Path.of("."));
+    }
+
+    @Test
+    void fewerWorkloadsWarmUpTheNodesNoLess() {
+        assertThat(options(3_000, "top").warmUpChangesOfEach()).isEqualTo(1_000_000);
+        assertThat(options(3_000, "ZPOP").warmUpChangesOfEach()).isEqualTo(500_000);
     }
 
     @Test
     void optionsChooseWorkloadsAndRefuseWhatCannotBeMeasured() {
         assertThat(options(3_000, "TOP").workloads()).extracting(Churn::name).containsExactly(Churn.TOP_500);
-        assertThatIllegalArgumentException().isThrownBy(() -> options(2_999)).withMessageContaining("at least 3000");
+        assertThatIllegalArgumentException().isThrownBy(() -> options(999)).withMessageContaining("at least 1000");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> options(3_000, "graph"))
                 .withMessageContaining(Churn.TOP_500);
