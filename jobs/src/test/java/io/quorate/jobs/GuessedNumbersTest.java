@@ -105,6 +105,24 @@ class GuessedNumbersTest {
     }
 
     @Test
+    void anAmountKeepsItsFormInJson() throws IOException {
+        String table = table("prices", "9.5", "100.00", "-7");
+        client.write("HSET", "prices:3", "k", 3).orThrow();
+        Path json = folder.resolve("out.json");
+        for (String input : new String[] {table, file("in.csv", "k,v\n0,9.5\n1,100.00\n2,-7\n3,\n")}) {
+            String query = "SELECT '1.0' AS t, v AS `v.:`, struct(k) AS s FROM " + input + " ORDER BY k";
+            run("sql", query, "--output", json.toString(), "--overwrite").lines();
+
+            assertThat(json).hasContent("""
+                    {"t":"1.0","v.:":9.5,"s":{"k":0}}
+                    {"t":"1.0","v.:":100.00,"s":{"k":1}}
+                    {"t":"1.0","v.:":-7,"s":{"k":2}}
+                    {"t":"1.0","v.:":null,"s":{"k":3}}
+                    """);
+        }
+    }
+
+    @Test
     void jsonGetsNoZerosThatTheInputLacks() throws IOException {
         Path json = folder.resolve("out.json");
         run("sql", "SELECT v FROM " + file("in.csv", "k,v\n0,1.9\n1,1.12\n"), "--output", json.toString())

@@ -40,14 +40,6 @@ public final class InputForms {
         });
     }
 
-    /// The rows for JSON. A decimal whose input had no zeros at the end becomes a double, which prints none.
-    static Dataset<Row> forJson(Dataset<Row> rows) {
-        return mapped(rows, (field, column) -> {
-            boolean isBrief = hasForms(field) && field.metadata().getStringArray(Names.PADDED).length == 0;
-            return isBrief && printsAsDouble((DecimalType) field.dataType()) ? column.cast("double") : column;
-        });
-    }
-
     /// Refuses a column that may have versions, for an output that would make numbers of them.
     static void refuseVersions(StructField field) {
         if (field.metadata().contains(Names.VERSIONS))
@@ -62,11 +54,6 @@ public final class InputForms {
 
     private static boolean hasForms(StructField field) {
         return field.dataType() instanceof DecimalType && field.metadata().contains(Names.PADDED);
-    }
-
-    /// True if a double prints each value without an exponent: from 0.001 to below 10 million.
-    private static boolean printsAsDouble(DecimalType type) {
-        return type.scale() <= 3 && type.precision() - type.scale() <= 7;
     }
 
     private static Column text(Column decimals, String[] padded) {

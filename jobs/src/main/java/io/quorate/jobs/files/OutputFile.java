@@ -1,9 +1,5 @@
 package io.quorate.jobs.files;
 
-import static org.apache.spark.sql.functions.col;
-import static org.apache.spark.sql.functions.struct;
-import static org.apache.spark.sql.functions.to_json;
-
 import io.quorate.jobs.run.Figures;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
@@ -14,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +22,6 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.Dataset;
-import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.util.SerializableConfiguration;
 
@@ -101,7 +95,7 @@ public final class OutputFile {
             } else if (isCsv) {
                 writeCsv(rows, system, parts, result, run);
             } else {
-                json(InputForms.forJson(rows)).write().text(parts.toString());
+                JsonExport.lines(rows).write().text(parts.toString());
                 join(system, parts, "", result);
             }
             long bytes = 0;
@@ -160,11 +154,5 @@ public final class OutputFile {
         var hadoop = new SerializableConfiguration(run.context().hadoopConfiguration());
         Optional<String> marked = csv.markedHeader(new InputFile(result, name, hadoop), run);
         if (marked.isPresent()) join(system, parts, marked.get() + "\n", result);
-    }
-
-    private static Dataset<String> json(Dataset<Row> rows) {
-        // By default Spark leaves out nulls, and cuts times to milliseconds.
-        var exact = Map.of("ignoreNullFields", "false", "timestampFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSSSSXXX");
-        return rows.select(to_json(struct(col("*")), exact)).as(Encoders.STRING());
     }
 }
