@@ -75,10 +75,21 @@ public final class MemberRequests {
         for (Waiting each : List.copyOf(waiting)) {
             switch (each.wish().judge(metadata.get(), isAlive)) {
                 case Answer.Begun _ -> end(each, new Outcome.Begun(each.words()));
-                case Answer.Refused(String reason) -> end(each, new Outcome.Refused(reason));
+                case Answer.Refused(String reason) -> end(each, abandoned(each.wish(), reason));
                 case Answer.Make _ -> {}
             }
         }
+    }
+
+    /// The outcome of a request that is no longer allowed. Its proposal is under way, and the controller does not ask
+    /// which nodes answer. So only a refusal that holds with all nodes alive is final, and none of a forced
+    /// removal.
+    private Outcome abandoned(Rearrangement wish, String reason) {
+        boolean isFinal = !(wish instanceof Rearrangement.GiveUp)
+                && wish.judge(metadata.get(), _ -> true) instanceof Answer.Refused;
+        return isFinal
+                ? new Outcome.Refused(reason)
+                : new Outcome.Uncertain("this change was proposed and may still take effect, but now " + reason);
     }
 
     /// Proposes changes again that have not begun, and gives up requests whose time is up.

@@ -3,6 +3,7 @@ package io.quorate.core.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.control.Change;
+import io.quorate.core.control.Description;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
@@ -23,6 +24,7 @@ import io.quorate.core.table.TableCatalog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,40 @@ class ClusterRequestsTest {
         members.changed();
         hand.advance(Duration.ZERO);
         assertThat(outcomes).singleElement().isInstanceOf(MemberRequests.Outcome.Refused.class);
+    }
+
+    @Test
+    void aProposedChangeIsUncertainIfANodeFallsSilent() {
+        make(new Change.Joined(HandNode.newcomer(4)));
+        List<NodeId> silent = new ArrayList<>();
+        var requests = new MemberRequests(this::metadata, node -> !silent.contains(node), proposed::add, hand);
+        requests.ask(new Rearrangement.Replace("n3", "n4"), outcomes::add);
+        silent.add(new NodeId(4));
+        make(new Change.Joined(HandNode.newcomer(5)));
+        requests.changed();
+        hand.advance(Duration.ZERO);
+
+        make(proposed.getFirst());
+        assertThat(metadata().members().spares()).containsExactly(new NodeId(5));
+        assertThat(outcomes).singleElement().asString().contains("Uncertain", "n4 does not answer");
+    }
+
+    @Test
+    void aProposedForcedRemovalIsUncertainIfTheNodeReturns() {
+        List<NodeId> silent = new ArrayList<>(List.of(new NodeId(3)));
+        var requests = new MemberRequests(this::metadata, node -> !silent.contains(node), proposed::add, hand);
+        for (int node = 1; node <= 2; node++) {
+            Description upgraded = HandNode.newcomer(node).description().at(FeatureLevel.OUTAGES);
+            make(new Change.Started(new Newcomer(new ProcessId(new NodeId(node), 9), upgraded)));
+        }
+        requests.ask(new Rearrangement.GiveUp("n3", Optional.empty()), outcomes::add);
+        silent.clear();
+        make(new Change.Joined(HandNode.newcomer(5)));
+        requests.changed();
+        hand.advance(Duration.ZERO);
+
+        assertThat(proposed).containsExactly(new Change.Removed(new NodeId(3)));
+        assertThat(outcomes).singleElement().asString().contains("Uncertain", "n3 answers");
     }
 
     @Test
