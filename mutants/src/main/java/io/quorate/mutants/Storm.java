@@ -2,6 +2,7 @@ package io.quorate.mutants;
 
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.Simulation;
+import io.quorate.sim.cluster.admin.AdminSimulation;
 import io.quorate.sim.cluster.all.AllSimulation;
 import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
@@ -33,6 +34,7 @@ enum Storm {
     SESSION,
     CLOCKS,
     OUTAGE,
+    ADMIN,
     ALL;
 
     private static final String PREFIX = "seed:";
@@ -72,6 +74,7 @@ enum Storm {
             case SESSION -> SessionSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
+            case ADMIN -> AdminSimulation.run(seed);
             case ALL -> AllSimulation.run(seed);
         };
     }

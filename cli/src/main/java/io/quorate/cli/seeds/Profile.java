@@ -2,6 +2,7 @@ package io.quorate.cli.seeds;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.Simulation;
+import io.quorate.sim.cluster.admin.AdminSimulation;
 import io.quorate.sim.cluster.all.AllSimulation;
 import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
@@ -89,6 +90,13 @@ public enum Profile {
             Map.of(),
             ClockSimulation::run,
             ClockSimulation::runWithout),
+    /// Whole nodes with careless operators, diagnostics and upgrades.
+    ADMIN(
+            AdminSimulation.RULES,
+            AdminSimulation.RARE_EVENTS,
+            Map.of(),
+            AdminSimulation::run,
+            AdminSimulation::runWithout),
     /// Whole nodes with the real control plane, under all workloads and faults.
     ALL(AllSimulation.RULES, AllSimulation.RARE_EVENTS, Map.of(), AllSimulation::run, AllSimulation::runWithout);
 

@@ -11,6 +11,6 @@ public record DiscardedWrite(byte[] key, Side lost, Side kept) {
     ///
     /// @param value empty for a delete
     /// @param writer name of the node that carried it out
-    /// @param timeMillis milliseconds since 1970, by the clock that decided
+    /// @param timeMillis milliseconds since 1970 at which it was first stamped, by its writer's clock
     public record Side(Optional<byte[]> value, String writer, long timeMillis) {}
 }

@@ -4,6 +4,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.log.SnapshotId;
+import io.quorate.core.node.transport.ControlCodec;
+import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -97,6 +99,11 @@ public record WireMessage(
     public @Nullable Message inLog(int code) {
         if (protocol != Protocol.LOG || partition != code) return null;
         return ((MessageCodec.Addressed) MessageCodec.decode(new ByteSource(frame))).message();
+    }
+
+    /// The content, if the message is one of the control plane; null otherwise.
+    public @Nullable ControlMessage inControlPlane() {
+        return protocol == Protocol.CONTROL ? ControlCodec.decode(body()) : null;
     }
 
     /// The bytes behind kind and length.

@@ -61,7 +61,7 @@ public final class AllSimulation {
             "the power of all nodes goes",
             "the store fails");
 
-    /// The rules that no other profile tests.
+    /// The rules that this simulation tests.
     public static final List<Rule> RULES = List.of(Rule.LIBRARIES_CHANGE_IN_TURN);
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;

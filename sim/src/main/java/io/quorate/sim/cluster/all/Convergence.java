@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// The check that a cluster comes to rest after the faults: all nodes have the same metadata, no change is unfinished,
 /// each replica has the rows that its log gives, and each node counts their keys.
-final class Convergence implements ClusterWorkload {
+public final class Convergence implements ClusterWorkload {
     /// Replica sets change one after the other.
     private static final long REST_NANOS_MAX = 240_000_000_000L;
 
@@ -29,7 +29,7 @@ final class Convergence implements ClusterWorkload {
     private long index;
     private long changedNanos;
 
-    Convergence(ClusterRun<NodeProcess> run) {
+    public Convergence(ClusterRun<NodeProcess> run) {
         this.run = run;
         view = new ControlPlaneView<>(run.fleet());
     }

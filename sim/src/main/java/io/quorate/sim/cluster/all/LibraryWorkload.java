@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /// Libraries of functions that are loaded and deleted through several nodes at once. In the end every node has just
 /// the acknowledged ones, and their functions run.
-final class LibraryWorkload implements ClusterWorkload {
+public final class LibraryWorkload implements ClusterWorkload {
     static final String CHANGED = "a library is changed";
 
     /// The library that raises the feature level. Until then only the later of two concurrent changes stays.
@@ -31,7 +31,7 @@ final class LibraryWorkload implements ClusterWorkload {
     private final Callers callers;
     private final SetHistory history;
 
-    LibraryWorkload(ClusterRun<NodeProcess> run) {
+    public LibraryWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         callers = new Callers(run);

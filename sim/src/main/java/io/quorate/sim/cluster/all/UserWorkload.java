@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// - No user ever writes another key.
 /// - In the end all nodes have just the acknowledged users, and only those can write.
 
-final class UserWorkload implements ClusterWorkload {
+public final class UserWorkload implements ClusterWorkload {
     static final String CHANGED = "a user is changed";
     static final String DENIED = "a user is denied another's key";
 
@@ -36,7 +36,7 @@ final class UserWorkload implements ClusterWorkload {
     private final Callers callers;
     private final SetHistory history;
 
-    UserWorkload(ClusterRun<NodeProcess> run) {
+    public UserWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         callers = new Callers(run);

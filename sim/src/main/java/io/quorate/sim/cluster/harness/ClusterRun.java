@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -101,6 +102,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Fleet<P> fleet;
     private final FaultPoints faults;
     private final Map<Integer, LogOracle> oracles = new TreeMap<>();
+    private final Map<NodeId, Integer> levels = new TreeMap<>();
     private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
     private BiConsumer<PartitionId, Assignment> onServing = (_, _) -> {};
     private Consumer<P> onStart = _ -> {};
@@ -285,7 +287,18 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         node.loseFolder();
     }
 
+    /// Installs a program of some feature level on a node that is down. The code is the same: only the level that the
+    /// node publishes differs.
+    public void install(NodeId node, int level) {
+        levels.put(node, level);
+    }
+
     // ---- Callbacks of the processes ----
+
+    @Override
+    public int level(NodeId node) {
+        return levels.getOrDefault(node, FeatureLevel.NEWEST);
+    }
 
     @Override
     public void send(NodeId from, NodeId to, byte[] frame) {

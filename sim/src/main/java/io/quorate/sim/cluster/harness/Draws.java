@@ -6,6 +6,7 @@ import io.quorate.core.control.ControllerConfig;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Newcomer;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.ElectionConfig;
@@ -89,9 +90,14 @@ public final class Draws {
 
     /// The description with which a node joins a cluster.
     public static Newcomer newcomer(NodeId id, long start) {
+        return newcomer(id, start, FeatureLevel.NEWEST);
+    }
+
+    /// As above, for a program of any feature level.
+    public static Newcomer newcomer(NodeId id, long start, int level) {
         var description =
                 Description.ofThisProgram(id.toString(), SimArrival.addresses(id), "zone" + id.value() % 3, 1);
-        return new Newcomer(new ProcessId(id, start), description);
+        return new Newcomer(new ProcessId(id, start), description.at(level));
     }
 
     public static ShardConfig shard(Chance chance) {

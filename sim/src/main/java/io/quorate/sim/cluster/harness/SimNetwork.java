@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The network between the nodes: frames are lost, doubled, delayed and reordered, and links are cut, each direction on
@@ -67,6 +68,8 @@ public final class SimNetwork {
     private final StaleMessages stale;
     private final WireAudit audit = new WireAudit();
 
+    private Consumer<WireMessage> watcher = _ -> {};
+
     private double loss;
     private double duplication;
     private double delay;
@@ -88,6 +91,11 @@ public final class SimNetwork {
 
     WireAudit audit() {
         return audit;
+    }
+
+    /// Adds a receiver of each message that is sent.
+    public void watch(Consumer<WireMessage> then) {
+        watcher = watcher.andThen(then);
     }
 
     // ---- Faults ----
@@ -172,6 +180,7 @@ public final class SimNetwork {
         List<WireMessage> messages = WireMessage.split(from, to, frame);
         for (WireMessage message : messages) {
             audit.sent(message, time.nowNanos());
+            watcher.accept(message);
             stale.sent(message, isCut(from, to));
         }
         byte[] rest = holds.isEmpty() ? frame : withoutHeld(messages);

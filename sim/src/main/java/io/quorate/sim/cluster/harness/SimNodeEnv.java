@@ -32,6 +32,11 @@ public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundin
     }
 
     @Override
+    public int level(NodeId node) {
+        return around.level(node);
+    }
+
+    @Override
     public void failed(String why) {
         around.failed(self);
     }

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.harness;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -34,6 +35,11 @@ public interface Surroundings {
     /// As [#hasConfirmed], for confirmations that grant a lease.
     default boolean hasGranted(NodeId node, NodeId leader, long sinceNanos) {
         return true;
+    }
+
+    /// The feature level of the program that is installed on a node.
+    default int level(NodeId node) {
+        return FeatureLevel.NEWEST;
     }
 
     /// Counts a rare event.

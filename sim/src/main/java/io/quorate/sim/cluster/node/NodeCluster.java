@@ -42,6 +42,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     private final Rules rules;
     private final Partitioning partitioning;
     private final Clocks clocks;
+    private final RouteConfig route;
     private final ControlPlaneView<NodeProcess> view;
     private final List<ClusterWorkload> workloads = new ArrayList<>();
     private Predicate<SimNode<NodeProcess>> isGone = _ -> false;
@@ -60,7 +61,13 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     }
 
     public NodeCluster(ClusterRun<NodeProcess> run, Rules rules, Change.Formed founding, Clocks clocks) {
+        this(run, rules, founding, clocks, RouteConfig.DEFAULT);
+    }
+
+    public NodeCluster(
+            ClusterRun<NodeProcess> run, Rules rules, Change.Formed founding, Clocks clocks, RouteConfig route) {
         this.run = run;
+        this.route = route;
         this.rules = rules;
         this.clocks = clocks;
         partitioning = new Partitioning(founding.partitionCount());
@@ -90,7 +97,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     private SimNode<NodeProcess> add(NodeProcess.Control control) {
         Chance its = run.chance().split();
         var settings = new NodeProcess.Settings(
-                control, partitioning, Draws.node(its, clocks.leases()), RouteConfig.DEFAULT, clocks.isSteady(), rules);
+                control, partitioning, Draws.node(its, clocks.leases()), route, clocks.isSteady(), rules);
         var machineClocks = new SimClocks(run.time(), its.split(), Draws.DRIFT_PPM_MAX, clocks.wallOffNanosMax());
         SimNode<NodeProcess> node = NodeProcess.node(run, new NodeId(++lastId), settings, machineClocks, its);
         run.fleet().add(node);

@@ -139,7 +139,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     }
 
     private NodeSetup setup() {
-        Newcomer newcomer = Draws.newcomer(self().node(), self().start());
+        Newcomer newcomer = Draws.newcomer(self().node(), self().start(), env.level(self().node()));
         return switch (settings.control()) {
             case Control.Real real -> new NodeSetup(newcomer, real.founding(), real.contacts(), settings.node());
             case Control.Simulated _ ->

@@ -112,4 +112,9 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
     public void reached() {
         above.reached();
     }
+
+    @Override
+    public byte[] digest(byte[] payload, int valueBytesMax) {
+        return above.digest(payload, valueBytesMax);
+    }
 }

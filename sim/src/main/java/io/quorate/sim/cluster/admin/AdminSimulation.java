@@ -1,0 +1,93 @@
+package io.quorate.sim.cluster.admin;
+
+import io.quorate.core.control.Founding;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Preset;
+import io.quorate.core.table.TableName;
+import io.quorate.sim.cluster.all.Convergence;
+import io.quorate.sim.cluster.all.LibraryWorkload;
+import io.quorate.sim.cluster.all.UserWorkload;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.SeedResult;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Runs seeds of whole nodes under faults, with few clients and careless operators.
+public final class AdminSimulation {
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = List.of(
+            Arrivals.REFUSED,
+            Diagnostics.DISCARD_LISTED,
+            Diagnostics.LOSS_LISTED,
+            LargeRequests.TOO_LONG,
+            MemberChanges.GIVEN_UP,
+            MemberChanges.REFUSED,
+            Readiness.BEHIND,
+            RollingUpgrade.UPGRADED,
+            TableChanges.REFUSED,
+            UserLimits.REFUSED);
+
+    /// The rules that this simulation tests.
+    public static final List<Rule> RULES = List.of(Rule.LIBRARIES_CHANGE_IN_TURN);
+
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
+    private AdminSimulation() {}
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> cluster(run, run.faults().in(rules)))
+                .run(STORM_NANOS_MIN, 0);
+    }
+
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        Chance chance = run.chance().split();
+        int oldest = chance.oneIn(2) ? FeatureLevel.NEWEST : chance.below(FeatureLevel.NEWEST);
+        List<Newcomer> founders = new ArrayList<>();
+        for (int id = Draws.nodeCount(chance); id > 0; id--) {
+            var node = new NodeId(id);
+            run.install(node, chance.oneIn(2) ? oldest : FeatureLevel.NEWEST);
+            founders.addFirst(Draws.newcomer(node, 1, run.level(node)));
+        }
+        boolean isNarrow = chance.oneIn(3);
+        var cluster = new NodeCluster(
+                run,
+                rules,
+                Founding.formed(chance.next(), new Partitioning(2), founders, Preset.STRONG.table(TableName.DEFAULT)),
+                new NodeCluster.Clocks(Draws.WALL_RIGHT_NANOS, true, LeaseTerms.NONE),
+                isNarrow ? LargeRequests.ROUTE : RouteConfig.DEFAULT);
+        var console = new Console(run);
+        // The first checks wait for the last answer, and for a cluster at rest.
+        cluster.with(console).with(new Convergence(run));
+        cluster.with(new RollingUpgrade(run, STORM_NANOS_MIN * 2 / 3));
+        cluster.with(new Readiness(run)).with(new ForeignFrames(run, console)).with(new Arrivals(run));
+        if (!chance.oneIn(4)) cluster.with(new MemberChanges(run, cluster, console));
+        if (chance.oneIn(2)) cluster.with(new TableChanges(run, console));
+        if (chance.oneIn(2)) cluster.with(new Diagnostics(run, console));
+        if (chance.oneIn(2)) cluster.with(new UserWorkload(run)).with(new UserLimits(run, console));
+        if (chance.oneIn(3)) cluster.with(new LibraryWorkload(run));
+        if (isNarrow) cluster.with(new LargeRequests(run));
+        return cluster;
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.sim.cluster.admin;
+
+import io.quorate.core.control.PartitionId;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.fault.WireMessage;
+import io.quorate.sim.run.Chance;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// The operators' way to the nodes. Checked: a process that keeps running answers each request, and only once.
+final class Console implements ClusterWorkload {
+    /// Longer than a node waits for a change of members or users.
+    private static final long DELAY_NANOS_MAX = 15_000_000_000L;
+
+    /// A request of a process.
+    interface Request<O> {
+        void send(NodeProcess process, Consumer<O> then);
+    }
+
+    private final ClusterRun<NodeProcess> run;
+    private final Chance chance;
+
+    /// The processes that owe an answer, by the number of the request.
+    private final Map<Long, NodeProcess> open = new TreeMap<>();
+
+    private long count;
+
+    Console(ClusterRun<NodeProcess> run) {
+        this.run = run;
+        chance = run.chance().split();
+    }
+
+    /// Acts again and again while the storm lasts, each time at any node that lets clients in.
+    void repeat(long thinkNanosMax, Consumer<NodeProcess> act) {
+        run.after(chance.between(1, thinkNanosMax), () -> {
+            if (!run.isOpen()) return;
+            any().ifPresent(act.andThen(this::delaySeldom));
+            repeat(thinkNanosMax, act);
+        });
+    }
+
+    /// Holds the log of `system` back from a node: its proposal is made, but the node learns that late, and perhaps
+    /// from a snapshot.
+    private void delaySeldom(NodeProcess process) {
+        if (!chance.oneIn(25)) return;
+        run.count("a node misses the metadata while its request is decided");
+        Runnable release = run.fleet()
+                .network()
+                .hold(message -> message.to().equals(process.self().node())
+                        && message.protocol() == WireMessage.Protocol.LOG
+                        && message.partition() == PartitionId.SYSTEM.code());
+        run.after(chance.between(0, DELAY_NANOS_MAX), release);
+    }
+
+    /// The process of any node; empty if that node is down, or lets no clients in.
+    Optional<NodeProcess> any() {
+        return run.fleet().process(run.fleet().any(chance)).filter(NodeProcess::admitsClients);
+    }
+
+    /// @param then takes the answer; not called if the process ends first
+    <O> void ask(NodeProcess process, Request<O> request, Consumer<O> then) {
+        long number = ++count;
+        open.put(number, process);
+        process.life()
+                .after(
+                        0,
+                        () -> request.send(process, outcome -> {
+                            if (open.remove(number) == null) run.violate("a second answer: " + outcome);
+                            then.accept(outcome);
+                        }));
+    }
+
+    /// Lets time pass until all requests are answered.
+    void awaitAnswers() {
+        BooleanSupplier isIdle =
+                () -> open.values().stream().allMatch(process -> process.life().hasEnded());
+        if (!run.await(isIdle, PATIENCE_NANOS)) run.violate("a request of an operator is not answered");
+    }
+
+    @Override
+    public void begin() {}
+
+    @Override
+    public long operationCount() {
+        return count;
+    }
+
+    @Override
+    public void check() {
+        awaitAnswers();
+    }
+}

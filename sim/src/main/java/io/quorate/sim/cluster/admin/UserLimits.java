@@ -1,0 +1,103 @@
+package io.quorate.sim.cluster.admin;
+
+import io.quorate.core.acl.Accounts;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.UserList;
+import io.quorate.core.node.admin.UserRequests;
+import io.quorate.core.users.ClusterUsers;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
+import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.run.Chance;
+import java.nio.charset.StandardCharsets;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
+
+/// Changes of users that exceed a limit, and changes of the user `default`. Checked:
+///
+/// - A change that exceeds a limit is refused, and no node has its users.
+/// - The first change of `default` is done only once every member knows that the cluster has users.
+final class UserLimits implements ClusterWorkload {
+    static final String REFUSED = "a change of users exceeds a limit";
+
+    private static final String PREFIX = "excess";
+    private static final long THINK_NANOS_MAX = 4_000_000_000L;
+
+    /// More requests than a node lets wait.
+    private static final int FLOOD_COUNT = 1_030;
+
+    private final ClusterRun<NodeProcess> run;
+    private final Console console;
+    private final Chance chance;
+    private int changeCount;
+
+    UserLimits(ClusterRun<NodeProcess> run, Console console) {
+        this.run = run;
+        this.console = console;
+        chance = run.chance().split();
+    }
+
+    @Override
+    public void begin() {
+        console.repeat(THINK_NANOS_MAX, process -> {
+            if (!process.runtime().users().isReady()) return;
+            switch (chance.below(8)) {
+                case 0 -> exceed(process, UserList.COUNT_MAX + 1, 1);
+                case 1 -> exceed(process, 1, UserList.USER_CHARS_MAX);
+                case 2 ->
+                    exceed(process, 2 * UserList.CHARS_MAX / UserList.USER_CHARS_MAX, UserList.USER_CHARS_MAX / 2);
+                case 3 -> {
+                    changeDefault(process);
+                    for (int i = 0; i < FLOOD_COUNT; i++) expectRefusal(process, _ -> new UserRequests.Plan.Refuse(""));
+                }
+                default -> changeDefault(process);
+            }
+        });
+    }
+
+    private void exceed(NodeProcess process, int userCount, int chars) {
+        run.count(REFUSED);
+        String rules = "x".repeat(chars);
+        expectRefusal(process, users -> {
+            SortedMap<String, String> all = users.rules();
+            for (int i = 0; i < userCount; i++) all.put(PREFIX + i, rules);
+            return new UserRequests.Plan.Make(all, false);
+        });
+    }
+
+    private void expectRefusal(NodeProcess process, UserRequests.Edit edit) {
+        console.<UserRequests.Outcome>ask(
+                process, (asked, then) -> asked.node().users().ask(edit, then), outcome -> {
+                    if (!(outcome instanceof UserRequests.Outcome.Refused)) run.violate("not refused: " + outcome);
+                });
+    }
+
+    /// Gives `default` another password. Simulated clients do not log in.
+    private void changeDefault(NodeProcess process) {
+        byte[] password = ("p" + ++changeCount).getBytes(StandardCharsets.UTF_8);
+        Metadata before = process.node().metadata();
+        UnaryOperator<Accounts> edit = all -> all.with(all.defaultAccount().withOnlyPassword(password));
+        console.<ClusterUsers.Outcome>ask(
+                process, (asked, then) -> asked.runtime().users().change(edit, then), outcome -> {
+                    UserList users = process.node().metadata().users();
+                    if (!(outcome instanceof ClusterUsers.Outcome.Done) || users.version() != 1) return;
+                    for (SimNode<NodeProcess> node : run.fleet().nodes()) {
+                        boolean isMember = before.members().isPresent(node.id())
+                                && process.node().metadata().members().isPresent(node.id());
+                        if (isMember && !node.machine().files().users().hadUsers()) {
+                            run.violate("default has a password, but " + node.id() + " knows of no users");
+                        }
+                    }
+                });
+    }
+
+    @Override
+    public void check() {
+        run.fleet().processes().forEach(process -> {
+            if (process.node().metadata().users().byName().containsKey(PREFIX + 0)) {
+                run.violate(process.self() + " has users that were refused");
+            }
+        });
+    }
+}
