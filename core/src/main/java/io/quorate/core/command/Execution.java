@@ -40,7 +40,7 @@ public final class Execution {
 
     /// State that the commands of a transaction share, and that must be freed whether or not their run counts.
     public interface Held {
-        /// Called when the last command has run, or the run is dropped.
+        /// Called on the shard's thread when the run has ended, in whichever way.
         void release();
     }
 
@@ -340,6 +340,12 @@ public final class Execution {
     /// The state that this run [holds][#hold]; null if there is none.
     public @Nullable Held held() {
         return outer == null ? held : outer.held();
+    }
+
+    /// Frees the state that this run holds. Not for the thread of a long script, which ends without a turn if it is
+    /// cut short.
+    public void release() {
+        if (held != null) held.release();
     }
 
     /// Runs the deferred effects. The shard calls this once, for the run that counts.

@@ -66,7 +66,7 @@ final class CommandExecutor {
         if (!verdict.goesOn()) return verdict;
         long beganNanos = shard.env().monotonicNanos();
         Execution execution = executionOf(request, inTurn);
-        return runAndCommit(request, execution, () -> run(request, execution), beganNanos);
+        return runAndCommit(request, execution, () -> runInTurn(request, execution), beganNanos);
     }
 
     private Execution executionOf(Request request, PartObserver parts) {
@@ -92,6 +92,14 @@ final class CommandExecutor {
     }
 
     // ---- The run ----
+
+    private Reply runInTurn(Request request, Execution execution) {
+        try {
+            return run(request, execution);
+        } finally {
+            execution.release();
+        }
+    }
 
     private Reply run(Request request, Execution execution) {
         Reply known = features.blocking.remote().knownReply(request, execution);

@@ -21,8 +21,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// The libraries of a cluster of complete nodes, through crashes, cuts and upgrades.
+@Isolated("three nodes with large libraries need most of the heap")
 class LibrariesStoryTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final int RELEASED = 3;

@@ -37,6 +37,11 @@ final class HandAside implements ScriptExecutor {
         return started != null;
     }
 
+    /// True for a caller within the work.
+    boolean isRunning() {
+        return isRunning;
+    }
+
     /// Runs the work that was started.
     void go() {
         Started now = started;

@@ -8,6 +8,8 @@ import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.script.LongScript;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +31,12 @@ class LongScriptTest {
     private final Node.Session client = node.connect();
     private final Node.Session other = node.connect();
 
+    /// For each release of the state that a run holds, whether it came from beside the shard's thread.
+    private final List<Boolean> releasesAside = new ArrayList<>();
+
     private Reply slow(Execution execution) {
         execution.beginScript(false, "slow-one");
+        execution.hold(() -> releasesAside.add(aside.isRunning()));
         increment(execution, 1);
         aside.look();
         return increment(execution, 2);
@@ -121,6 +127,15 @@ class LongScriptTest {
         node.settle();
         client.say("MGET a b");
         assertThat(client.heard()).endsWith(KILLED, "[nil, nil]");
+    }
+
+    @Test
+    void theStateOfEachRunIsReleasedOnTheShardsThread() {
+        client.say("MULTI").say("SLOW a a").say("EXEC");
+        node.settle();
+        script().kill(false);
+        node.settle();
+        assertThat(releasesAside).as("the run in a turn, and the killed one").containsExactly(false, false);
     }
 
     @Test

@@ -1,7 +1,7 @@
 /// Clients' changes of tables, members, users and libraries. A proposal has no answer: it is repeated until the
 /// metadata shows its outcome. Begin at [MemberRequests], the simplest.
 ///
-/// May use `control`, `identity`, `node.diagnostics`, `node.transport`, `rpc`, `rule`, `table`.
+/// May use `control`, `identity`, `node.diagnostics`, `node.transport`, `rpc`, `rule`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.node.admin;
 

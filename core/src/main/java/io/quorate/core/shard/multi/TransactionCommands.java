@@ -110,12 +110,7 @@ public record TransactionCommands(
         execution.transaction().require(keysOf(queue, true));
         execution.transaction().requirePrefixes(keysOf(queue, false));
         List<Reply> replies = new ArrayList<>(queue.entries().size());
-        try {
-            for (Invocation entry : queue.entries()) replies.add(run(entry, execution));
-        } finally {
-            Execution.Held held = execution.held();
-            if (held != null) held.release();
-        }
+        for (Invocation entry : queue.entries()) replies.add(run(entry, execution));
         return whenComplete(replies);
     }
 

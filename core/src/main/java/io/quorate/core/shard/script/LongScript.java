@@ -161,6 +161,7 @@ public final class LongScript implements PartitionObserver {
     private void start(Request its, Attempt next) {
         Runnable end = () -> {
             next.hasEnded = true;
+            next.execution.release();
             if (next.equals(attempt)) shard.scheduler().wake(its, null);
         };
         next.work = env.aside().start(next::run, () -> isValid(next), () -> {

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 ///
 /// - A listed loss is a write to that table, with its effect and value, and is not in the table in the end.
 /// - An acknowledged write that is missing is listed, unless a node has lost its power or was removed.
-/// - A listed discard is a write to its key, and with `w=1` is older than the write that was kept.
+/// - A listed discard names two different writes to its key.
 final class Diagnostics implements ClusterWorkload {
     static final String LOSS_LISTED = "a lost write is listed";
     static final String DISCARD_LISTED = "a discarded write is listed";
@@ -53,8 +53,6 @@ final class Diagnostics implements ClusterWorkload {
 
     /// Number of lists of losses to which all nodes have contributed.
     private int completeCount;
-    /// True once a write may meet a higher stamp on another replica. It then wins, and keeps its earlier time.
-    private boolean mayRestamp;
 
     Diagnostics(ClusterRun<NodeProcess> run, Console console) {
         this.run = run;
@@ -96,7 +94,6 @@ final class Diagnostics implements ClusterWorkload {
     private void overwrite(NodeClient client) {
         if (chance.oneIn(30)) {
             String quorum = chance.oneOf(List.of("r=1", "r=2", "w=1", "w=2"));
-            mayRestamp |= quorum.equals("w=2");
             callers.ask(client, _ -> {}, "TABLE", "ALTER", LEADERLESS, quorum);
             return;
         }
@@ -134,10 +131,11 @@ final class Diagnostics implements ClusterWorkload {
                         if (!text(write.key()).equals(KEY) || !values.contains(value)) {
                             run.violate("a discard of " + value + " is listed, which nobody has written");
                         }
-                        if (!mayRestamp
-                                && write.lost().timeMillis() > write.kept().timeMillis()) {
-                            run.violate(value + " was discarded for an older write");
-                        }
+                        // Times do not show the winner: a write that is stamped again keeps its first time.
+                        String kept =
+                                write.kept().value().map(Diagnostics::text).orElse("nil");
+                        if (kept.equals(value) || !values.contains(kept))
+                            run.violate(value + " was discarded for " + kept);
                     }
                 });
     }
