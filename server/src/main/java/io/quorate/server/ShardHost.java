@@ -136,7 +136,8 @@ final class ShardHost implements Figures {
         interpreter = new LateInterpreter(storage.folder(), scriptBounds);
         longScripts = new LongScripts(this::inTurn, scriptBounds);
         LibraryFile libraryFile = new LibraryFile(storage.folder());
-        libraries = new Libraries(interpreter, libraryFile::write, configuration.get(Keys.PROTO_MAX_BULK_LEN));
+        libraries = new Libraries(
+                interpreter, libraryFile::write, MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
         this.watch = watch;
         this.facts = facts;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rdb.FunctionDump;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.script.LibraryFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class FunctionClusterTest {
 
     @BeforeEach
     void start() throws StartException {
-        cluster = QuorateCluster.start(NODES, folder, _ -> List.of("proto-max-bulk-len=" + (32 << 20)));
+        cluster = QuorateCluster.start(NODES, folder);
     }
 
     @AfterEach
@@ -165,7 +166,7 @@ class FunctionClusterTest {
         assertThat(ask(1, "FUNCTION", "LOAD", library("large") + comment)).isEqualTo("large");
         assertThat(ask(0, "FUNCTION", "LOAD", library("excess") + comment))
                 .asString()
-                .contains("must be at most 33554432");
+                .contains("must be at most " + MemoryPlan.ofThisProcess().libraryBytesMax());
         int added = cluster.join();
         awaitFunction(added, "large");
         assertThat(names(added)).containsExactly("huge", "large");

@@ -128,7 +128,7 @@ final class ClusterLibraries {
             if (bytes > libraries.clusterBytesMax() && bytes > bytesOf(before)) {
                 reply = Reply.error("ERR the libraries would have " + bytes + " bytes of code (must be at most "
                         + libraries.clusterBytesMax()
-                        + " in a cluster): delete one, or raise proto-max-bulk-len");
+                        + " in a cluster): delete one, keep large data in keys, or give the nodes more memory");
                 return null;
             }
 

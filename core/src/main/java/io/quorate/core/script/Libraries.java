@@ -17,9 +17,6 @@ public final class Libraries {
     private static final Reply UNSAVED = Reply.error("UNCERTAIN the functions are changed, but a restart may take that"
             + " back: they cannot be written to the disk, see the node's log");
 
-    /// Size of all sources that even the smallest node takes in a cluster.
-    private static final long CLUSTER_BYTES_MIN = 16 << 20;
-
     /// Half of the largest frame between nodes: until the log has them, all sources travel in one.
     private static final long CLUSTER_BYTES_MAX = 128 << 20;
 
@@ -35,12 +32,12 @@ public final class Libraries {
 
     /// @param disk keeps the libraries, given their version and their dump; false if it cannot
     public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk) {
-        this(interpreter, disk, CLUSTER_BYTES_MIN);
+        this(interpreter, disk, CLUSTER_BYTES_MAX);
     }
 
-    /// @param valueBytesMax size of the largest value that the node has memory for
-    public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk, long valueBytesMax) {
-        clusterBytesMax = Math.clamp(valueBytesMax, CLUSTER_BYTES_MIN, CLUSTER_BYTES_MAX);
+    /// @param affordableBytes size of all sources that the node has memory for in a cluster
+    public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk, long affordableBytes) {
+        clusterBytesMax = Math.min(affordableBytes, CLUSTER_BYTES_MAX);
         present = new LibrarySet(interpreter);
         this.disk = disk;
     }

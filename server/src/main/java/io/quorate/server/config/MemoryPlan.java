@@ -187,6 +187,12 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         return Math.min(WRITE_BYTES_MAX, heapBytes / 6);
     }
 
+    /// Maximum size of all libraries in a cluster. While they are replaced, about ten copies exist: in the request, the
+    /// log, the old and the new metadata, and on their way into the store and the file.
+    public long libraryBytesMax() {
+        return oldBytes() / 20 / MIB * MIB;
+    }
+
     private Map<Key<Long>, Long> values() {
         long old = oldBytes();
         long clients = old / 4;
