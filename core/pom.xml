@@ -13,6 +13,11 @@
   <name>Quorate core</name>
   <description>The protocols and their data, pure: no thread, socket, file, clock or chance</description>
 
+  <properties>
+    <!-- LibrariesStoryTest holds three nodes, each with several copies of 34 MiB of libraries. -->
+    <quorate.test.flags>-Xmx1500m</quorate.test.flags>
+  </properties>
+
   <build>
     <plugins>
       <!-- Two test classes at a time: the core has no threads and no static state. Not set in a resource, which the
