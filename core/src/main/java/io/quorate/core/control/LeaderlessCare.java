@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,13 +40,15 @@ final class LeaderlessCare {
     }
 
     private void move(LeaderlessPlacement placement, TableEntry entry, List<Change> changes, int changesMax) {
-        if (entry.table().quorum().isEmpty()) return; // the table moves to partitions with leaders
+        boolean getsLeaders = entry.table().quorum().isEmpty();
+        Table table = getsLeaders ? entry.former().orElseThrow() : entry.table();
         int changingCount = (int)
                 placement.partitions().stream().filter(Seating::isChanging).count();
         for (int number = 0; number < placement.partitions().size(); number++) {
             Seating seating = placement.partitions().get(number);
-            ReplicaSet wanted =
-                    ReplicaSet.of(ring.replicas(number, entry.table().placement()));
+            // Partitions that are about to end stay where they are, unless they would wait for a removed node.
+            if (getsLeaders && seating.last().nodes().stream().allMatch(metadata.members()::isPresent)) continue;
+            ReplicaSet wanted = ReplicaSet.of(ring.replicas(number, table.placement()));
             if (wanted.equals(seating.last()) || !areLiving(seating, wanted)) continue;
             if (!seating.isChanging() && changingCount++ >= changesMax) continue;
             changes.add(new Change.SeatsChanged(new PartitionId(placement.id(), number), seating.version(), wanted));

@@ -92,6 +92,20 @@ class OutageTest {
     }
 
     @Test
+    void aLeaderlessTableThatGetsLeadersDoesNotWaitForARemovedNode() {
+        Metadata metadata = cluster(replicas(1, 2, 3, 4, 5), table("q", "replication=quorum", "n=5"));
+        long version = metadata.tables().find("q").orElseThrow().version();
+        metadata = apply(metadata, new Change.TableAltered(table("q", "n=5"), version, 2));
+        metadata = apply(metadata, new Change.Removed(node(5)));
+        var ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
+        var choice = new LeaderChoice(metadata, new Trust(new ControllerConfig(0, 1, 100, 1, 1), 0));
+
+        assertThat(new LeaderlessCare(metadata, ring, choice).next(ring, 1))
+                .containsExactly(new Change.SeatsChanged(
+                        new PartitionId(PartitionId.LEADERLESS_MIN, 0), 1, replicas(1, 2, 3, 4)));
+    }
+
+    @Test
     void aNodeThatAnswersIsNotGivenUp() {
         assertThat(words(cluster(replicas(1, 5), table("a", "n=2")), giveUp("n1"), 5))
                 .isEqualTo("refused: n1 answers, and --force is for a node that is lost: leave it out");
