@@ -21,9 +21,9 @@ import io.quorate.sim.twophase.Leader.Hold;
 import io.quorate.sim.twophase.Leader.Kind;
 import io.quorate.sim.twophase.Scope.Request;
 import io.quorate.sim.twophase.World.Message;
+import io.quorate.sim.twophase.World.MessageType;
 import io.quorate.sim.twophase.World.Phase;
 import io.quorate.sim.twophase.World.Run;
-import io.quorate.sim.twophase.World.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -103,7 +103,7 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
         int name = nameOf(number, run);
         World next;
         if (request.crosses()) {
-            next = world.with(index, home.hold(name, 0)).with(number, run).send(new Message(Type.HOLD, name));
+            next = world.with(index, home.hold(name, 0)).with(number, run).send(new Message(MessageType.HOLD, name));
         } else {
             next = request.writes()
                     ? decide(world, number, run, Kind.WRITE)
@@ -127,11 +127,11 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
         Leader home = world.leaders().get(run.leader());
         int name = nameOf(number, run);
         for (Message message : world.sent()) {
-            if (run.phase() == Phase.HOLDING && message.type() == Type.GRANTED && message.attempt() == name) {
+            if (run.phase() == Phase.HOLDING && message.type() == MessageType.GRANTED && message.attempt() == name) {
                 steps.add(new Step("the command runs for request", number, runCommand(world, number, message)));
             }
         }
-        if (run.phase() == Phase.PREPARING && world.has(Type.PREPARED, name)) {
+        if (run.phase() == Phase.PREPARING && world.has(MessageType.PREPARED, name)) {
             steps.add(new Step("the home decides request", number, decide(world, number, run, Kind.DECISION)));
         }
         if (mayAnswer(world, number)) {
@@ -157,11 +157,11 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
         int name = granted.attempt();
         if (!request.writes()) {
             return next.with(held.leader(), world.leaders().get(held.leader()).release(name))
-                    .send(new Message(Type.RELEASE, name, granted.grant(), List.of()));
+                    .send(new Message(MessageType.RELEASE, name, granted.grant(), List.of()));
         }
         boolean writesThere = request.shape() == Scope.Shape.WRITE_BOTH;
         List<Long> value = writesThere ? World.plus(granted.value(), (long) number) : granted.value();
-        return next.send(new Message(Type.PREPARE, name, granted.grant(), value));
+        return next.send(new Message(MessageType.PREPARE, name, granted.grant(), value));
     }
 
     private boolean mayAnswer(World world, int number) {
@@ -170,11 +170,11 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
         boolean isAlone = !scope.requests().get(number).crosses();
         int name = nameOf(number, run);
         if (run.phase() == Phase.CONFIRMING) {
-            return confirms(home, run.offset()) && (isAlone || world.has(Type.CONFIRMED, name));
+            return confirms(home, run.offset()) && (isAlone || world.has(MessageType.CONFIRMED, name));
         }
         return run.phase() == Phase.DECIDED
                 && home.committed() >= run.offset()
-                && (isAlone || world.has(Type.FINISHED, name) || !holds(REPLY_AFTER_FINISH));
+                && (isAlone || world.has(MessageType.FINISHED, name) || !holds(REPLY_AFTER_FINISH));
     }
 
     private boolean confirms(Leader leader, int seen) {
@@ -211,7 +211,7 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
 
     private World atHome(World world, int index, Message message) {
         Leader home = world.leaders().get(index);
-        boolean mayForget = message.type() == (holds(DECISION_STAYS) ? Type.FINISHED : Type.COMMITTED);
+        boolean mayForget = message.type() == (holds(DECISION_STAYS) ? MessageType.FINISHED : MessageType.COMMITTED);
         if (!mayForget || !home.has(Kind.DECISION, message.attempt())) return world;
         return world.with(index, home.append(Kind.FORGET, message.attempt(), List.of()));
     }
@@ -229,7 +229,7 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
                 if (leader.hold().isPresent() || leader.grantCount() > remoteCount(leader)) yield world;
                 int grant = index * NAMES + leader.grantCount() + 1;
                 yield world.with(index, leader.hold(name, grant).countGrant())
-                        .send(new Message(Type.GRANTED, name, grant, leader.value()));
+                        .send(new Message(MessageType.GRANTED, name, grant, leader.value()));
             }
             case PREPARE -> {
                 boolean mayPrepare = isGranted
@@ -238,7 +238,7 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
                 yield world.with(index, leader.hold(name, 0).append(Kind.INTENT, name, message.value()));
             }
             case COMMITTED, ABORTED -> {
-                Kind kind = message.type() == Type.COMMITTED ? Kind.FINISH : Kind.ABORT;
+                Kind kind = message.type() == MessageType.COMMITTED ? Kind.FINISH : Kind.ABORT;
                 Leader next = leader;
                 for (Entry intent : leader.rows(Kind.INTENT)) {
                     if (intent.attempt() == name)
@@ -253,7 +253,7 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
                             leader.release(name).confirmLater(leader.hold().orElseThrow()));
                 boolean skipsCheck = !holds(READ_CONFIRMS_GRANT)
                         && confirms(leader, leader.log().size());
-                yield skipsCheck ? world.send(new Message(Type.CONFIRMED, name)) : world;
+                yield skipsCheck ? world.send(new Message(MessageType.CONFIRMED, name)) : world;
             }
             case GRANTED, PREPARED, ASK, FINISHED, CONFIRMED -> world;
         };
@@ -300,27 +300,27 @@ record Protocol(Scope scope, Set<Safeguard> dropped) {
         int length = leader.log().size();
         World next = world;
         for (Entry intent : leader.rows(Kind.INTENT)) {
-            next = next.send(new Message(Type.ASK, intent.attempt()));
+            next = next.send(new Message(MessageType.ASK, intent.attempt()));
             if (leader.has(Kind.INTENT, intent.attempt(), leader.committed())
                     || !holds(DECIDE_AFTER_COMMITTED_INTENT)) {
-                next = next.send(new Message(Type.PREPARED, intent.attempt()));
+                next = next.send(new Message(MessageType.PREPARED, intent.attempt()));
             }
         }
         for (Entry decision :
                 leader.rows(Kind.DECISION, holds(FINISH_AFTER_COMMITTED_DECISION) ? leader.committed() : length)) {
-            next = next.send(new Message(Type.COMMITTED, decision.attempt()));
+            next = next.send(new Message(MessageType.COMMITTED, decision.attempt()));
         }
         for (Hold hold : leader.released()) {
-            if (confirms(leader, hold.seen())) next = next.send(new Message(Type.CONFIRMED, hold.attempt()));
+            if (confirms(leader, hold.seen())) next = next.send(new Message(MessageType.CONFIRMED, hold.attempt()));
         }
         for (Message message : world.sent()) {
             int name = message.attempt();
-            if (message.type() == Type.ASK && isHome(leader, name) && isAborted(world, index, name)) {
-                next = next.send(new Message(Type.ABORTED, name));
+            if (message.type() == MessageType.ASK && isHome(leader, name) && isAborted(world, index, name)) {
+                next = next.send(new Message(MessageType.ABORTED, name));
             }
             boolean isGone = !leader.isDeposed() && !leader.has(Kind.INTENT, name, leader.committed());
-            if (message.type() == Type.COMMITTED && !isHome(leader, name) && isGone) {
-                next = next.send(new Message(Type.FINISHED, name));
+            if (message.type() == MessageType.COMMITTED && !isHome(leader, name) && isGone) {
+                next = next.send(new Message(MessageType.FINISHED, name));
             }
         }
         return next;

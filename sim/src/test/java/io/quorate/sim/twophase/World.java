@@ -40,7 +40,7 @@ record World(List<Leader> leaders, List<Run> runs, Set<Message> sent, List<Integ
         }
     }
 
-    enum Type {
+    enum MessageType {
         HOLD,
         GRANTED,
         PREPARE,
@@ -54,8 +54,8 @@ record World(List<Leader> leaders, List<Run> runs, Set<Message> sent, List<Integ
         CONFIRMED
     }
 
-    record Message(Type type, int attempt, int grant, List<Long> value) {
-        Message(Type type, int attempt) {
+    record Message(MessageType type, int attempt, int grant, List<Long> value) {
+        Message(MessageType type, int attempt) {
             this(type, attempt, 0, List.of());
         }
     }
@@ -99,7 +99,7 @@ record World(List<Leader> leaders, List<Run> runs, Set<Message> sent, List<Integ
         return new World(leaders, runs, more, events);
     }
 
-    boolean has(Type type, int attempt) {
+    boolean has(MessageType type, int attempt) {
         return sent.contains(new Message(type, attempt));
     }
 
