@@ -33,26 +33,39 @@ record ForwardingCheck(ClusterRun<NodeProcess> run, Partitioning partitioning) {
         }
     }
 
+    /// A narrow link carries only a part of the pipeline within a short patience. The refused rest is sent again, for
+    /// as long as each round gets further.
     private boolean succeeds(NodeId node, int partition) {
         String key = CommandClients.tagOf(partitioning, partition) + "pipeline:" + run.nowNanos();
+        for (int done = 0; done < REQUESTS; ) {
+            int before = done;
+            List<Reply> replies = increment(node, key, REQUESTS - done);
+            for (Reply reply : replies) {
+                if (reply instanceof Reply.Error(String text)) {
+                    if (!text.startsWith("TRYAGAIN")) return false;
+                } else if (Replies.number(reply) != ++done) {
+                    run.violate("after " + before + " increments, a pipeline of them is answered " + replies);
+                }
+            }
+            if (done == before) return false;
+        }
+        return true;
+    }
+
+    /// The replies to a pipeline of increments; none unless all come in time.
+    private List<Reply> increment(NodeId node, String key, int count) {
         var client = new Collector(new ArrayList<>());
         run.fleet()
                 .process(node)
                 .ifPresent(process -> process.life().after(0, () -> {
                     Connection connection = process.shard().connect(client, Connection.Kind.PLAIN);
-                    for (int i = 0; i < REQUESTS; i++) {
+                    for (int i = 0; i < count; i++) {
                         process.shard().receive(connection, new byte[][] {
                             "INCR".getBytes(StandardCharsets.UTF_8), key.getBytes(StandardCharsets.UTF_8)
                         });
                     }
                 }));
-        List<Reply> replies = client.replies();
-        if (!run.await(() -> replies.size() == REQUESTS, REQUESTS * RETRY_NANOS)
-                || replies.stream().anyMatch(reply -> reply instanceof Reply.Error)) return false;
-        for (int i = 0; i < REQUESTS; i++) {
-            if (Replies.number(replies.get(i)) != i + 1) run.violate("a pipeline of increments is answered " + replies);
-        }
-        return true;
+        return run.await(() -> client.replies().size() == count, REQUESTS * RETRY_NANOS) ? client.replies() : List.of();
     }
 
     private record Collector(List<Reply> replies) implements Client {
