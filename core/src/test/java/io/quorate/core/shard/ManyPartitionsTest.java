@@ -115,6 +115,17 @@ class ManyPartitionsTest {
     }
 
     @Test
+    void aLaterWriteDoesNotOvertakeAReadThatFindsNoCopy() {
+        set("a", "b");
+        cluster.powerCycle(3);
+        cluster.lead(1, 2, 1);
+        cluster.lead(2, 2, 2);
+        var client = plainAt(3).say("AT eventual MGET a b", "SET a later", "SET b later");
+        cluster.settle();
+        assertThat(client.heard()).containsExactly("[va, vb]", "OK", "OK");
+    }
+
+    @Test
     void sortLooksUpKeysOfItsSlotOnly() {
         String denied =
                 " option of SORT denied in Cluster mode when keys formed by the pattern may be in different slots.";

@@ -63,6 +63,10 @@ public final class ScatterGather {
             return asked.isPresent() || PartitionId.of(part.partition()).isLeaderless() ? asked : usual;
         }
 
+        private boolean mayReadCopies() {
+            return isCausal || asked.or(() -> usual).orElse(ReadLevel.LINEARIZABLE) != ReadLevel.LINEARIZABLE;
+        }
+
         private boolean readsCopies(ScatterPlan.Part part) {
             return level(part).map(its -> its != ReadLevel.LINEARIZABLE).orElse(followsSession(part));
         }
@@ -187,8 +191,9 @@ public final class ScatterGather {
         Split split = request.find(STATE);
         if (split == null) return CONTINUE;
         Connection connection = request.connection();
-        // A later write must not overtake a causal part that goes to the leader because the copy here is behind.
-        if (split.plan().pace() == ScatterPlan.Pace.ONE_ROUND && !split.isCausal()) {
+        boolean isOneRound = split.plan().pace() == ScatterPlan.Pace.ONE_ROUND;
+        // A later write must not overtake a part that goes to the leader once the copy here has failed to answer.
+        if (isOneRound && !split.mayReadCopies()) {
             // If this shard stops, the outcome is unknown here.
             var held =
                     PendingReply.waiting(Reply.OK, request.command().mayWrite()).withoutReceipt();
@@ -207,7 +212,7 @@ public final class ScatterGather {
         if (known != null) return Verdict.answer(known);
         shard.scheduler().awaitReply(connection, WaitReason.PARTS, later, () -> {
             PendingReply held = PendingReply.released(later.reply());
-            shard.gate().answer(connection, split.isCausal() ? held.withoutReceipt() : held);
+            shard.gate().answer(connection, isOneRound || split.isCausal() ? held.withoutReceipt() : held);
         });
         return TAKEN;
     }
