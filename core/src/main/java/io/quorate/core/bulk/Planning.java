@@ -1,11 +1,11 @@
 package io.quorate.core.bulk;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.table.Ack;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /// `BULK PLAN`: finds the partitions of a selection, and asks each leader for the position that a copy must have.
-public final class Planning implements ScatterPlan {
+public final class Planning implements Course {
     /// The name of the command that a leader is asked.
     public static final String POSITION = "bulk|position";
 

@@ -1,9 +1,9 @@
 package io.quorate.core.command;
 
-import io.quorate.core.feature.FeatureGate;
+import java.util.Optional;
 
 /// The sender of a command: a client's connection, as far as commands may know it.
-public interface Caller extends FeatureGate {
+public interface Caller {
     /// The connection's number, as in `CLIENT ID`: unique within a process, ascending, from 1.
     long id();
 
@@ -30,9 +30,26 @@ public interface Caller extends FeatureGate {
         return true;
     }
 
-    /// Checks that the arrivals of a table's rows can be read in a partition now.
+    /// The reason why only database 0 can be used now; empty if all can.
+    default Optional<String> whyOneDatabase() {
+        return Optional.empty();
+    }
+
+    /// The reason why no streams can be created now; empty if they can.
+    default Optional<String> whyNoStreams() {
+        return Optional.empty();
+    }
+
+    /// The reason why the arrivals of a table's rows cannot be read now; empty if they can.
     ///
     /// @param table not `default`
-    /// @throws Refusal if they cannot
-    default void requireArrivals(String table, int partition) {}
+    /// @param partition the partition in which they are to be read
+    default Optional<String> whyNoArrivals(String table, int partition) {
+        return Optional.empty();
+    }
+
+    /// The reason why no field of a hash can get a deadline now; empty if it can.
+    default Optional<String> whyNoFieldTimes() {
+        return Optional.empty();
+    }
 }

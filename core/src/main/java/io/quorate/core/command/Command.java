@@ -38,7 +38,7 @@ public record Command(
         CommandDocs docs,
         List<Command> subcommands,
         boolean isListed,
-        Optional<ScatterPlan.Maker> apart,
+        Optional<Course.Maker> apart,
         Body body) {
 
     /// Properties of a command. `COMMAND` prints the flags that Redis has under the same names, in this order.
@@ -261,7 +261,7 @@ public record Command(
         private Optional<CommandDocs.Deprecation> deprecation = Optional.empty();
         private final List<Command> subcommands = new ArrayList<>();
         private boolean isListed = true;
-        private Optional<ScatterPlan.Maker> apart = Optional.empty();
+        private Optional<Course.Maker> apart = Optional.empty();
 
         private Declaration(String name) {
             this.name = name;
@@ -352,7 +352,7 @@ public record Command(
         }
 
         /// Lets a cluster split the command by partition: it promises no atomicity over several keys.
-        public Declaration apart(ScatterPlan.Maker value) {
+        public Declaration apart(Course.Maker value) {
             apart = Optional.of(value);
             return this;
         }

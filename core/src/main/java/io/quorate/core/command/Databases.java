@@ -4,7 +4,6 @@ import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.STALE;
 
-import io.quorate.core.feature.Feature;
 import java.util.Arrays;
 
 /// `SELECT`, and the database of a request that another node forwards.
@@ -40,7 +39,7 @@ public final class Databases {
     /// @param what the beginning of Redis's refusal
     public static void requireOthers(Caller caller, String what) {
         refuseInClusterMode(caller, what);
-        caller.require(Feature.DATABASES);
+        Refusal.ifPresent(caller.whyOneDatabase());
     }
 
     /// The part of [#requireOthers] that precedes the check of the arguments, as in Redis. The rest may raise the

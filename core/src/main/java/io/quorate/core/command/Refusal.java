@@ -1,5 +1,7 @@
 package io.quorate.core.command;
 
+import java.util.Optional;
+
 /// Ends a command with an error reply, from any call depth: invalid arguments, a wrong type, a limit.
 ///
 /// Has no stack trace: a refusal is a reply to the client, not a fault of the node.
@@ -12,6 +14,11 @@ public final class Refusal extends RuntimeException {
     public Refusal(String text) {
         super(text, null, false, false);
         this.reply = Reply.error(text);
+    }
+
+    /// Refuses the running command if there is a reason.
+    public static void ifPresent(Optional<String> why) {
+        if (why.isPresent()) throw new Refusal(why.get());
     }
 
     /// The error reply.

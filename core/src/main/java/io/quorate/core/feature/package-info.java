@@ -1,4 +1,4 @@
-/// The features that a request may use only from some feature level on, and the gate that checks that.
+/// The features that a request may use only from some feature level on.
 ///
 /// May use `identity`.
 @NullMarked

@@ -5,6 +5,7 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
@@ -12,7 +13,6 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Page;
@@ -118,7 +118,7 @@ final class LockListing implements Continuation {
     }
 
     /// The listing in a cluster: a few partitions at a time, so that too many locks are noticed early.
-    private static final class OverPartitions implements ScatterPlan {
+    private static final class OverPartitions implements Course {
         private static final int PARTS_MAX = 8;
         private static final Comparator<Reply> BY_NAME =
                 Comparator.comparing(OverPartitions::nameOf, Arrays::compareUnsigned);

@@ -19,7 +19,6 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.command.expiry.ExpireCondition;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
@@ -162,7 +161,7 @@ public final class FieldExpiry {
 
     /// Refuses to set the first deadlines of fields in a cluster with nodes that do not know them.
     public static void requireTimes(Execution execution) {
-        execution.caller().require(Feature.FIELD_TIMES);
+        Refusal.ifPresent(execution.caller().whyNoFieldTimes());
     }
 
     private static Reply persist(Execution execution) {

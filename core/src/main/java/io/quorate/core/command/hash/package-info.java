@@ -1,6 +1,6 @@
 /// Commands on hashes and on the TTLs of their fields. Begin at [Hashes].
 ///
-/// May use `collection`, `command`, `command.element`, `command.expiry`, `command.number`, `feature`, `rdb`, `store`.
+/// May use `collection`, `command`, `command.element`, `command.expiry`, `command.number`, `rdb`, `store`.
 @NullMarked
 package io.quorate.core.command.hash;
 

@@ -1,10 +1,10 @@
 package io.quorate.core.command.keyspace;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.command.scatter.HalfWay;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.store.Key;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 ///
 /// If the next slots have fewer keys than were asked for, further slots are read in the same call, twice as many each
 /// time: a small cluster is listed in a few calls, and a call to a large one is a single request.
-final class ClusterCursor implements ScatterPlan {
+final class ClusterCursor implements Course {
     /// Partitions that have the same slots, in the order of the layout. Some may have more slots than these.
     private record Run(Layout.Area slots, List<Integer> partitions) {}
 
@@ -73,7 +73,7 @@ final class ClusterCursor implements ScatterPlan {
         return byFirstSlot.values();
     }
 
-    static ScatterPlan of(byte[][] arguments, Layout layout, long seed) {
+    static Course of(byte[][] arguments, Layout layout, long seed) {
         return new ClusterCursor(arguments, layout);
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.core.command.keyspace;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.command.scatter.HalfWay;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.partition.HashSlot;
@@ -17,7 +17,7 @@ import java.util.List;
 ///
 /// Each key that exists from the beginning to the end is found once. Unlike a single node's listing, the result is not
 /// a snapshot of one moment: the partitions have none in common.
-public final class KeyWalk implements ScatterPlan {
+public final class KeyWalk implements Course {
     /// Keys that a partition reads for one page.
     private static final int PAGE_KEYS = 1_000;
     /// Memory that a key takes besides its bytes: a reply, an array header, an entry of a list.
@@ -63,18 +63,18 @@ public final class KeyWalk implements ScatterPlan {
     }
 
     /// `CLUSTER COUNTKEYSINSLOT slot`.
-    public static ScatterPlan count(byte[][] arguments, Layout layout, long seed) {
+    public static Course count(byte[][] arguments, Layout layout, long seed) {
         return ofSlot(arguments[2], layout, new Count());
     }
 
     /// `CLUSTER GETKEYSINSLOT slot count`.
-    public static ScatterPlan list(byte[][] arguments, Layout layout, long seed) {
+    public static Course list(byte[][] arguments, Layout layout, long seed) {
         long count = Numbers.integer(arguments[3], 0, arguments[3].length);
         if (count < 0) throw new Refusal("ERR Invalid number of keys");
         return ofSlot(arguments[2], layout, new Listing(count, Long.MAX_VALUE));
     }
 
-    private static ScatterPlan ofSlot(byte[] argument, Layout layout, Finder finder) {
+    private static Course ofSlot(byte[] argument, Layout layout, Finder finder) {
         long slot = Numbers.integer(argument, 0, argument.length);
         if (slot < 0 || slot >= HashSlot.COUNT) throw new Refusal("ERR Invalid slot");
         var only = new Layout.Area(0, (int) slot, 1);

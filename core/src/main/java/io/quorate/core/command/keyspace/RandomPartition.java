@@ -1,8 +1,8 @@
 package io.quorate.core.command.keyspace;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.command.scatter.HalfWay;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.command.scatter.Sums;
@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 
 /// `RANDOMKEY` over several partitions: picks a partition with a probability proportional to its number of keys, then a
 /// random place in it, then a random one of the next few keys, as [RandomKey] does.
-final class RandomPartition implements ScatterPlan {
+final class RandomPartition implements Course {
     /// Keys that are read, one of which is returned.
     private static final int FEW_KEYS = 16;
 
@@ -38,7 +38,7 @@ final class RandomPartition implements ScatterPlan {
         random = new SplittableRandom(seed);
     }
 
-    static ScatterPlan of(byte[][] arguments, Layout layout, long seed) {
+    static Course of(byte[][] arguments, Layout layout, long seed) {
         return new RandomPartition(layout, seed);
     }
 

@@ -1,13 +1,13 @@
 package io.quorate.core.command.scatter;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import java.util.List;
 
 /// A command over all keys, in which each partition handles its own.
-public final class EachPartition implements ScatterPlan {
+public final class EachPartition implements Course {
     private final byte[][] arguments;
     private final List<Layout.Area> areas;
     private final boolean isWrite;
@@ -19,12 +19,12 @@ public final class EachPartition implements ScatterPlan {
     }
 
     /// A command whose replies are numbers, which are added up.
-    public static ScatterPlan counted(byte[][] arguments, Layout layout, long seed) {
+    public static Course counted(byte[][] arguments, Layout layout, long seed) {
         return new EachPartition(arguments, layout, false);
     }
 
     /// A command that writes and replies `OK`.
-    public static ScatterPlan written(byte[][] arguments, Layout layout, long seed) {
+    public static Course written(byte[][] arguments, Layout layout, long seed) {
         return new EachPartition(arguments, layout, true);
     }
 

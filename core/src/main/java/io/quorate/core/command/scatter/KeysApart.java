@@ -1,9 +1,9 @@
 package io.quorate.core.command.scatter;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A command that does the same to each of its keys: each partition handles its own.
-public final class KeysApart implements ScatterPlan {
+public final class KeysApart implements Course {
     private final byte[][] arguments;
     private final boolean isWrite;
     private final boolean isCount;
@@ -29,17 +29,17 @@ public final class KeysApart implements ScatterPlan {
     }
 
     /// A command that returns for how many keys a condition holds.
-    public static ScatterPlan counted(byte[][] arguments, Layout layout, long seed) {
+    public static Course counted(byte[][] arguments, Layout layout, long seed) {
         return new KeysApart(arguments, layout, false, true);
     }
 
     /// A command that deletes keys and returns how many existed.
-    public static ScatterPlan deleted(byte[][] arguments, Layout layout, long seed) {
+    public static Course deleted(byte[][] arguments, Layout layout, long seed) {
         return new KeysApart(arguments, layout, true, true);
     }
 
     /// A command that returns a value for each key.
-    public static ScatterPlan listed(byte[][] arguments, Layout layout, long seed) {
+    public static Course listed(byte[][] arguments, Layout layout, long seed) {
         return new KeysApart(arguments, layout, false, false);
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.core.command.scatter;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -20,9 +20,9 @@ public record ScanPart(long next, List<Reply> keys) {
     ///
     /// @param from the place at which to begin
     /// @param count approximate number of keys to read
-    public static ScatterPlan.Part of(int partition, long from, int count, byte[] pattern) {
+    public static Course.Part of(int partition, long from, int count, byte[] pattern) {
         byte[][] request = {SCAN, Numbers.bytes(from), COUNT, Numbers.bytes(count), MATCH, pattern};
-        return new ScatterPlan.Part(partition, request);
+        return new Course.Part(partition, request);
     }
 
     /// @param reply reply to a `SCAN`, not an error

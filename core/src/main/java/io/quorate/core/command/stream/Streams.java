@@ -19,7 +19,6 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
@@ -134,7 +133,7 @@ public final class Streams {
 
     /// Refuses to create a stream in a cluster with nodes that do not know streams.
     public static void requireStreams(Execution execution) {
-        execution.caller().require(Feature.STREAMS);
+        Refusal.ifPresent(execution.caller().whyNoStreams());
     }
 
     private static Reply add(Execution execution, Encodings encodings) {

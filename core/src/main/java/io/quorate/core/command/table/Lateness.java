@@ -7,13 +7,13 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.command.scatter.HalfWay;
 import io.quorate.core.lateness.Delays;
 import io.quorate.core.lateness.Tally;
@@ -84,7 +84,7 @@ public final class Lateness {
     }
 
     private static LatenessPiece.Result read(Execution execution, LatenessPiece piece, CommandLimits limits) {
-        execution.caller().requireArrivals(piece.table(), execution.partition());
+        Refusal.ifPresent(execution.caller().whyNoArrivals(piece.table(), execution.partition()));
         return new RowLateness(execution, piece, limits.rowsPerTurnMax()).read();
     }
 
@@ -124,7 +124,7 @@ public final class Lateness {
     }
 
     /// The walk in a cluster.
-    private static final class OverPartitions implements ScatterPlan {
+    private static final class OverPartitions implements Course {
         private record Place(int partition, LatenessPiece piece) {}
 
         private final Tally tally = new Tally();

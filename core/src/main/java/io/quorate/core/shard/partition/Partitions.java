@@ -4,7 +4,6 @@ import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
 import io.quorate.core.feature.Feature;
-import io.quorate.core.feature.FeatureGate;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.slots.TableSite;
 import io.quorate.core.table.Table;
@@ -12,7 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// The partitions of a shard, and the tables that lie in them.
-public interface Partitions extends FeatureGate {
+public interface Partitions {
+    /// Refuses the running request with [Feature#refusal()], unless all nodes of the cluster know a feature. A single
+    /// node has all.
+    default void require(Feature feature) {}
+
     /// Number of a single node's only partition.
     int ONLY = 0;
 

@@ -1,12 +1,14 @@
 package io.quorate.core.shard.request;
 
 import io.quorate.core.command.Caller;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Attachments.Tag;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -115,14 +117,33 @@ public final class Connection implements Caller {
     }
 
     @Override
-    public void require(Feature feature) {
+    public Optional<String> whyOneDatabase() {
         // The client's own node has admitted the database of a forwarded request.
-        if (feature != Feature.DATABASES || !isNode()) partitions.require(feature);
+        return isNode() ? Optional.empty() : refusalOf(() -> partitions.require(Feature.DATABASES));
     }
 
     @Override
-    public void requireArrivals(String table, int partition) {
-        partitions.requireArrivals(table, partition);
+    public Optional<String> whyNoStreams() {
+        return refusalOf(() -> partitions.require(Feature.STREAMS));
+    }
+
+    @Override
+    public Optional<String> whyNoFieldTimes() {
+        return refusalOf(() -> partitions.require(Feature.FIELD_TIMES));
+    }
+
+    @Override
+    public Optional<String> whyNoArrivals(String table, int partition) {
+        return refusalOf(() -> partitions.requireArrivals(table, partition));
+    }
+
+    private static Optional<String> refusalOf(Runnable check) {
+        try {
+            check.run();
+            return Optional.empty();
+        } catch (Refusal refusal) {
+            return Optional.ofNullable(refusal.getMessage());
+        }
     }
 
     @Override

@@ -5,12 +5,12 @@ import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.User;
 import io.quorate.core.partition.HashSlot;
@@ -57,9 +57,9 @@ public final class ScatterGather {
     /// @param isCausal whether each part takes its partition's share of the session along
     /// @param asked the level of this command; empty if none is given
     /// @param usual the connection's level, which applies to reads of keys only; empty for that of each key's table
-    private record Split(ScatterPlan plan, boolean isCausal, Optional<ReadLevel> asked, Optional<ReadLevel> usual) {
+    private record Split(Course plan, boolean isCausal, Optional<ReadLevel> asked, Optional<ReadLevel> usual) {
         /// The connection's level is not for tables without leaders, which refuse it if it is asked for.
-        private Optional<ReadLevel> level(ScatterPlan.Part part) {
+        private Optional<ReadLevel> level(Course.Part part) {
             return asked.isPresent() || PartitionId.of(part.partition()).isLeaderless() ? asked : usual;
         }
 
@@ -67,11 +67,11 @@ public final class ScatterGather {
             return isCausal || asked.or(() -> usual).orElse(ReadLevel.LINEARIZABLE) != ReadLevel.LINEARIZABLE;
         }
 
-        private boolean readsCopies(ScatterPlan.Part part) {
+        private boolean readsCopies(Course.Part part) {
             return level(part).map(its -> its != ReadLevel.LINEARIZABLE).orElse(followsSession(part));
         }
 
-        private boolean followsSession(ScatterPlan.Part part) {
+        private boolean followsSession(Course.Part part) {
             return isCausal && !PartitionId.of(part.partition()).isLeaderless();
         }
     }
@@ -113,7 +113,7 @@ public final class ScatterGather {
     public Verdict plan(Request request) {
         Command command = request.command();
         if (command.apart().isEmpty() || request.options().has(prefix -> !prefix.maySplit())) return CONTINUE;
-        ScatterPlan plan = shard.errors().<@Nullable ScatterPlan>guard(command, () -> planOf(request));
+        Course plan = shard.errors().<@Nullable Course>guard(command, () -> planOf(request));
         if (plan == null) return CONTINUE;
         boolean isCausal = causal.isCausalSplit(request);
         if (isCausal && !causal.awaitEarlier(request).goesOn()) return TAKEN;
@@ -127,7 +127,7 @@ public final class ScatterGather {
         return ROUTED;
     }
 
-    private @Nullable ScatterPlan planOf(Request request) {
+    private @Nullable Course planOf(Request request) {
         Command command = request.command();
         byte[][] arguments = request.arguments();
         Connection connection = request.connection();
@@ -191,7 +191,7 @@ public final class ScatterGather {
         Split split = request.find(STATE);
         if (split == null) return CONTINUE;
         Connection connection = request.connection();
-        boolean isOneRound = split.plan().pace() == ScatterPlan.Pace.ONE_ROUND;
+        boolean isOneRound = split.plan().pace() == Course.Pace.ONE_ROUND;
         // A later write must not overtake a part that goes to the leader once the copy here has failed to answer.
         if (isOneRound && !split.mayReadCopies()) {
             // If this shard stops, the outcome is unknown here.
@@ -223,7 +223,7 @@ public final class ScatterGather {
     /// @return the reply if there is nothing to ask; else null
     private @Nullable Reply begin(Request request, Split split, Consumer<Reply> then) {
         var run = new Run(request, request.connection().client().user(), split, then);
-        if (split.plan().pace() == ScatterPlan.Pace.ONE_AT_A_TIME) {
+        if (split.plan().pace() == Course.Pace.ONE_AT_A_TIME) {
             line.add(run);
             if (line.size() == 1) shard.env().schedule(0, () -> startFirst(run));
             return null;
@@ -251,7 +251,7 @@ public final class ScatterGather {
 
     /// @return the reply if there is nothing more to ask; else null
     private @Nullable Reply goOn(Run run, List<Reply> replies) {
-        ScatterPlan.Step step;
+        Course.Step step;
         try {
             step = shard.errors().guard(run.command(), () -> run.split().plan().next(replies));
         } catch (Refusal refused) {
@@ -259,17 +259,17 @@ public final class ScatterGather {
             return replies.isEmpty() || !run.command().mayWrite() ? refused.reply() : HALF_WAY;
         }
         return switch (step) {
-            case ScatterPlan.Step.Answer(Reply reply) -> reply;
-            case ScatterPlan.Step.Ask(List<ScatterPlan.Part> parts) -> ask(run, parts);
+            case Course.Step.Answer(Reply reply) -> reply;
+            case Course.Step.Ask(List<Course.Part> parts) -> ask(run, parts);
         };
     }
 
-    private @Nullable Reply ask(Run run, List<ScatterPlan.Part> parts) {
+    private @Nullable Reply ask(Run run, List<Course.Part> parts) {
         Route route = forwarding.open(run.connection());
         if (route == null) return NOBODY;
         var round = new Round(run, parts.size());
         for (int i = 0; i < parts.size(); i++) {
-            ScatterPlan.Part part = parts.get(i);
+            Course.Part part = parts.get(i);
             int place = i;
             Consumer<Reply> then = reply -> round.answered(place, reply);
             if (run.command().mayWrite() || !run.split().readsCopies(part)) {
@@ -285,7 +285,7 @@ public final class ScatterGather {
     /// Has this node's copy of a partition answer a read at level `eventual` or `causal`, whichever node leads.
     ///
     /// @param then receives the reply; empty if this node has no copy that may be shown
-    private void readCopy(Run run, ScatterPlan.Part part, Consumer<Optional<Reply>> then) {
+    private void readCopy(Run run, Course.Part part, Consumer<Optional<Reply>> then) {
         var client = new CopyReader(run.user(), then);
         var reader = new Connection(0, Connection.Kind.REMOTE, client, partitions, (_, _) -> false);
         SessionState.of(run.connection()).shareWith(reader);
@@ -293,7 +293,7 @@ public final class ScatterGather {
     }
 
     /// Has the leader of a partition carry out its part.
-    private void ask(Run run, Route route, ScatterPlan.Part part, Consumer<Reply> then) {
+    private void ask(Run run, Route route, Course.Part part, Consumer<Reply> then) {
         SessionMark needs = needs(run, part);
         int partition = part.partition();
         boolean mayWrite = run.command().mayWrite();
@@ -312,13 +312,13 @@ public final class ScatterGather {
     }
 
     /// The positions that a part needs; null unless it is causal.
-    private static @Nullable SessionMark needs(Run run, ScatterPlan.Part part) {
+    private static @Nullable SessionMark needs(Run run, Course.Part part) {
         ClientSession session = SessionState.of(run.connection()).session();
         return session != null && run.split().followsSession(part) ? session.needs(part.partition()) : null;
     }
 
     /// A part with its database, its level and its share of the session.
-    private byte[][] request(Run run, ScatterPlan.Part part, @Nullable SessionMark needs) {
+    private byte[][] request(Run run, Course.Part part, @Nullable SessionMark needs) {
         byte[][] words = LevelCommands.at(run.request(), run.split().level(part), part.request());
         if (needs != null) words = SessionCommands.after(partitions.origin(), part.partition(), needs, words);
         return run.request().options().forwarded(words);

@@ -1,7 +1,7 @@
 package io.quorate.core.shard.watermark;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The plan of `WATERMARK` in a cluster: each partition closes a time, and the least one is the answer.
 ///
 /// The leaders then learn the result. So other nodes, too, can say where the watermark stands once it cannot go on.
-final class WatermarkPlan implements ScatterPlan {
+final class WatermarkPlan implements Course {
     /// Distance from this node's clock at which the clock of a partition is named as a reason.
     private static final long BEHIND_MILLIS = 5_000;
 

@@ -5,13 +5,13 @@ import static io.quorate.core.command.Command.Flag.NO_MULTI;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.rule.Rule;
@@ -116,7 +116,7 @@ public final class Watermarks {
 
     // ---- The node that is asked ----
 
-    private ScatterPlan gather(byte[][] arguments, Layout layout, long seed) {
+    private Course gather(byte[][] arguments, Layout layout, long seed) {
         String table = Errors.quoted(arguments[1]);
         TableSite site = siteOf(table);
         partitions.require(Feature.WATERMARKS);

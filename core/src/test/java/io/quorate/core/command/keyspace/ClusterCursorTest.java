@@ -3,10 +3,10 @@ package io.quorate.core.command.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.CollidingKeys;
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.ScatterPlan;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.store.Key;
 import java.nio.charset.StandardCharsets;
@@ -93,12 +93,12 @@ class ClusterCursorTest {
         String cursor = "0";
         do {
             byte[][] request = {bytes("SCAN"), bytes(cursor), bytes("COUNT"), bytes("" + count)};
-            ScatterPlan course = ClusterCursor.of(request, layout, 1);
-            ScatterPlan.Step step = course.next(List.of());
-            while (step instanceof ScatterPlan.Step.Ask(List<ScatterPlan.Part> parts)) {
+            Course course = ClusterCursor.of(request, layout, 1);
+            Course.Step step = course.next(List.of());
+            while (step instanceof Course.Step.Ask(List<Course.Part> parts)) {
                 step = course.next(parts.stream().map(this::answer).toList());
             }
-            ScanPart page = ScanPart.of(((ScatterPlan.Step.Answer) step).reply());
+            ScanPart page = ScanPart.of(((Course.Step.Answer) step).reply());
             largest = Math.max(largest, page.next());
             cursor = "" + page.next();
             for (Reply key : page.keys()) seen.add(new String(ScanPart.bytes(key), StandardCharsets.ISO_8859_1));
@@ -108,7 +108,7 @@ class ClusterCursorTest {
     }
 
     /// The reply of a leader: the requested number of keys from a place on, and the place of the next key.
-    private Reply answer(ScatterPlan.Part part) {
+    private Reply answer(Course.Part part) {
         byte[][] request = part.request();
         long from = Numbers.unsigned(request[1]);
         long count = Numbers.unsigned(request[request.length - 1]);

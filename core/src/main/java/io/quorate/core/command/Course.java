@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// Each part is a request to one partition's leader; all parts of a round are sent at once. Their replies make up the
 /// final reply, or determine the next round. A plan only takes and returns values: it knows neither nodes nor time.
-public interface ScatterPlan {
+public interface Course {
     /// Starts a plan.
     @FunctionalInterface
     interface Maker {
@@ -14,7 +14,7 @@ public interface ScatterPlan {
         /// @param layout the partitions of the command's keys
         /// @param seed of the plan's random numbers
         /// @throws Refusal if the arguments are invalid
-        ScatterPlan of(byte[][] arguments, Layout layout, long seed);
+        Course of(byte[][] arguments, Layout layout, long seed);
     }
 
     /// A request to one partition.
