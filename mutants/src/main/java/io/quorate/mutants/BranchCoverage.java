@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The branches that some tests have taken.
 ///
@@ -35,11 +36,20 @@ record BranchCoverage(List<Mutant> branches, BitSet taken) {
                 Locale.ROOT, "%d of %d, %.1f %%", takenCount, count, 100.0 * takenCount / Math.max(1, count));
     }
 
-    /// The branches that no test has taken, those of guards first.
-    List<String> missed() {
+    /// The branches of guards that no test has taken.
+    List<Mutant> missedGuards() {
+        return untaken().filter(Mutant::isGuard).toList();
+    }
+
+    private Stream<Mutant> untaken() {
         return IntStream.range(0, branches.size())
                 .filter(index -> !taken.get(index))
-                .mapToObj(branches::get)
+                .mapToObj(branches::get);
+    }
+
+    /// The branches that no test has taken, those of guards first.
+    List<String> missed() {
+        return untaken()
                 .sorted(Comparator.comparing(branch -> !branch.isGuard()))
                 .map(branch -> (branch.isGuard() ? "guard: " : "other: ") + branch)
                 .toList();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Mutants that behave like the product, each with the reason why no test can detect it.
+/// Mutants that behave like the product, or branches that no storm can take, each with the reason.
 ///
 /// In the file, the key of a mutant is followed by its reason, indented. Lines that begin with `#` are comments.
 final class Equivalents {

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -23,9 +24,12 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// `./quorate mutants`.
 @Command(
@@ -37,6 +41,7 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class Main implements Callable<Integer> {
     private static final String ROOMS = "log,node,rpc,control,commitlog,route,shard,membership,merge,quorum,leaderless";
+    private static final Set<String> PROTOCOL_ROOMS = Set.of("control", "log", "node", "quorum", "route");
 
     @Option(
             names = "--rooms",
@@ -107,6 +112,16 @@ public final class Main implements Callable<Integer> {
             description = "plant nothing: measure branch coverage under storms alone, and list the missed branches")
     private boolean isCoverage;
 
+    @Option(
+            names = "--reach",
+            description =
+                    "as --coverage, with 200 fixed storms in the rooms of the protocols. Status 1 if one fails, or if they miss a"
+                            + " branch of a guard that mutants/unreached.txt does not list")
+    private boolean isReach;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
     private final Path root = Path.of(System.getProperty("quorate.root", "")).toAbsolutePath();
     private final Path folder = root.resolve("target/mutants");
     private final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
@@ -123,6 +138,15 @@ public final class Main implements Callable<Integer> {
         demand(sample >= 0, "--sample: " + sample + " (must be at least 0)");
         demand(storms >= 0, "--storms: " + storms + " (must be at least 0)");
 
+        if (isReach) {
+            demand(
+                    Stream.of("--rooms", "--profiles", "--storms", "--like", "--survivors")
+                            .noneMatch(
+                                    Objects.requireNonNull(spec).commandLine().getParseResult()::hasMatchedOption),
+                    "--reach has its own branches and storms: use --coverage to choose them");
+            isCoverage = true;
+            rooms = PROTOCOL_ROOMS;
+        }
         Path classes = Path.of(Replica.class
                 .getProtectionDomain()
                 .getCodeSource()
@@ -147,20 +171,33 @@ public final class Main implements Callable<Integer> {
         planter.plant(numbers, planted);
 
         Measurement measurement = new Measurement(planted, root, workers, line -> out.println("  " + line));
-        if (isCoverage) cover(measurement, chosen.stream().map(all::get).toList());
-        else judge(measurement, all, chosen);
+        if (isCoverage) return cover(measurement, chosen.stream().map(all::get).toList());
+        judge(measurement, all, chosen);
         return 0;
     }
 
-    private void cover(Measurement measurement, List<Mutant> branches) throws IOException, InterruptedException {
+    private int cover(Measurement measurement, List<Mutant> branches) throws IOException, InterruptedException {
         var taken = new BitSet();
-        measurement
-                .know(Storm.tests(profiles, storms))
-                .forEach(known -> taken.or(known.outcome().reached()));
+        List<String> seeds = isReach ? Storm.reaching() : Storm.tests(profiles, storms);
+        List<Measurement.Known> passed = measurement.know(seeds);
+        passed.forEach(known -> taken.or(known.outcome().reached()));
         var coverage = new BranchCoverage(branches, taken);
         out.println(coverage.table());
         out.println(
                 "Branches that no storm has taken: " + Files.write(folder.resolve("coverage.txt"), coverage.missed()));
+        if (!isReach) return 0;
+        return areAllListed(coverage.missedGuards()) && passed.size() == seeds.size() ? 0 : 1;
+    }
+
+    private boolean areAllListed(List<Mutant> missed) throws IOException {
+        Equivalents listed = Equivalents.read(root.resolve("mutants/unreached.txt"));
+        List<Mutant> unlisted =
+                missed.stream().filter(branch -> !listed.has(branch)).toList();
+        unlisted.forEach(branch -> out.println("missed: " + branch.key()));
+        listed.stale(missed).forEach(key -> out.println("listed, but taken or gone: " + key));
+        out.println(missed.size() + " branches of guards are missed; " + unlisted.size()
+                + " of them are not in mutants/unreached.txt.");
+        return unlisted.isEmpty();
     }
 
     private void judge(Measurement measurement, List<Mutant> all, List<Integer> chosen)

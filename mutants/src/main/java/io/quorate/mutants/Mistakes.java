@@ -107,6 +107,8 @@ final class Mistakes {
             return List.of();
         if (code.get(index - 1) instanceof InvokeInstruction call
                 && call.owner().asSymbol().equals(RULES)) return List.of();
+        // For a record pattern the compiler tests the constant `true`.
+        if (branch.opcode() == Opcode.IFEQ && code.get(index - 1) instanceof ConstantInstruction) return List.of();
         return List.of(new Mistake.LostBranch(false), new Mistake.LostBranch(true));
     }
 

@@ -53,9 +53,13 @@ final class SourceText {
     /// True if a line begins an `if` that leaves at once, as one does that drops or refuses something.
     boolean isGuard(int line) {
         if (!text(line).startsWith("if (")) return false;
-        int last = text(line).endsWith(";") ? line : Math.min(lines.size(), line + GUARD_LINES_MAX);
-        for (int at = line; at <= last && !text(at).startsWith("}"); at++) {
-            if (EXIT.matcher(text(at)).find()) return true;
+        boolean hasBlock = false;
+        for (int at = line; at <= Math.min(lines.size(), line + GUARD_LINES_MAX); at++) {
+            String text = text(at);
+            if (at > line && (text.startsWith("}") || text.startsWith("if ("))) return false;
+            if (EXIT.matcher(text).find()) return true;
+            hasBlock |= text.endsWith("{");
+            if (!hasBlock && text.endsWith(";")) return false;
         }
         return false;
     }

@@ -17,7 +17,9 @@ import io.quorate.sim.cluster.watermark.WatermarkSimulation;
 import io.quorate.sim.membership.MembershipStorm;
 import io.quorate.sim.run.SeedResult;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The simulated worlds. Each seed of a world is a test.
@@ -38,6 +40,15 @@ enum Storm {
     ALL;
 
     private static final String PREFIX = "seed:";
+
+    /// The 200 seeds that must reach every guard: the first of some worlds.
+    static List<String> reaching() {
+        var counts = new EnumMap<>(
+                Map.of(LOG, 40, COMMANDS, 10, QUORUM, 25, WATERMARK, 6, CLOCKS, 8, OUTAGE, 16, ADMIN, 75, ALL, 20));
+        return counts.entrySet().stream()
+                .flatMap(count -> tests(List.of(count.getKey()), count.getValue()).stream())
+                .toList();
+    }
 
     /// Tests with the seeds 1 to `seeds` of some worlds.
     static List<String> tests(List<Storm> storms, int seeds) {

@@ -24,4 +24,23 @@ class SourceTextTest {
         SourceText text = SourceText.read(file);
         assertThat(IntStream.rangeClosed(1, 7).filter(text::isLeftOut)).containsExactly(2, 3, 4, 5, 6);
     }
+
+    @Test
+    void aGuardIsAnIfThatLeavesAtOnce(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("Sample.java"), """
+                if (a) return;
+                if (b) {
+                    refuse();
+                    continue;
+                }
+                if (c)
+                    count++;
+                return;
+                if (d) {
+                    if (e) return;
+                }
+                """);
+        SourceText text = SourceText.read(file);
+        assertThat(IntStream.rangeClosed(1, 11).filter(text::isGuard)).containsExactly(1, 2, 10);
+    }
 }

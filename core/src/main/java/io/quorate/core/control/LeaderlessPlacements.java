@@ -8,6 +8,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -104,8 +105,7 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
 
     LeaderlessPlacements changed(PartitionId id, UnaryOperator<Seating> change) {
         Seating seating = find(id).orElseThrow(() -> new RefusedException("there is no partition " + id));
-        LeaderlessPlacement placement = byId.get(id.placement());
-        if (placement == null) return this;
+        LeaderlessPlacement placement = Objects.requireNonNull(byId.get(id.placement()));
         return new LeaderlessPlacements(
                 lastId, Sorted.with(byId, placement.id(), placement.with(id.number(), change.apply(seating))));
     }

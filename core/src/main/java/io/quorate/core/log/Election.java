@@ -143,7 +143,8 @@ public final class Election {
     /// Sends heartbeats and stands for election when due; to be called several times per heartbeat interval.
     public void tick(long nowNanos) {
         replica.tick();
-        if (isLeading()) lead(nowNanos);
+        Reign reign = replica.reign();
+        if (reign != null) lead(reign, nowNanos);
         else if (nowNanos - patientSinceNanos >= patienceNanos) canvass(nowNanos);
     }
 
@@ -232,9 +233,7 @@ public final class Election {
         answered.clear();
     }
 
-    private void lead(long nowNanos) {
-        Reign reign = replica.reign();
-        if (reign == null) return;
+    private void lead(Reign reign, long nowNanos) {
         noticeReign(reign, nowNanos);
         boolean isHeard = hearsMajority(nowNanos) || !rules.hold(Rule.LEADER_HEARS_MAJORITY);
         if (rules.strikes(Fault.RESIGNATION)) isHeard = false;

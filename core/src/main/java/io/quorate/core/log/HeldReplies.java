@@ -127,7 +127,7 @@ public final class HeldReplies<R extends HeldReply> {
         for (Awaited what : Awaited.VALUES) {
             PriorityQueue<R> queue = waiting.get(what);
             Reign reign = replica.reign();
-            if (queue == null || queue.isEmpty() || reign == null) continue;
+            if (reign == null || queue == null || queue.isEmpty()) continue;
             long reached = what.reached(reign);
             for (R first = queue.peek(); first != null && first.until <= reached; first = queue.peek()) {
                 queue.remove();

@@ -35,6 +35,9 @@ public final class LossLedger {
     private final Journal journal;
     private final Digester digester;
     private final Rules rules;
+    private final int lossesMax;
+    private final int digestBytesMax;
+    private final int valueBytesMax;
     private final SortedMap<Position, Boolean> lost = new TreeMap<>();
     /// Digests of the lost entries, as far as there is room: for users who want to repeat the writes.
     private final NavigableMap<Position, byte[]> digests = new TreeMap<>();
@@ -62,6 +65,9 @@ public final class LossLedger {
         this.journal = journal;
         this.digester = digester;
         this.rules = rules;
+        lossesMax = rules.limit(LOSSES_MAX, 2);
+        digestBytesMax = rules.limit(DIGEST_BYTES_MAX, 24);
+        valueBytesMax = rules.limit(VALUE_BYTES_MAX, 8);
     }
 
     /// The newest losses: true if the reply is known to have left, false if it may have.
@@ -119,8 +125,8 @@ public final class LossLedger {
     ///
     /// @param payload payload of the entry
     void lose(Position entry, byte[] payload) {
+        keep(entry, digester.digest(payload, valueBytesMax));
         lose(entry);
-        if (lost.containsKey(entry)) keep(entry, digester.digest(payload, VALUE_BYTES_MAX));
     }
 
     /// Lists an entry that is about to be cut, without a digest: enough newer ones follow to fill the list.
@@ -135,17 +141,18 @@ public final class LossLedger {
     private void enter(Position entry, boolean isKnown) {
         lost.merge(entry, isKnown, Boolean::logicalOr);
         open.add(entry);
-        if (lost.size() <= LOSSES_MAX) return;
+        if (lost.size() <= lossesMax) return;
         open.remove(lost.firstKey());
         forget(lost.firstKey());
         lost.remove(lost.firstKey());
         forgottenCount++;
     }
 
+    /// Called before an entry is listed: if it is too old for a full list, its digest then goes with it.
     private void keep(Position entry, byte[] digest) {
-        if (!lost.containsKey(entry) || digest.length > DIGEST_BYTES_MAX) return;
+        if (digest.length > digestBytesMax) return;
         put(entry, digest);
-        while (digestBytes > DIGEST_BYTES_MAX) shorten();
+        while (digestBytes > digestBytesMax) shorten();
     }
 
     /// Makes room for newer digests: the oldest lose their values first, and are dropped once none has values.
@@ -179,8 +186,8 @@ public final class LossLedger {
 
     /// @param payload payload of the entry, if the journal still has it
     void recover(Position entry, boolean isKnown, Optional<byte[]> payload) {
+        payload.ifPresent(bytes -> keep(entry, digester.digest(bytes, valueBytesMax)));
         enter(entry, isKnown);
-        payload.ifPresent(bytes -> keep(entry, digester.digest(bytes, VALUE_BYTES_MAX)));
     }
 
     /// Starts over with the content of a checkpoint, which includes everything recorded before.

@@ -561,8 +561,8 @@ public final class Replica {
         answerFence();
         retirement.progressed(this::goOnWithTakeover);
         goOnWithTakeover();
-        if (leadership.reign() != null) leadership.reached();
-        else if (hasMore) following.progressed();
+        if (hasMore && leadership.reign() == null) following.progressed();
+        leadership.reached();
         log.checkInvariants();
     }
 

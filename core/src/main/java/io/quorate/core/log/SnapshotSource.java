@@ -74,6 +74,7 @@ final class SnapshotSource {
         if (isOpening) return;
         isOpening = true;
         snapshots.open(this::opened);
+        if (rules.strikes(Fault.CLOSED_VIEW)) close();
     }
 
     private void offer(NodeId to, long epoch, Snapshots.View of) {

@@ -100,14 +100,13 @@ final class Takeover {
     }
 
     /// Requests entries from the replicas with longer logs in turn: any of them helps, and the one with the longest
-    /// may be dead.
+    /// may be dead. There must be one.
     private void pull() {
         var longer = promises.entrySet().stream()
                 .filter(promise -> byLength.compare(promise.getValue(), log.end()) > 0)
                 .sorted(Map.Entry.<NodeId, Position>comparingByValue(byLength).reversed())
                 .map(Map.Entry::getKey)
                 .toList();
-        if (longer.isEmpty()) return;
         pulledFor = log.end();
         NodeId holder = longer.get((int) (pullCount++ % longer.size()));
         peers.send(holder, new Message.Pull(epoch(), log.end(), log.history()));

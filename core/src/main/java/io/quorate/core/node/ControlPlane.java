@@ -127,8 +127,9 @@ final class ControlPlane {
         tables = new TableRequests(
                 system::metadata, this::isAlive, reach, this::propose, losses, discards, figures, random, env);
         members = new MemberRequests(system::metadata, this::isAlive, this::propose, env);
-        users = new UserRequests(self.node(), system::metadata, reach, this::isHeard, this::propose, random, env);
-        libraries = new LibraryRequests(new LibrarySide(), reach, random, env);
+        users = new UserRequests(
+                self.node(), system::metadata, reach, this::isHeard, this::propose, random, env, rules);
+        libraries = new LibraryRequests(new LibrarySide(), reach, random, env, rules);
         marks = new Marks(self, env, replicas, messenger::send);
         retirees = new Retirees(env, replicas, system::hasAllUntil);
         replicas.reachedIf(this::isAlive);

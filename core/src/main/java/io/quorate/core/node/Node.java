@@ -7,6 +7,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.Versioned;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.MembershipCodec;
 import io.quorate.core.membership.MembershipMessage;
@@ -158,6 +159,14 @@ public final class Node {
         control.beginStop();
     }
 
+    /// Hands leadership over to other nodes that are ready, so that clients do not notice the stop.
+    ///
+    /// @param then runs when this node leads nothing, or when the rest cannot be handed over
+    public void leave(Runnable then) {
+        beginStop();
+        new Drain(replicas, membership(), env, then).begin();
+    }
+
     // ---- Queries ----
 
     /// The cluster's tables, and requests to change them.
@@ -261,8 +270,7 @@ public final class Node {
             env.schedule(0, () -> control.receive(self, message));
             return;
         }
-        if (!replicas.isRead(to, message)) return;
-        put(to, CONTROL, sink -> ControlCodec.encode(message, sink));
+        put(to, CONTROL, message, sink -> ControlCodec.encode(message, sink));
     }
 
     /// The node's heartbeat, for another thread to send while this one is busy.
@@ -277,7 +285,8 @@ public final class Node {
         return frame.toByteArray();
     }
 
-    private void put(NodeId to, int kind, Consumer<ByteSink> body) {
+    private void put(NodeId to, int kind, Versioned message, Consumer<ByteSink> body) {
+        if (!replicas.isRead(to, message)) return;
         put(replicas.outbox().urgentlyTo(to), kind, body);
         replicas.endTurnSoon();
     }
@@ -304,8 +313,7 @@ public final class Node {
 
         @Override
         public void send(NodeId to, MembershipMessage message) {
-            if (!replicas.isRead(to, message)) return;
-            put(to, MEMBERSHIP, sink -> MembershipCodec.encode(message, sink));
+            put(to, MEMBERSHIP, message, sink -> MembershipCodec.encode(message, sink));
         }
 
         @Override

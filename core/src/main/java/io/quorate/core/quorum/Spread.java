@@ -90,9 +90,9 @@ final class Spread {
         }
     }
 
-    /// The replica sets have changed: replicas of both sets must confirm the rows to the newer version.
+    /// The replica sets have changed: replicas of both sets must confirm the rows to the newer version. Not to be
+    /// called once this is done.
     void seatsChanged() {
-        if (isDone) return;
         holders.removeIf(node -> !node.equals(site.node()));
         send();
     }

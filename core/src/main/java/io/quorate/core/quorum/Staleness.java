@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// client's read comes by another way and can. So [StaleReads] decides by the delays.
 final class Staleness {
     /// Least time between two sampled writes to the partition.
-    private static final long PAUSE_NANOS = 5_000_000_000L;
+    private static final int PAUSE_MILLIS = 5_000;
     /// Number of writes that are kept: under load those of the last minutes.
     private static final int WRITES_MAX = 32;
     /// Simulated reads for each write that is kept.
@@ -81,7 +81,7 @@ final class Staleness {
         if (wanted != writers || !isPossible(wanted)) return null;
         long now = site.env.monotonicNanos();
         if (now < dueNanos) return null;
-        dueNanos = now + PAUSE_NANOS;
+        dueNanos = now + site.rules.limit(PAUSE_MILLIS, 50) * 1_000_000L;
         if (!current.equals(replicas)) {
             replicas = current;
             forget();

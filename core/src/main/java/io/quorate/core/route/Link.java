@@ -58,7 +58,7 @@ final class Link {
 
     /// Ends a session: its unanswered requests are given up.
     void end(Session session) {
-        if (sessions.remove(session.id()) == null || isClosed) return;
+        if (sessions.remove(session.id()) == null) return;
         for (Pending pending : session.unanswered()) answered(pending);
         outflow.say(Ask.endOf(session.id()).encoded(), router.nowNanos());
     }

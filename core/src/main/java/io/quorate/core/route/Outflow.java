@@ -89,10 +89,10 @@ final class Outflow {
         sayAgain();
     }
 
+    /// Repeats the oldest messages. All that were repeated since the last silence are acknowledged.
     private void sayAgain() {
         long again = 0;
         for (Message message : untaken) {
-            if (message.number() <= againNumber) continue;
             if (message.number() > missedNumber || again >= againBytesMax) return;
             again += message.body().length;
             againNumber = message.number();

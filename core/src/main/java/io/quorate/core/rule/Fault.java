@@ -5,7 +5,7 @@ package io.quorate.core.rule;
 public enum Fault {
     /// A leader offers a snapshot to a silent follower, although the entries are still in memory.
     NEEDLESS_SNAPSHOT,
-    /// The sender of a snapshot closes its view before the receiver has all chunks.
+    /// The sender of a snapshot closes its view before the receiver has all chunks, or while it is being opened.
     CLOSED_VIEW,
     /// The receiver of a snapshot gives it up while a chunk is being written.
     ABANDONED_SNAPSHOT,
@@ -26,5 +26,8 @@ public enum Fault {
     /// The receiving end of a link refuses a session, as if it had too many.
     FULL_INLET,
     /// A router gives up the session of a client, as if an answer were overdue.
-    OVERDUE_ANSWER
+    OVERDUE_ANSWER,
+
+    /// A node cannot tell whose change of users or libraries was made, as if it had missed very many.
+    FORGOTTEN_WISH
 }

@@ -213,12 +213,9 @@ public final class ClusterNode implements PeerListener, Membership {
         return runtime.nameOf(other);
     }
 
-    /// Hands leadership over to other nodes that are ready, so that clients do not notice the stop.
-    ///
-    /// @param then runs when this node leads nothing, or when the rest cannot be handed over
+    /// See [Node#leave].
     public void leave(Runnable then) {
-        node.beginStop();
-        new Departure(node, env, then).begin();
+        node.leave(then);
     }
 
     /// Backs up the rows of the whole cluster: see [ClusterBackup#make].

@@ -6,6 +6,8 @@ import io.quorate.core.log.MessageCodec;
 import io.quorate.core.log.SnapshotId;
 import io.quorate.core.node.transport.ControlCodec;
 import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.quorum.QuorumCodec;
+import io.quorate.core.quorum.QuorumMessage;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -99,6 +101,15 @@ public record WireMessage(
     public @Nullable Message inLog(int code) {
         if (protocol != Protocol.LOG || partition != code) return null;
         return ((MessageCodec.Addressed) MessageCodec.decode(new ByteSource(frame))).message();
+    }
+
+    /// The content, if the message is between leaderless replicas; null otherwise.
+    public @Nullable QuorumMessage inQuorum() {
+        if (protocol != Protocol.QUORUM) return null;
+        if (frame[0] != LEADERLESS) return QuorumCodec.decode(new ByteSource(frame));
+        ByteSource body = body();
+        int _ = MessageCodec.partition(body);
+        return QuorumCodec.decode(body);
     }
 
     /// The content, if the message is one of the control plane; null otherwise.

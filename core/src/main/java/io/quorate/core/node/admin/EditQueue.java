@@ -4,6 +4,8 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.EditHistory;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.rpc.Timers;
+import io.quorate.core.rule.Fault;
+import io.quorate.core.rule.Rules;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
@@ -76,14 +78,21 @@ public final class EditQueue<O> {
     private final Function<Metadata, EditHistory> part;
     private final MetadataReach reach;
     private final Timers timers;
+    private final Rules rules;
     /// Only the first is under way.
     private final Deque<Waiting<O>> waiting = new ArrayDeque<>();
 
-    EditQueue(Supplier<Metadata> metadata, Function<Metadata, EditHistory> part, MetadataReach reach, Timers timers) {
+    EditQueue(
+            Supplier<Metadata> metadata,
+            Function<Metadata, EditHistory> part,
+            MetadataReach reach,
+            Timers timers,
+            Rules rules) {
         this.metadata = metadata;
         this.part = part;
         this.reach = reach;
         this.timers = timers;
+        this.rules = rules;
     }
 
     /// @param full the outcome if too many edits wait
@@ -118,6 +127,7 @@ public final class EditQueue<O> {
         if (proposal != null && proposal.version() < part.apply(now).version()) {
             it.proposal = null;
             OptionalLong wish = part.apply(now).wishAfter(proposal.version());
+            if (rules.strikes(Fault.FORGOTTEN_WISH)) wish = OptionalLong.empty();
             if (wish.isEmpty()) return steps.unknown();
             if (wish.getAsLong() == proposal.wish()) {
                 it.madeIndex = now.index();

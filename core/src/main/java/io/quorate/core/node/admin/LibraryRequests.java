@@ -68,15 +68,17 @@ public final class LibraryRequests {
     private final Cluster cluster;
     private final RandomGenerator random;
     private final NodeEnv env;
+    private final int entryBytesMax;
     private final EditQueue<Outcome> queue;
 
     private Consumer<LibraryList> follower = _ -> {};
 
-    public LibraryRequests(Cluster cluster, MetadataReach reach, RandomGenerator random, NodeEnv env) {
+    public LibraryRequests(Cluster cluster, MetadataReach reach, RandomGenerator random, NodeEnv env, Rules rules) {
         this.cluster = cluster;
         this.random = random;
         this.env = env;
-        queue = new EditQueue<>(cluster::metadata, Metadata::libraries, reach, env);
+        queue = new EditQueue<>(cluster::metadata, Metadata::libraries, reach, env, rules);
+        entryBytesMax = rules.limit(LibraryUpload.ENTRY_BYTES_MAX, 16);
     }
 
     /// Passes on the libraries of each new metadata, before other nodes learn that this node has it. Called once,
@@ -142,7 +144,8 @@ public final class LibraryRequests {
             if (plan == null) return new Outcome.Done();
             Change.LibrariesChanged change = difference(now.libraries(), plan);
             // While a node is away or knows no pieces, a large change has to get through as one entry.
-            boolean wantsPieces = LibraryUpload.isLarge(change) && mayRaise(now, FeatureLevel.LIBRARY_PIECES);
+            boolean isLarge = LibraryList.bytesOf(change.written().values()) > entryBytesMax;
+            boolean wantsPieces = isLarge && mayRaise(now, FeatureLevel.LIBRARY_PIECES);
             int level = wantsPieces ? FeatureLevel.LIBRARY_PIECES : FeatureLevel.LIBRARIES;
             if (now.level() < level) {
                 cluster.propose(new Change.Raised(level));
@@ -152,7 +155,8 @@ public final class LibraryRequests {
                 return new Outcome.Refused(reason);
             }
             it.proposal = new EditQueue.Proposal(change, change.version(), change.wish());
-            upload = new LibraryUpload(change, now.level() >= FeatureLevel.LIBRARY_PIECES, env.monotonicNanos());
+            boolean isCut = isLarge && now.level() >= FeatureLevel.LIBRARY_PIECES;
+            upload = new LibraryUpload(change, isCut, entryBytesMax, env.monotonicNanos());
             propose(now);
             return null;
         }

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 final class LibraryUpload {
     /// Largest size of the sources in one entry. A leader whose followers take longer for an entry than an election
     /// time-out is deposed.
-    private static final long ENTRY_BYTES_MAX = 16 << 20;
+    static final int ENTRY_BYTES_MAX = 16 << 20;
 
-    /// A third of a second at 100 Mbit/s.
-    private static final int PIECE_BYTES = 4 << 20;
+    /// A piece has a quarter of that size: a third of a second at 100 Mbit/s.
+    private static final int PIECES_PER_ENTRY = 4;
 
     /// A proposal is repeated at this pace, 8 MB a second, so that copies of a large one do not fill the connection.
     private static final long NANOS_PER_BYTE = 125;
@@ -24,6 +24,7 @@ final class LibraryUpload {
 
     private final Change.LibrariesChanged change;
     private final long bytes;
+    private final int pieceBytes;
     /// The encoded change; empty if it is proposed as a whole.
     private final byte[] encoded;
 
@@ -32,23 +33,19 @@ final class LibraryUpload {
     /// Time from which the next proposal is due.
     private long dueNanos;
 
-    /// @param mayCut whether the cluster takes pieces
-    LibraryUpload(Change.LibrariesChanged change, boolean mayCut, long nowNanos) {
+    /// @param isCut whether the change is proposed in pieces
+    LibraryUpload(Change.LibrariesChanged change, boolean isCut, int entryBytesMax, long nowNanos) {
         this.change = change;
         bytes = LibraryList.bytesOf(change.written().values());
-        encoded = mayCut && isLarge(change) ? encode() : new byte[0];
+        pieceBytes = entryBytesMax / PIECES_PER_ENTRY;
+        encoded = isCut ? encode() : new byte[0];
         dueNanos = nowNanos;
     }
 
     private byte[] encode() {
-        var sink = new ByteSink(Math.toIntExact(bytes + PIECE_BYTES));
+        var sink = new ByteSink(Math.toIntExact(bytes + pieceBytes));
         ChangeCodec.encode(change, sink);
         return sink.toByteArray();
-    }
-
-    /// True for a change that should be cut into pieces.
-    static boolean isLarge(Change.LibrariesChanged change) {
-        return LibraryList.bytesOf(change.written().values()) > ENTRY_BYTES_MAX;
     }
 
     /// Time that the pieces may take in addition to the usual time limit: 4 MB a second.
@@ -70,9 +67,9 @@ final class LibraryUpload {
             seen = upload;
             dueNanos = index > 0 ? nowNanos : nowNanos + ABANDONED_NANOS;
         }
-        if (!isDue(nowNanos, PIECE_BYTES)) return;
-        int end = Math.min(encoded.length, (index + 1) * PIECE_BYTES);
-        var piece = new LibraryList.Code(Arrays.copyOfRange(encoded, index * PIECE_BYTES, end));
+        if (!isDue(nowNanos, pieceBytes)) return;
+        int end = Math.min(encoded.length, (index + 1) * pieceBytes);
+        var piece = new LibraryList.Code(Arrays.copyOfRange(encoded, index * pieceBytes, end));
         proposer.accept(new Change.LibraryPiece(change.version(), change.wish(), index, end == encoded.length, piece));
     }
 

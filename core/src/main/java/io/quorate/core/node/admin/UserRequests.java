@@ -71,7 +71,8 @@ public final class UserRequests {
             Predicate<NodeId> isHeard,
             Consumer<Change> proposer,
             RandomGenerator random,
-            NodeEnv env) {
+            NodeEnv env,
+            Rules rules) {
         this.self = self;
         this.metadata = metadata;
         this.reach = reach;
@@ -79,7 +80,7 @@ public final class UserRequests {
         this.proposer = proposer;
         this.random = random;
         this.env = env;
-        queue = new EditQueue<>(metadata, Metadata::users, reach, env);
+        queue = new EditQueue<>(metadata, Metadata::users, reach, env, rules);
     }
 
     /// Asks for a change of the users.
@@ -144,9 +145,6 @@ public final class UserRequests {
             // Even a change that changes nothing is decided: the users that this node knows may be outdated.
             var change = new Change.UsersChanged(
                     now.users().version(), written, List.copyOf(before.keySet()), areAllInReach, random.nextLong());
-            if (now.apply(change, Rules.ALL) instanceof Metadata.Outcome.Refused(String reason)) {
-                return new Outcome.Refused(reason);
-            }
             it.proposal = new EditQueue.Proposal(change, change.version(), change.wish());
             proposer.accept(change);
             return null;

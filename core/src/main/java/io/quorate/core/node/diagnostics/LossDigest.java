@@ -42,7 +42,7 @@ public final class LossDigest {
     }
 
     private static byte[] withoutValue(byte[] row) {
-        if (row.length == 0 || isWholeString(row)) return WITHOUT_VALUE;
+        if (isWholeString(row)) return WITHOUT_VALUE;
         return row.length <= Head.PREFIX_BYTES_MAX ? row : Arrays.copyOf(row, Head.PREFIX_BYTES_MAX);
     }
 

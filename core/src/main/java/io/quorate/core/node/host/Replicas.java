@@ -117,7 +117,7 @@ public final class Replicas {
         this.env = env;
         this.maker = maker;
         this.log = log.apply(new LogListener());
-        this.outbox = new Outbox(env);
+        this.outbox = new Outbox(env, rules);
         // The wall clock may be set, forwards and back, so it must not time leases.
         LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
         confirmations = new Confirmations(self, this::send, leaseTerms, clock, rules);

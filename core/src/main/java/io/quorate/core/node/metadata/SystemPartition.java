@@ -65,7 +65,7 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
         founding = setup.founding();
         this.listener = listener;
         this.progressed = progressed;
-        state = new SystemState(store, env, new StateOwner());
+        state = new SystemState(store, env, new StateOwner(), rules);
         metadata = state.atStart().metadata();
         List<NodeId> founders = founding.map(Founding::voters).orElse(List.of());
         replica = Replica.voting(ports, this, state, setup.config().logLimits(), founders, rules);

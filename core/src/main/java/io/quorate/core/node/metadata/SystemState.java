@@ -7,6 +7,7 @@ import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.Snapshots;
 import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -61,14 +62,15 @@ final class SystemState implements Snapshots {
     /// Delay before a write that the store refused for lack of space is tried again.
     private static final long RETRY_NANOS = 500_000_000;
 
-    /// Pause after a write for each byte of libraries of functions, which are written again with every other change:
-    /// at most 4 MB a second. The commit log has the changes meanwhile.
-    private static final long PAUSE_NANOS_PER_BYTE = 250;
+    /// Libraries of functions are written again with every other change. A pause after each write keeps them to this
+    /// pace. The commit log has the changes meanwhile.
+    private static final int BYTES_A_SECOND_MAX = 4_000_000;
 
     private final OrderedStore store;
     private final NodeEnv env;
     private final Owner owner;
     private final Kept atStart;
+    private final int bytesASecondMax;
 
     private @Nullable Snapshot receiving;
     private ByteSink received = new ByteSink(BYTES);
@@ -86,10 +88,11 @@ final class SystemState implements Snapshots {
     /// Stores the received snapshot, once no other write is under way; null if none waits.
     private @Nullable Runnable installing;
 
-    SystemState(OrderedStore store, NodeEnv env, Owner owner) {
+    SystemState(OrderedStore store, NodeEnv env, Owner owner, Rules rules) {
         this.store = store;
         this.env = env;
         this.owner = owner;
+        bytesASecondMax = rules.limit(BYTES_A_SECOND_MAX, 1_000);
         atStart = Kept.decode(store.applied(PARTITION).outline());
         storedOffset = atStart.coverage().last().offset();
     }
@@ -117,7 +120,7 @@ final class SystemState implements Snapshots {
         long offset = now.coverage().last().offset();
         if (offset <= storedOffset) return;
         write(now, () -> storedOffset = offset);
-        long pauseNanos = now.metadata().libraries().bytes() * PAUSE_NANOS_PER_BYTE;
+        long pauseNanos = now.metadata().libraries().bytes() * 1_000_000_000 / bytesASecondMax;
         isPausing = pauseNanos > 0;
         if (isPausing) env.schedule(pauseNanos, () -> isPausing = false);
     }

@@ -1,6 +1,7 @@
 package io.quorate.core.node.transport;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,15 +77,18 @@ public final class Outbox {
     }
 
     private final NodeEnv env;
-    private final Lane usual = new Lane(false, FRAME_BYTES_MAX);
+    private final Lane usual;
     private final Lane urgent = new Lane(true, URGENT_BYTES_MAX);
     /// Frames that nobody waits for. They leave with others to the same peer, or alone after a while.
-    private final Lane patient = new Lane(false, FRAME_BYTES_MAX);
+    private final Lane patient;
 
     private boolean isPatienceEnding;
 
-    public Outbox(NodeEnv env) {
+    public Outbox(NodeEnv env, Rules rules) {
         this.env = env;
+        int bytesMax = rules.limit(FRAME_BYTES_MAX, 64);
+        usual = new Lane(false, bytesMax);
+        patient = new Lane(false, bytesMax);
     }
 
     /// The frame for messages to a peer in this turn.

@@ -15,6 +15,7 @@ import io.quorate.core.log.Snapshots.View;
 import io.quorate.core.node.HandNode;
 import io.quorate.core.node.metadata.SystemState.Kept;
 import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.table.Preset;
 import java.time.Duration;
@@ -42,7 +43,7 @@ class SystemSnapshotTest {
         Side(HandStore store, Kept now) {
             this.store = store;
             this.now = now;
-            state = new SystemState(store, this, this);
+            state = new SystemState(store, this, this, Rules.ALL);
         }
 
         void run() {

@@ -20,6 +20,7 @@ import io.quorate.core.node.HandNode;
 import io.quorate.core.node.metadata.SystemState.Kept;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.table.Preset;
 import io.quorate.core.wire.ByteSink;
@@ -33,7 +34,7 @@ class SystemStateTest {
     private final HandStore store = new HandStore();
     private final List<Runnable> later = new ArrayList<>();
     private Kept now = kept(8);
-    private final SystemState state = new SystemState(store, new HandledEnv(), new Owner());
+    private final SystemState state = new SystemState(store, new HandledEnv(), new Owner(), Rules.ALL);
 
     /// If the stored offset rose earlier, the log could drop entries that the state still lacks.
     @Test
@@ -51,7 +52,7 @@ class SystemStateTest {
             state.store();
         }
         assertThat(told).containsExactly(20L);
-        assertThat(new SystemState(store.afterCrash(), new HandledEnv(), new Owner()).storedOffset())
+        assertThat(new SystemState(store.afterCrash(), new HandledEnv(), new Owner(), Rules.ALL).storedOffset())
                 .isEqualTo(20);
     }
 

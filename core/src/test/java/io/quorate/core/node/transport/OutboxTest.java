@@ -3,6 +3,7 @@ package io.quorate.core.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ class OutboxTest {
 
     private final List<String> sent = new ArrayList<>();
     private final List<Runnable> scheduled = new ArrayList<>();
-    private final Outbox outbox = new Outbox(new Sent());
+    private final Outbox outbox = new Outbox(new Sent(), Rules.ALL);
 
     /// Records the frames, each by the size and the first byte of its messages.
     private final class Sent implements NodeEnv {

@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.admin;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.route.RouteConfig;
@@ -11,16 +10,14 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableName;
-import io.quorate.sim.cluster.all.Convergence;
-import io.quorate.sim.cluster.all.LibraryWorkload;
-import io.quorate.sim.cluster.all.UserWorkload;
+import io.quorate.sim.cluster.fault.RollingUpgrade;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Runs seeds of whole nodes under faults, with few clients and careless operators.
@@ -30,6 +27,7 @@ public final class AdminSimulation {
             Arrivals.REFUSED,
             Diagnostics.DISCARD_LISTED,
             Diagnostics.LOSS_LISTED,
+            FirstUses.REFUSED,
             LargeRequests.TOO_LONG,
             MemberChanges.GIVEN_UP,
             MemberChanges.REFUSED,
@@ -63,13 +61,8 @@ public final class AdminSimulation {
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
-        int oldest = chance.oneIn(2) ? FeatureLevel.NEWEST : chance.below(FeatureLevel.NEWEST);
-        List<Newcomer> founders = new ArrayList<>();
-        for (int id = Draws.nodeCount(chance); id > 0; id--) {
-            var node = new NodeId(id);
-            run.install(node, chance.oneIn(2) ? oldest : FeatureLevel.NEWEST);
-            founders.addFirst(Draws.newcomer(node, 1, run.level(node)));
-        }
+        int oldest = chance.oneIn(3) ? FeatureLevel.NEWEST : chance.below(FeatureLevel.NEWEST);
+        List<Newcomer> founders = RollingUpgrade.founders(run, chance, Draws.nodeCount(chance), oldest);
         boolean isNarrow = chance.oneIn(3);
         var cluster = new NodeCluster(
                 run,
@@ -82,12 +75,17 @@ public final class AdminSimulation {
         cluster.with(console).with(new Convergence(run));
         cluster.with(new RollingUpgrade(run, STORM_NANOS_MIN * 2 / 3));
         cluster.with(new Readiness(run)).with(new ForeignFrames(run, console)).with(new Arrivals(run));
+        cluster.with(new StrayInput(run, console));
         if (!chance.oneIn(4)) cluster.with(new MemberChanges(run, cluster, console));
         if (chance.oneIn(2)) cluster.with(new TableChanges(run, console));
         if (chance.oneIn(2)) cluster.with(new Diagnostics(run, console));
-        if (chance.oneIn(2)) cluster.with(new UserWorkload(run)).with(new UserLimits(run, console));
+        if (chance.oneIn(2)) {
+            // The first change of users differs from later ones.
+            long usersNanos = chance.oneIn(2) ? 0 : STORM_NANOS_MIN / 2;
+            cluster.with(new UserWorkload(run, usersNanos)).with(new UserLimits(run, console));
+        }
         if (chance.oneIn(3)) cluster.with(new LibraryWorkload(run));
         if (isNarrow) cluster.with(new LargeRequests(run));
-        return cluster;
+        return cluster.with(new FirstUses(run, console));
     }
 }

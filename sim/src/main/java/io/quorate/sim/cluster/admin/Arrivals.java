@@ -45,6 +45,7 @@ final class Arrivals implements ClusterWorkload {
     /// The nodes 1 to 3 are on the list, and node 4 is not.
     private static final int LISTED_COUNT = 3;
 
+    private static final int PORT_COUNT = 3;
     private static final int STORM_STEPS = 100;
     private static final int CALM_STEPS = 1_000;
 
@@ -149,6 +150,8 @@ final class Arrivals implements ClusterWorkload {
                 if (setup == Setup.TWO_CLUSTERS && number <= 2) {
                     folder = folder.belonging(new Standing.Belonging(number, Optional.empty(), List.of()));
                 }
+                // From an attempt before the data was there.
+                if (setup == Setup.ONE_WITH_DATA && number == 1 && chance.oneIn(2)) folder = folder.pledgedTo(id);
                 arrival = started();
             }
 
@@ -167,6 +170,7 @@ final class Arrivals implements ClusterWorkload {
                 if (setup == Setup.SAME_NAME && isOdd) {
                     own = new Description(new NodeId(1).toString(), own.addresses(), own.zone(), own.weight());
                 }
+                if (id.value() > LISTED_COUNT && chance.oneIn(2)) own = withoutPort(own);
                 if (setup == Setup.USERS_BESIDE_OLD_PROGRAM && isOdd) own = own.at(FeatureLevel.USERS - 1);
                 else if (setup == Setup.USERS_BESIDE_OLD_PROGRAM || hasData) own = own.bringingUsers();
                 int listedCount = setup == Setup.OTHER_LIST && isOdd ? LISTED_COUNT + 1 : LISTED_COUNT;
@@ -186,6 +190,13 @@ final class Arrivals implements ClusterWorkload {
                         hasData ? Optional.of(TABLES) : Optional.empty(),
                         new SplittableRandom(chance.next()),
                         this);
+            }
+
+            /// A node that is on no list is not known by its addresses.
+            private Description withoutPort(Description own) {
+                List<String> entries = new ArrayList<>(own.addresses());
+                entries.set(chance.below(PORT_COUNT), chance.oneOf(List.of("other=host:1", "peer=host")));
+                return new Description(own.name(), entries, own.zone(), own.weight());
             }
 
             @Override
@@ -213,6 +224,7 @@ final class Arrivals implements ClusterWorkload {
                 var answer =
                         new ArrivalMessage.Told(asked.cluster().orElseThrow().founding());
                 mail.add(() -> arrival.receive(to, answer));
+                if (chance.oneIn(4)) mail.add(() -> arrival.receive(to, new ArrivalMessage.Asked()));
             }
 
             @Override

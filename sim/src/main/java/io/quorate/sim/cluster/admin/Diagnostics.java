@@ -26,11 +26,12 @@ import java.util.function.Consumer;
 /// - A listed loss is a write to that table, with its effect and value, and is not in the table in the end.
 /// - An acknowledged write that is missing is listed, unless a node has lost its power or was removed.
 /// - A listed discard names two different writes to its key.
-final class Diagnostics implements ClusterWorkload {
+public final class Diagnostics implements ClusterWorkload {
     static final String LOSS_LISTED = "a lost write is listed";
     static final String DISCARD_LISTED = "a discarded write is listed";
 
-    /// Tables with `ack=leader`, which share their partitions. Each of their keys is written once.
+    /// Tables with `ack=leader`, which share their partitions. Each of their keys is written once, and some are
+    /// deleted.
     private static final List<String> FAST = List.of("fast", "quick");
 
     private static final String LEADERLESS = "latest";
@@ -49,12 +50,16 @@ final class Diagnostics implements ClusterWorkload {
     private final Map<String, LostWrite.Effect> sent = new TreeMap<>();
     private final Set<String> acknowledged = new TreeSet<>();
     private final Set<String> listed = new TreeSet<>();
+
+    /// Keys that are set, and then deleted.
+    private final Set<String> deleted = new TreeSet<>();
+
     private final Set<String> values = new TreeSet<>();
 
     /// Number of lists of losses to which all nodes have contributed.
     private int completeCount;
 
-    Diagnostics(ClusterRun<NodeProcess> run, Console console) {
+    public Diagnostics(ClusterRun<NodeProcess> run, Console console) {
         this.run = run;
         this.console = console;
         chance = run.chance().split();
@@ -70,6 +75,9 @@ final class Diagnostics implements ClusterWorkload {
         }
         callers.create(LEADERLESS + " replication=quorum r=1 w=1 conflict=lww", () -> {
             for (int i = 0; i < 2; i++) callers.repeat(2 * WRITE_NANOS_MAX, this::overwrite);
+            // Replicas then compare their rows most of the time, and are asked to close a time just after their start.
+            if (chance.oneIn(2))
+                callers.repeat(WRITE_NANOS_MAX, client -> callers.ask(client, _ -> {}, "WATERMARK", LEADERLESS));
         });
         console.repeat(SURVEY_NANOS_MAX, process -> {
             String table = chance.oneOf(FAST);
@@ -82,6 +90,10 @@ final class Diagnostics implements ClusterWorkload {
     }
 
     private void write(NodeClient client, String table) {
+        if (chance.oneIn(4)) {
+            setAndDelete(client, table);
+            return;
+        }
         String key = table + ":" + sent.size();
         Consumer<Reply> then = reply -> {
             if (!(reply instanceof Reply.Error)) acknowledged.add(key);
@@ -89,6 +101,19 @@ final class Diagnostics implements ClusterWorkload {
         boolean isString = chance.oneIn(2);
         sent.put(key, isString ? LostWrite.Effect.SET : LostWrite.Effect.CHANGED);
         callers.ask(client, then, isString ? "SET" : "RPUSH", key, isString ? key : LONG_ELEMENT);
+    }
+
+    private void setAndDelete(NodeClient client, String table) {
+        String key = table + ":gone" + deleted.size();
+        deleted.add(key);
+        callers.ask(
+                client,
+                _ -> run.after(0, () -> {
+                    if (run.isOpen() && !client.isWaiting()) callers.ask(client, _ -> {}, "DEL", key);
+                }),
+                "SET",
+                key,
+                key);
     }
 
     private void overwrite(NodeClient client) {
@@ -109,8 +134,11 @@ final class Diagnostics implements ClusterWorkload {
                     for (LostWrite write : lost.writes()) {
                         run.count(LOSS_LISTED);
                         String key = text(write.key());
+                        boolean isSent = deleted.contains(key)
+                                ? write.effect() != LostWrite.Effect.CHANGED
+                                : write.effect() == sent.get(key);
                         boolean isRight = key.startsWith(table + ":")
-                                && write.effect() == sent.get(key)
+                                && isSent
                                 && write.value()
                                         .map(Diagnostics::text)
                                         .orElse(key)
@@ -145,8 +173,9 @@ final class Diagnostics implements ClusterWorkload {
             long sentCount = table.equals(LEADERLESS)
                     ? values.size()
                     : sent.keySet().stream()
-                            .filter(key -> key.startsWith(table))
-                            .count();
+                                    .filter(key -> key.startsWith(table))
+                                    .count()
+                            + 2L * deleted.size();
             if (measured.lostCount() > sentCount) {
                 run.violate("table " + table + " has lost " + measured.lostCount() + " of " + sentCount + " writes");
             }

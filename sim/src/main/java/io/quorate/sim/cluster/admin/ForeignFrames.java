@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Frames of a newer version: for a second shard, or with an unknown kind of message in front of a known one. Checked:
+/// Frames of a newer version: empty, for a second shard, or with an unknown kind of message in front of a known one.
+/// Checked:
 /// the node counts what it ignores, and answers only the messages for its own shard.
-final class ForeignFrames implements ClusterWorkload {
+public final class ForeignFrames implements ClusterWorkload {
     private static final long THINK_NANOS_MAX = 5_000_000_000L;
 
     // Kind bytes in a frame. They are fixed by the released protocol.
@@ -32,7 +33,7 @@ final class ForeignFrames implements ClusterWorkload {
     private final Console console;
     private final Chance chance;
 
-    ForeignFrames(ClusterRun<NodeProcess> run, Console console) {
+    public ForeignFrames(ClusterRun<NodeProcess> run, Console console) {
         this.run = run;
         this.console = console;
         chance = run.chance().split();
@@ -49,6 +50,7 @@ final class ForeignFrames implements ClusterWorkload {
     }
 
     private void deliver(NodeProcess process) {
+        process.receive(run.fleet().any(chance), new byte[0]);
         boolean isOwn = chance.oneIn(2);
         var question = new ControlMessage.FiguresAsked(isOwn ? OWN_SHARD : OTHER_SHARD, 1, TableName.DEFAULT);
         var frame = new ByteSink(64);
@@ -62,6 +64,13 @@ final class ForeignFrames implements ClusterWorkload {
         process.receive(run.fleet().any(chance), frame.toByteArray());
         Map<Reception, Long> ignored = process.node().replicas().ignored();
         if (!ignored.equals(expected)) run.violate(process.self() + " has ignored " + ignored + ", not " + expected);
+    }
+
+    /// A frame with one message of the control plane.
+    static byte[] frame(ControlMessage message) {
+        var frame = new ByteSink(64);
+        put(frame, CONTROL, body -> ControlCodec.encode(message, body));
+        return frame.toByteArray();
     }
 
     private static void put(ByteSink frame, int kind, Consumer<ByteSink> content) {

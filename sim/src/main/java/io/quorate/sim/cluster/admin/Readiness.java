@@ -20,7 +20,7 @@ import java.util.TreeMap;
 ///
 /// Checked: a process that says yes has all that was committed a moment ago, in the metadata and in each partition
 /// whose replicas it hears. In the calm every process says yes.
-final class Readiness implements ClusterWorkload {
+public final class Readiness implements ClusterWorkload {
     static final String BEHIND = "a process has not caught up";
 
     private static final long LOOK_NANOS = 250_000_000;
@@ -34,7 +34,7 @@ final class Readiness implements ClusterWorkload {
     private final ClusterRun<NodeProcess> run;
     private final Deque<Progress> recent = new ArrayDeque<>();
 
-    Readiness(ClusterRun<NodeProcess> run) {
+    public Readiness(ClusterRun<NodeProcess> run) {
         this.run = run;
         run.onStart(this::askUntilReady);
     }

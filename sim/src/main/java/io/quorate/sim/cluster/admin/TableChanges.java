@@ -28,13 +28,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /// Operators who create, alter and drop the same tables at the same time, also `default`. Checked:
 ///
 /// - No table has the options of a refused request. The option `once` tells the requests apart.
 /// - A table that nobody may have dropped exists once its creation is done.
 /// - No table opens over a key of `default`.
-final class TableChanges implements ClusterWorkload {
+public final class TableChanges implements ClusterWorkload {
     static final String REFUSED = "a change of a table is refused";
 
     /// The name of a table whose key is written to `default` first.
@@ -42,6 +43,8 @@ final class TableChanges implements ClusterWorkload {
 
     private static final List<String> NAMES = List.of("x", "y");
     private static final long THINK_NANOS_MAX = 2_000_000_000;
+
+    private static final int RIVAL_COUNT = 8;
 
     /// More requests than a node lets wait.
     private static final int FLOOD_COUNT = 70;
@@ -55,7 +58,7 @@ final class TableChanges implements ClusterWorkload {
     private boolean isTaken;
     private long lastTag;
 
-    TableChanges(ClusterRun<NodeProcess> run, Console console) {
+    public TableChanges(ClusterRun<NodeProcess> run, Console console) {
         this.run = run;
         this.console = console;
         chance = run.chance().split();
@@ -81,13 +84,30 @@ final class TableChanges implements ClusterWorkload {
                 Definition repeated = any(name);
                 for (int left = chance.oneIn(4) ? FLOOD_COUNT : 2; left > 0; left--) define(process, repeated);
             }
+            case 3 -> defineUnaware(process, name);
             default -> {
                 define(process, any(name));
-                run.after(
-                        chance.between(0, 200_000_000),
-                        () -> console.any().filter(_ -> run.isOpen()).ifPresent(rival -> define(rival, any(name))));
+                run.after(chance.between(0, 200_000_000), () -> defineAnywhere(name));
             }
         }
+    }
+
+    /// A node sees its definition begin, and then misses how it ends and what rivals do to the table.
+    private void defineUnaware(NodeProcess process, String name) {
+        Supplier<Optional<Long>> version =
+                () -> process.node().metadata().tables().find(name).map(TableEntry::version);
+        Optional<Long> before = version.get();
+        define(process, any(name));
+        console.when(() -> !version.get().equals(before), THINK_NANOS_MAX, () -> {
+            console.hideMetadata(process.self().node(), THINK_NANOS_MAX);
+            for (int left = RIVAL_COUNT; left > 0; left--) {
+                run.after(chance.between(0, THINK_NANOS_MAX), () -> defineAnywhere(name));
+            }
+        });
+    }
+
+    private void defineAnywhere(String name) {
+        console.any().filter(_ -> run.isOpen()).ifPresent(rival -> define(rival, any(name)));
     }
 
     private Definition any(String name) {

@@ -3,6 +3,7 @@ package io.quorate.sim.cluster.admin;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.UserList;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -18,11 +19,18 @@ import java.util.function.UnaryOperator;
 ///
 /// - A change that exceeds a limit is refused, and no node has its users.
 /// - The first change of `default` is done only once every member knows that the cluster has users.
-final class UserLimits implements ClusterWorkload {
+public final class UserLimits implements ClusterWorkload {
     static final String REFUSED = "a change of users exceeds a limit";
 
     private static final String PREFIX = "excess";
+
+    /// Time in which a node is no longer heard.
+    private static final long HEARD_NANOS = 500_000_000;
+
     private static final long THINK_NANOS_MAX = 4_000_000_000L;
+
+    /// Longer than a change waits for a node.
+    private static final long ABSENCE_NANOS = 7_000_000_000L;
 
     /// More requests than a node lets wait.
     private static final int FLOOD_COUNT = 1_030;
@@ -32,7 +40,7 @@ final class UserLimits implements ClusterWorkload {
     private final Chance chance;
     private int changeCount;
 
-    UserLimits(ClusterRun<NodeProcess> run, Console console) {
+    public UserLimits(ClusterRun<NodeProcess> run, Console console) {
         this.run = run;
         this.console = console;
         chance = run.chance().split();
@@ -40,6 +48,14 @@ final class UserLimits implements ClusterWorkload {
 
     @Override
     public void begin() {
+        // The cluster is not formed yet.
+        run.fleet().processes().forEach(process -> expectRefusal(process, _ -> new UserRequests.Plan.Refuse("")));
+        SimNode<NodeProcess> hasty = chance.oneOf(run.fleet().nodes());
+        // Its folder says that there are users, and the metadata in its store does not yet.
+        console.when(() -> hasty.machine().files().users().hadUsers(), Long.MAX_VALUE, () -> {
+            hasty.kill();
+            run.startLater(hasty);
+        });
         console.repeat(THINK_NANOS_MAX, process -> {
             if (!process.runtime().users().isReady()) return;
             switch (chance.below(8)) {
@@ -51,9 +67,26 @@ final class UserLimits implements ClusterWorkload {
                     changeDefault(process);
                     for (int i = 0; i < FLOOD_COUNT; i++) expectRefusal(process, _ -> new UserRequests.Plan.Refuse(""));
                 }
-                default -> changeDefault(process);
+                default -> {
+                    hinder(process.node().metadata());
+                    run.after(HEARD_NANOS, () -> changeDefault(process));
+                }
             }
         });
+    }
+
+    /// Takes a node away, or holds the metadata back from it, while changes still need all nodes.
+    private void hinder(Metadata now) {
+        if (now.users().isKnownToAll() || now.members().level() < FeatureLevel.USERS) return;
+        SimNode<NodeProcess> node = chance.oneOf(run.fleet().nodes());
+        if (chance.oneIn(2)) {
+            console.hideMetadata(node.id(), ABSENCE_NANOS);
+        } else {
+            node.kill();
+            run.after(ABSENCE_NANOS, () -> {
+                if (run.isOpen()) run.start(node); // else the calm has started it
+            });
+        }
     }
 
     private void exceed(NodeProcess process, int userCount, int chars) {

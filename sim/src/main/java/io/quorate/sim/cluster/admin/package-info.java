@@ -2,7 +2,7 @@
 ///
 /// Begin at [AdminSimulation].
 ///
-/// May use `cluster.all`, `cluster.check`, `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`,
+/// May use `cluster.check`, `cluster.control`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `fault`,
 /// `machine`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.admin;

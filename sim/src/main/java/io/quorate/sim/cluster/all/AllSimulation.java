@@ -4,6 +4,15 @@ import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.admin.Console;
+import io.quorate.sim.cluster.admin.Diagnostics;
+import io.quorate.sim.cluster.admin.ForeignFrames;
+import io.quorate.sim.cluster.admin.LibraryWorkload;
+import io.quorate.sim.cluster.admin.Readiness;
+import io.quorate.sim.cluster.admin.StrayInput;
+import io.quorate.sim.cluster.admin.TableChanges;
+import io.quorate.sim.cluster.admin.UserLimits;
+import io.quorate.sim.cluster.admin.UserWorkload;
 import io.quorate.sim.cluster.commands.CommandWorkload;
 import io.quorate.sim.cluster.commands.Deliveries;
 import io.quorate.sim.cluster.commands.LeavingWorkers;
@@ -15,6 +24,7 @@ import io.quorate.sim.cluster.fault.StoreFaults;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.lock.LockClients;
+import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.once.OnceClients;
@@ -102,13 +112,15 @@ public final class AllSimulation {
                 rules,
                 Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()),
                 new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases));
-        // The other checks need a cluster at rest.
-        cluster.with(new Convergence(run));
+        // The other checks need the last answer to an operator, and a cluster at rest.
+        var console = new Console(run);
+        cluster.with(console).with(new Convergence(run));
 
         boolean hasTables = draw.getAsBoolean();
         boolean hasWatermarks = draw.getAsBoolean();
         if (draw.getAsBoolean()) cluster.with(new LibraryWorkload(run));
-        if (draw.getAsBoolean()) cluster.with(new UserWorkload(run));
+        boolean hasUsers = draw.getAsBoolean();
+        if (hasUsers) cluster.with(new UserWorkload(run, 0));
         if (draw.getAsBoolean()) cluster.with(new CommandWorkload(run, partitioning));
         if (draw.getAsBoolean()) cluster.with(new Deliveries(run, partitioning));
         if (draw.getAsBoolean()) cluster.with(new QueueWorkers(run, partitioning));
@@ -123,6 +135,14 @@ public final class AllSimulation {
         if (hasWatermarks) cluster.with(new WatermarkClients(run));
         if (hasTables) cluster.with(new TableWorkload(run));
 
+        // The operators of the profile admin. They hold the metadata back from nodes, so most runs have none.
+        if (hasEverything || chance.oneIn(8)) {
+            cluster.with(new Readiness(run))
+                    .with(new ForeignFrames(run, console))
+                    .with(new StrayInput(run, console));
+            cluster.with(new TableChanges(run, console)).with(new Diagnostics(run, console));
+            if (hasUsers) cluster.with(new UserLimits(run, console));
+        }
         // Faults beside those of the Nemesis. A lost folder would end the tables with one or two copies.
         if (chance.oneIn(2)) cluster.with(new MembershipChanges(run, cluster, rules, !hasTables && !hasWatermarks));
         if (chance.oneIn(3)) cluster.with(new StoreFaults(run));

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The record of one partition, kept from outside: its committed entries, its leaders, its acknowledged writes and its
 /// losses. All replicas are checked against it.
@@ -189,6 +190,7 @@ public final class LogOracle {
     /// @return true if its last entry is committed
     public boolean checkCommitted(NodeId node, Position last) {
         if (isCommitted(last)) return true;
+        if (Lineage.endsBetween(last.epoch(), committedEpoch())) return false; // sent before a rebuild
         violate("L5: " + node + " got a snapshot up to " + last + ", which nobody has committed");
         return false;
     }
@@ -211,6 +213,12 @@ public final class LogOracle {
             stranded.addAll(ledger.open());
             list(decided, listed);
         }
+        // A full ledger only counts its oldest losses.
+        long[] countedLeft = {
+            Stream.concat(ledgers.stream(), former.stream())
+                    .mapToLong(LossLedger::forgottenCount)
+                    .sum()
+        };
         acknowledged.forEach((position, write) -> {
             if (isCommitted(position)) return;
             Dial dial = write.dial();
@@ -220,7 +228,8 @@ public final class LogOracle {
             } else if (!isVanished
                     && !gone.contains(position)
                     && !stranded.contains(position)
-                    && !listed.containsKey(position)) {
+                    && !listed.containsKey(position)
+                    && --countedLeft[0] < 0) {
                 violate("the loss ledger misses " + write.what() + " at " + position);
             }
             trace.count(isVanished ? "acknowledged write lost with the power" : "acknowledged write in a ledger");

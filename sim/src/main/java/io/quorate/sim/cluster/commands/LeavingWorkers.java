@@ -52,10 +52,20 @@ public final class LeavingWorkers implements ClusterWorkload {
         onAnyNode(process -> {
             Connection worker = send(process, _ -> {}, "BRPOP", list, "0");
             process.life().after(nanos, () -> {
-                process.shard().disconnect(worker);
+                if (worker.lacksData() && chance.oneIn(2)) closeSendingSide(process, worker);
+                else process.shard().disconnect(worker);
                 push(list);
             });
         });
+    }
+
+    /// The server disconnects a waiting client soon after that. A request that has not waited yet would be answered.
+    private void closeSendingSide(NodeProcess process, Connection worker) {
+        process.shard().leaves(worker);
+        process.life()
+                .after(
+                        chance.between(0, 5 * HASTY_NANOS_MAX),
+                        () -> process.shard().disconnect(worker));
     }
 
     private void push(String list) {
@@ -90,6 +100,11 @@ public final class LeavingWorkers implements ClusterWorkload {
                     if (connection != null) process.shard().disconnect(connection);
                 });
                 then.accept(reply);
+            }
+
+            @Override
+            public void drop() {
+                if (connection != null) process.shard().disconnect(connection);
             }
 
             @Override

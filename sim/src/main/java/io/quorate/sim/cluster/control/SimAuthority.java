@@ -202,38 +202,55 @@ public final class SimAuthority<P extends AssignedProcess> {
 
     /// Hands a new epoch to a node and tells only that node: the others hear of the epoch from the new leader.
     public void usurp(int number, NodeId successor) {
+        usurp(number, successor, current(number).replicas(), List.of());
+    }
+
+    /// Hands the next epoch to the same leader, with the same replicas and learners.
+    public void renew(int number) {
+        Assignment current = current(number);
+        usurp(number, current.leader().node(), current.replicas(), current.learners());
+    }
+
+    private void usurp(int number, NodeId successor, List<NodeId> replicas, List<NodeId> learners) {
         Partition partition = partitions.get(number);
         long epoch = partition.handedOut.size() + 1L;
-        var assignment = new Assignment(
-                epoch, incarnation(successor), partition.current().replicas(), List.of());
+        var assignment = new Assignment(epoch, incarnation(successor), replicas, learners);
         partition.handedOut.add(assignment);
         partition.decidedNanos = run.nowNanos();
         tell(successor, process -> process.assign(number, assignment));
     }
 
-    /// Rebuilds a partition from one replica that has missed a committed entry. The others become its learners, and
+    /// Rebuilds a partition from one replica that has missed a committed entry. All other nodes become its learners,
+    /// and
     /// must drop their copies. The authority decides nothing afterwards.
-    public void rebuild(int number, long nanosMax) {
-        rivals(number)
-                .filter(rivals -> hasMajority(current(number).replicas(), without(rivals.successor())))
-                .ifPresent(rivals -> {
-                    run.count("a partition is rebuilt from a copy that is behind");
-                    isRetired = true;
-                    NodeId survivor = rivals.successor();
-                    Runnable release = fleet.network()
-                            .hold(message -> message.to().equals(survivor) && message.inLog(number) != null);
-                    usurp(number, rivals.leader());
-                    boolean _ = run.await(() -> isServing(number), nanosMax);
-                    List<NodeId> learners = new ArrayList<>(current(number).replicas());
-                    learners.remove(survivor);
-                    var rebuilt = new Assignment(
-                            Lineage.after(current(number).epoch()), incarnation(survivor), List.of(survivor), learners);
-                    partitions.get(number).handedOut.add(rebuilt);
-                    for (NodeId node : fleet.ids()) deliver(node, partitions.get(number), rebuilt);
-                    if (!run.await(() -> isServing(number), nanosMax))
-                        run.violate("a rebuilt partition does not serve");
-                    release.run();
-                });
+    ///
+    /// @param meanwhile runs just before the rebuild, when the old reign has that entry
+    public void rebuild(int number, long nanosMax, Runnable meanwhile) {
+        rivals(number).ifPresent(rivals -> {
+            run.count("a partition is rebuilt from a copy that is behind");
+            isRetired = true;
+            NodeId survivor = rivals.successor();
+            Runnable release =
+                    fleet.network().hold(message -> message.to().equals(survivor) && message.inLog(number) != null);
+            List<NodeId> others = without(survivor);
+
+            usurp(
+                    number,
+                    rivals.leader(),
+                    others.stream().filter(current(number).replicas()::contains).toList(),
+                    others.stream()
+                            .filter(node -> !current(number).replicas().contains(node))
+                            .toList());
+            boolean _ = run.await(() -> isServing(number), nanosMax);
+            run.runUntil(run.nowNanos() + LOOK_NANOS); // the followers learn that it is committed
+            meanwhile.run();
+            var rebuilt = new Assignment(
+                    Lineage.after(current(number).epoch()), incarnation(survivor), List.of(survivor), others);
+            partitions.get(number).handedOut.add(rebuilt);
+            for (NodeId node : fleet.ids()) deliver(node, partitions.get(number), rebuilt);
+            if (!run.await(() -> isServing(number), nanosMax)) run.violate("a rebuilt partition does not serve");
+            release.run();
+        });
     }
 
     private void decide(Partition partition) {

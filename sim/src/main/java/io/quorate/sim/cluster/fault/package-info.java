@@ -1,8 +1,8 @@
-/// Faults that only some profiles have: changes of members, lost folders, failing stores and wrong clocks.
+/// Faults that only some profiles have: changes of members, upgrades, lost folders, failing stores and wrong clocks.
 ///
 /// Begin at [Operator].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`.
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`.
 @NullMarked
 package io.quorate.sim.cluster.fault;
 

@@ -3,6 +3,8 @@ package io.quorate.sim.cluster.log;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.log.Message;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.check.Dial;
 import io.quorate.sim.cluster.control.SimAuthority;
@@ -27,6 +29,12 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
     private static final long SETTLE_NANOS = 6_000_000_000L;
     /// Longest time until an empty copy is filled, in small chunks and on a slow disk.
     private static final long REFILL_NANOS_MAX = 120_000_000_000L;
+
+    /// Shorter than most installations of a snapshot.
+    private static final long INSTALL_LOOK_NANOS = 500_000;
+
+    /// Longer than a leader waits for its successor.
+    private static final long HAND_OVER_NANOS = 1_500_000_000;
 
     private static final long WALL_OFF_NANOS_MAX = 3_600_000_000_000L;
 
@@ -139,11 +147,12 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
             int partition = i;
             clients.check(i, run.oracle(i), node -> isMember(node, partition));
         }
-        if (chance.oneIn(2)) checkRebuild(chance.below(handedOutCount));
+        checkRebuild(chance.below(handedOutCount));
     }
 
     private void checkRebuild(int partition) {
-        authority.rebuild(partition, RECOVERY_NANOS_MAX);
+        List<Runnable> preludes = List.of(() -> {}, () -> awaitInstalling(partition), () -> offerFirst(partition));
+        authority.rebuild(partition, RECOVERY_NANOS_MAX, chance.oneOf(preludes));
         long epoch = authority.current(partition).epoch();
         List<PartitionReplica> copies = fleet.processes()
                 .filter(process -> isMember(process.self().node(), partition))
@@ -160,6 +169,33 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
                             copy.replica().log(),
                             copy.machine().committed());
         }
+    }
+
+    /// Lets the old copies get the offer of a snapshot before any entry of the rebuilt partition.
+    private void offerFirst(int partition) {
+        Runnable release = fleet.network().hold(message -> message.inLog(partition) instanceof Message.Append);
+        run.faults().force(Fault.NEEDLESS_SNAPSHOT);
+        run.after(SETTLE_NANOS, () -> {
+            run.faults().release(Fault.NEEDLESS_SNAPSHOT);
+            release.run();
+        });
+    }
+
+    /// Lets the old reign go on until a replica is installing its snapshot.
+    private void awaitInstalling(int partition) {
+        boolean _ = run.await(this::isEven, RECOVERY_NANOS_MAX);
+        authority.renew(partition);
+        long epoch = authority.current(partition).epoch();
+        Runnable release = fleet.network()
+                .hold(message -> message.inLog(partition) instanceof Message.Append append
+                        && append.epoch() == epoch
+                        && append.entries().isEmpty());
+        run.faults().force(Fault.NEEDLESS_SNAPSHOT);
+        BooleanSupplier isInstalling = () -> fleet.processes()
+                .anyMatch(process -> process.partition(partition).snapshots().isChanging());
+        boolean _ = run.await(isInstalling, RECOVERY_NANOS_MAX, INSTALL_LOOK_NANOS);
+        run.faults().release(Fault.NEEDLESS_SNAPSHOT);
+        run.after(SETTLE_NANOS, release);
     }
 
     /// True if all nodes are up and have every committed entry. A disk may fail late; its node then restarts, and its
@@ -224,7 +260,29 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
                 RegisterWorkload.Task look = clients.workload().look(reader.number(), Dial.LEASED, key);
                 run.after(i * 4_000_000L, () -> reader.ask(look, rivals.leader(), () -> {}));
             }
-            run.after(chance.between(20_000_000, 45_000_000), () -> cutOff(partition, rivals, key));
+            Runnable end = chance.oneIn(3)
+                    ? () -> handOverInVain(partition, rivals, key)
+                    : () -> cutOff(partition, rivals, key);
+            run.after(chance.between(20_000_000, 45_000_000), end);
+        });
+    }
+
+    /// A leader gives up its leases for a successor that gets no epoch, and goes on. The successor restarts, and hears
+    /// of that before it knows who leads.
+    private void handOverInVain(int partition, SimAuthority.Rivals rivals, String key) {
+        if (!run.isOpen()) return;
+        Runnable release = fleet.network().hold(message -> message.inLog(partition) instanceof Message.LeaseGivenUp);
+        fleet.process(rivals.leader())
+                .ifPresent(leader ->
+                        leader.life().after(0, () -> leader.partition(partition).handOver(rivals.successor())));
+        run.after(HAND_OVER_NANOS, () -> {
+            fleet.find(rivals.successor()).filter(_ -> run.isOpen()).ifPresent(node -> {
+                node.kill();
+                run.start(node);
+            });
+            release.run();
+            ClusterClient<ReplicaProcess> reader = clients.client(1);
+            reader.ask(clients.workload().look(reader.number(), Dial.LEASED, key), rivals.leader(), () -> {});
         });
     }
 

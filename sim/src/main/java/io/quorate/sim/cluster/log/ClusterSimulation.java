@@ -142,10 +142,10 @@ public final class ClusterSimulation {
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
     ///
-    /// In three quarters of the seeds the real control plane names the leaders; in the others a [SimAuthority]
-    /// does, as badly as the rules allow.
+    /// In half of the seeds the real control plane names the leaders; in the others a [SimAuthority] does, as badly
+    /// as the rules allow.
     public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL, !isOneInFour(seed));
+        return run(seed, Rules.ALL, isOneIn(2, seed));
     }
 
     /// Runs one seed with one rule switched off.
@@ -153,11 +153,11 @@ public final class ClusterSimulation {
     /// Here the [SimAuthority] has three quarters of the seeds: a missing rule of the log shows soonest under most
     /// faults.
     public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule), isOneInFour(seed));
+        return run(seed, Rules.without(rule), isOneIn(4, seed));
     }
 
-    private static boolean isOneInFour(long seed) {
-        return new Chance(seed ^ CONTROLLED).oneIn(4);
+    private static boolean isOneIn(int times, long seed) {
+        return new Chance(seed ^ CONTROLLED).oneIn(times);
     }
 
     private static SeedResult run(long seed, Rules rules, boolean isControlled) {

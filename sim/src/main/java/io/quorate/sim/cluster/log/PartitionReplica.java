@@ -415,7 +415,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
         for (Position lost : early.tailMap(after, false).values()) {
             Invariant.check(
                     "the ledger knows each lost reply of its process",
-                    replica.ledger().lost().getOrDefault(lost, false));
+                    replica.ledger().lost().getOrDefault(lost, replica.ledger().forgottenCount() > 0));
         }
         early.tailMap(after, false).clear();
         if (historyBefore.epochAt(after + 1) != endBefore.epoch()) {

@@ -3,17 +3,22 @@ package io.quorate.sim.cluster.log;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Election;
 import io.quorate.core.log.ElectionConfig;
+import io.quorate.core.log.Message;
 import io.quorate.core.log.Reign;
 import io.quorate.core.log.SetRefusal;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Fleet;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The partition that elects its own leader, and the source of changes to its voters. Any node that leads, or believes
@@ -32,6 +37,9 @@ final class SimVote {
     private final int whim;
     /// See [Voting#givesWay()].
     private final boolean givesWay;
+
+    /// The end of the delay for the candidate whose votes are held back, if there is one.
+    private final Map<NodeId, Runnable> delayed = new TreeMap<>();
 
     private boolean isCalm;
 
@@ -58,7 +66,31 @@ final class SimVote {
     }
 
     void begin() {
+        fleet.network().watch(message -> {
+            if (isCalm || message.protocol() != WireMessage.Protocol.LOG || message.partition() != partition) return;
+            Message content = message.inLog(partition);
+            if (content instanceof Message.Fence && delayed.isEmpty() && chance.oneIn(5)) delayVotes(message.from());
+            Runnable release = content instanceof Message.PreVote ? delayed.remove(message.from()) : null;
+            if (release != null) release.run();
+        });
         run.after(LOOK_NANOS, this::look);
+    }
+
+    /// Holds the votes for a candidate back until it asks for consent again. The consent then arrives while it leads.
+    private void delayVotes(NodeId candidate) {
+        Runnable votes = fleet.network()
+                .hold(message ->
+                        message.to().equals(candidate) && message.inLog(partition) instanceof Message.Promised);
+        Runnable consents = fleet.network()
+                .hold(message ->
+                        message.to().equals(candidate) && message.inLog(partition) instanceof Message.PreVoted);
+        Runnable release = () -> {
+            delayed.remove(candidate);
+            votes.run();
+            run.after(LOOK_NANOS, consents);
+        };
+        delayed.put(candidate, release);
+        run.after(3 * config.timeout().toNanos(), release);
     }
 
     void calm() {
@@ -93,7 +125,32 @@ final class SimVote {
         if (isCalm) return;
         if (chance.oneIn(whim)) fleet.processes().forEach(this::change);
         if (chance.oneIn(2 * whim)) fleet.process(fleet.any(chance)).ifPresent(this::changeUnheard);
+        fleet.processes()
+                .filter(process -> isOpening(process) || chance.oneIn(whim))
+                .forEach(this::changeWrongly);
         run.after(LOOK_NANOS, this::look);
+    }
+
+    private boolean isOpening(ReplicaProcess process) {
+        Reign reign = process.replica(partition).reign();
+        return reign != null && !reign.isServing();
+    }
+
+    /// Asks for a change that must be refused: the node does not serve as leader, or the set is no single step.
+    private void changeWrongly(ReplicaProcess process) {
+        process.life().after(0, () -> {
+            List<NodeId> voters = Objects.requireNonNull(
+                            process.partition(partition).election())
+                    .voters();
+            List<NodeId> repeated = new ArrayList<>(changed(voters));
+            repeated.add(repeated.getFirst());
+            List<NodeId> next = process.isServing(partition)
+                    ? chance.oneOf(List.of(List.of(), voters, repeated, changed(changed(voters))))
+                    : changed(voters);
+            if (process.changeVoters(partition, next).isEmpty()) {
+                run.violate(process.self() + " changes the voters from " + voters + " to " + next);
+            }
+        });
     }
 
     /// Asks a leader for another set of voters, and sometimes for another before the first is committed.

@@ -1,19 +1,28 @@
 package io.quorate.sim.cluster.outage;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.control.Founding;
+import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Preset;
+import io.quorate.core.table.TableName;
+import io.quorate.core.table.Zones;
 import io.quorate.sim.cluster.control.ControlPlaneView;
+import io.quorate.sim.cluster.fault.RollingUpgrade;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
-import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeClient;
 import io.quorate.sim.cluster.node.NodeCluster;
@@ -29,8 +38,8 @@ import java.util.function.BooleanSupplier;
 /// A cluster with tables of few copies, which loses a minority of its nodes after the storm, while a survivor is
 /// behind.
 ///
-/// The operator drops one table, and gives the nodes up unless they return. Then every table must serve again. A write
-/// may be missing only if the operator was told so for its table, and no key of the dropped table may come back.
+/// The operator drops two tables, and gives the nodes up unless they return. Then every table must serve again. A write
+/// may be missing only if the operator was told so for its table, and no key of a dropped table may come back.
 final class OutageWorkload implements ClusterWorkload {
     private static final long STEP_NANOS_MAX = 240_000_000_000L;
     private static final long REPLY_NANOS = 70_000_000_000L;
@@ -38,14 +47,23 @@ final class OutageWorkload implements ClusterWorkload {
     private static final long LOOK_NANOS = 200_000_000;
     private static final int WRITER_COUNT = 4;
 
-    /// Shares its partitions with the table `two`.
-    private static final String DROPPED = "dropped";
+    /// The first shares its partitions with the table `two`, and the second is leaderless.
+    private static final List<String> DROPPED = List.of("dropped", "erased");
+
+    /// An empty leaderless table that is altered to have leaders during the outage.
+    private static final List<String> ALTERED = List.of("altered", "replication=quorum", "n=3", "r=2", "w=2");
+
+    /// Time in which all nodes notice that one has ended, or has started.
+    private static final long NOTICE_NANOS = 3_000_000_000L;
+
+    private static final long UPGRADE_NANOS_MAX = 40_000_000_000L;
 
     /// The name of each table, then its options.
     private static final List<List<String>> TABLES = List.of(
             List.of("one", "n=1"),
             List.of("two", "n=2"),
-            List.of(DROPPED, "n=2"),
+            List.of("dropped", "n=2"),
+            List.of("erased", "replication=quorum", "n=2", "r=1", "w=2"),
             List.of("three", "n=3"),
             List.of("four", "n=4"),
             List.of("lone", "replication=quorum", "n=1", "r=1", "w=1"),
@@ -68,13 +86,16 @@ final class OutageWorkload implements ClusterWorkload {
     /// A cluster for this workload alone: others would lose their data.
     static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         var outage = new OutageWorkload(run);
+        Chance chance = run.chance();
+        int oldest = chance.oneIn(2) ? FeatureLevel.NEWEST : FeatureLevel.OUTAGES - 1;
+        List<Newcomer> founders = RollingUpgrade.founders(run, chance, chance.oneOf(List.of(3, 5, 5)), oldest);
         var cluster = new NodeCluster(
                 run,
                 rules,
-                Draws.founding(run.chance(), run.chance().oneOf(List.of(3, 5, 5)), 2),
+                Founding.formed(chance.next(), new Partitioning(2), founders, Preset.STRONG.table(TableName.DEFAULT)),
                 NodeCluster.Clocks.WRONG);
         cluster.goneIf(outage.lost::contains);
-        return cluster.with(outage);
+        return cluster.with(new RollingUpgrade(run, UPGRADE_NANOS_MAX)).with(outage);
     }
 
     private OutageWorkload(ClusterRun<NodeProcess> run) {
@@ -121,6 +142,16 @@ final class OutageWorkload implements ClusterWorkload {
                 == TableEntry.Phase.OPEN;
     }
 
+    private boolean hasLeaders(List<String> table) {
+        return view.newest()
+                .tables()
+                .find(table.getFirst())
+                .orElseThrow()
+                .table()
+                .quorum()
+                .isEmpty();
+    }
+
     private static String[] creation(List<String> table) {
         List<String> words = new ArrayList<>(List.of("TABLE", "CREATE"));
         words.addAll(table);
@@ -137,21 +168,34 @@ final class OutageWorkload implements ClusterWorkload {
     @Override
     public void check() {
         TABLES.forEach(this::create);
+        create(ALTERED);
         await("replicas move", this::isInPlace);
+        if (run.fleet().nodes().size() > 3) removeBesideSilentNode();
         loseNodes();
-        await("a forced drop", () -> {
-            ask("TABLE", "DROP", DROPPED, "FORCE");
-            return view.newest().tables().find(DROPPED).isEmpty();
+        await("the change of a table", () -> {
+            askHastily("TABLE", "ALTER", ALTERED.getFirst(), "replication=log");
+            return hasLeaders(ALTERED);
         });
+        if (chance.oneIn(4)) pass(REPLY_NANOS); // the change is given up for the client
+        for (String table : DROPPED) {
+            askHastily("TABLE", "DROP", table, "FORCE");
+            pass(NOTICE_NANOS);
+            await("a forced drop", () -> {
+                ask("TABLE", "DROP", table, "FORCE");
+                return view.newest().tables().find(table).isEmpty();
+            });
+        }
         if (chance.oneIn(4)) {
             run.count("a node returns after a table was dropped without it");
             startLost();
         } else {
             watchRebuilds(view.newest());
+            if (lost.size() < run.fleet().nodes().size() / 2) restartSurvivorLate();
             lost.forEach(this::giveUp);
             await("the rebuild", this::isInPlace);
             if (chance.oneIn(2)) letLostNodesTry();
         }
+        await("a table that is altered", () -> isOpen(ALTERED) && hasLeaders(ALTERED));
         TABLES.forEach(this::create);
         written.forEach(this::read);
         for (List<String> table : TABLES) {
@@ -178,13 +222,60 @@ final class OutageWorkload implements ClusterWorkload {
         return areCopiesComplete && view.isServing() && lost.stream().noneMatch(node -> now.isInvolved(node.id()));
     }
 
+    /// Asks for the removal of a node whose copy of the table `two` would go to a silent node.
+    private void removeBesideSilentNode() {
+        Metadata now = view.newest();
+        int number = chance.below(now.partitioning().count());
+        var two = new PlacementClass(2, Zones.ANY);
+        List<Member> members = new ArrayList<>(now.members().takingPart());
+        List<NodeId> before = new Ring(members, now.partitioning()).replicas(number, two);
+        members.removeIf(member -> member.id().equals(before.getFirst()));
+        List<NodeId> added = new ArrayList<>(new Ring(members, now.partitioning()).replicas(number, two));
+        added.removeAll(before);
+        SimNode<NodeProcess> silent = run.fleet().find(added.getFirst()).orElseThrow();
+        silent.kill();
+        pass(NOTICE_NANOS);
+        run.fleet()
+                .process(before.getLast())
+                .filter(asked -> !asked.node().isAlive(silent.id()))
+                .ifPresent(asked -> {
+                    var wish = new Rearrangement.Remove(before.getFirst().toString());
+                    if (!(wish.judge(asked.node().metadata(), asked.node()::isAlive)
+                            instanceof Rearrangement.Answer.Refused)) {
+                        run.violate(wish + " is allowed while " + silent.id() + " is silent");
+                    }
+                });
+        run.start(silent);
+        await("a restart", this::isInPlace);
+    }
+
+    /// Ends the process of a node that shares a partition of two copies with a lost one, until after the removal.
+    private void restartSurvivorLate() {
+        List<NodeId> survivors = new ArrayList<>();
+        view.newest().placements().forEach((_, state) -> {
+            if (state.established().size() == 2
+                    && state.involves(lost.getFirst().id()))
+                survivors.addAll(state.established().nodes());
+        });
+        survivors.stream()
+                .filter(run.fleet()::isUp)
+                .findFirst()
+                .flatMap(run.fleet()::find)
+                .ifPresent(node -> {
+                    node.kill();
+                    pass(NOTICE_NANOS);
+                    run.after(NOTICE_NANOS, () -> run.start(node));
+                });
+    }
+
     private void loseNodes() {
         List<SimNode<NodeProcess>> left = new ArrayList<>(run.fleet().nodes());
         SimNode<NodeProcess> behind = left.remove(chance.below(left.size()));
         pass(2_000_000_000L);
         run.fleet().cutOff(behind.id(), true, true);
         pass(chance.between(1_000_000_000L, 5_000_000_000L));
-        while (lost.size() < run.fleet().nodes().size() / 2) lost.add(left.remove(chance.below(left.size())));
+        long lostCount = chance.between(1, run.fleet().nodes().size() / 2);
+        while (lost.size() < lostCount) lost.add(left.remove(chance.below(left.size())));
         lost.forEach(SimNode::kill);
         isWriting = false;
         run.fleet().network().healCuts();
@@ -243,7 +334,7 @@ final class OutageWorkload implements ClusterWorkload {
             Reply reply = ask("GET", key);
             if (reply instanceof Reply.Error) return false;
             boolean isThere = reply instanceof Reply.Bulk;
-            if (table.equals(DROPPED)) {
+            if (DROPPED.contains(table)) {
                 if (isThere) run.violate(key + " is back after its table was dropped");
             } else if (!isThere && isAnnounced(table)) {
                 run.count("an acknowledged write is lost as announced");
@@ -256,6 +347,11 @@ final class OutageWorkload implements ClusterWorkload {
 
     private boolean isAnnounced(String table) {
         return forecast.stream().anyMatch(line -> line.startsWith("table " + table + ":") && line.contains(" lose "));
+    }
+
+    /// Sends a request, and leaves before the reply.
+    private void askHastily(String... words) {
+        new NodeClient(run, Connection.Kind.PLAIN).ask("", WRITE_NANOS, _ -> {}, words);
     }
 
     private Reply ask(String... words) {

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// Changes are kept in their order. The end of a process takes the newest ones that were not written, a loss of power
 /// those that were not synced. A step may have to wait until its rows were read.
 final class CellDisk {
+    /// Longest time that a full disk takes to fail a step: longer than an operation waits.
+    private static final long FAILURE_NANOS_MAX = 3_000_000_000L;
+
     private static final int PART_ROWS = 20;
 
     /// Rows, marks and hints after a number of changes.
@@ -139,7 +142,11 @@ final class CellDisk {
         return new Copy() {
             @Override
             public <T> void run(Step<T> step, Outcome<T> outcome) {
-                if (!chance.happens(coldness)) {
+                if (isFull.getAsBoolean() && chance.oneIn(8)) {
+                    life.after(chance.between(0, FAILURE_NANOS_MAX), () -> {
+                        if (opened == generation) outcome.refused("the rows cannot be read");
+                    });
+                } else if (!chance.happens(coldness)) {
                     attempt(step, outcome);
                 } else {
                     trace.count("a step waits for its rows");

@@ -62,6 +62,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
     private final QuorumTable table;
     private final QuorumWork work;
     private final SeatPlan plan;
+    private final SlowRounds slowRounds;
     /// Whether the replicas have the real commit log and store below them.
     private final boolean isHosted;
 
@@ -94,6 +95,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
                 config(chance, own != null),
                 rules);
         isHosted = chance.oneIn(3);
+        slowRounds = new SlowRounds(run, settings.config());
         List<NodeId> ids = new ArrayList<>();
         for (int i = 1; i <= nodeCount; i++) ids.add(new NodeId(i));
         plan = new SeatPlan(run, chance.split(), ids, n);
@@ -121,7 +123,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
                 Duration.ofMillis(chance.between(5, 50)),
                 Duration.ofMillis(chance.between(500, 10_000)),
                 Duration.ofMillis(chance.between(500, 10_000)),
-                Duration.ofSeconds(chance.between(10, 1_000)),
+                Duration.ofSeconds(chance.oneIn(4) ? chance.between(1, 10) : chance.between(10, 1_000)),
                 Duration.ofMillis(500));
     }
 
@@ -169,6 +171,8 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
     public void begin() {
         plan.begin();
         reach.begin();
+        // Seldom, because the answers of a slow network are not checked.
+        if (chance.oneIn(3)) slowRounds.begin();
         int clients = 6 + chance.below(CLIENTS_MAX);
         for (int i = 0; i < clients; i++) {
             int client = i;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
+import io.quorate.sim.cluster.admin.LibraryWorkload;
+import io.quorate.sim.cluster.admin.UserWorkload;
 import io.quorate.sim.run.SeedResult;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.all;
+package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.check.SetHistory;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// Libraries of functions that are loaded and deleted through several nodes at once. In the end every node has just
 /// the acknowledged ones, and their functions run.
 public final class LibraryWorkload implements ClusterWorkload {
-    static final String CHANGED = "a library is changed";
+    public static final String CHANGED = "a library is changed";
 
     /// The library that raises the feature level. Until then only the later of two concurrent changes stays.
     private static final String FIRST = "first";

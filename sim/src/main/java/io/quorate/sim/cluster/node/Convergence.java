@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.all;
+package io.quorate.sim.cluster.node;
 
 import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.NodeId;
@@ -7,8 +7,6 @@ import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
-import io.quorate.sim.cluster.node.NodeCluster;
-import io.quorate.sim.cluster.node.NodeProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

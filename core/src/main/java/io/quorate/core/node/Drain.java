@@ -1,34 +1,36 @@
-package io.quorate.server.cluster;
+package io.quorate.core.node;
 
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
+import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Verdict;
-import io.quorate.core.node.Node;
 import io.quorate.core.node.host.HostedReplica;
-import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.node.host.Replicas;
+import io.quorate.core.node.transport.NodeEnv;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// Hands leadership over to other nodes before this node stops.
 ///
 /// On the node's thread. A partition that no other node takes over in time is left to the controller, which finds a
 /// new leader once this node has stopped.
-final class Departure {
+final class Drain {
     /// Longest time for handing over: a few rounds, each of which needs a decision of the controller.
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long PATIENCE_NANOS = 3_000_000_000L;
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LOOK_NANOS = 20_000_000;
 
-    private final Node node;
-    private final ShardEnv env;
+    private final Replicas replicas;
+    private final Membership membership;
+    private final NodeEnv env;
     private final Runnable then;
     private final long untilNanos;
 
     /// @param then runs when the handover has ended
-    Departure(Node node, ShardEnv env, Runnable then) {
-        this.node = node;
+    Drain(Replicas replicas, Membership membership, NodeEnv env, Runnable then) {
+        this.replicas = replicas;
+        this.membership = membership;
         this.env = env;
         this.then = then;
         untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
@@ -37,7 +39,7 @@ final class Departure {
     /// Asks for the handover, and repeats that until this node leads nothing.
     void begin() {
         boolean isLeading = false;
-        for (var hosted : node.replicas().partitions().entrySet()) {
+        for (var hosted : replicas.partitions().entrySet()) {
             // The replicas of `system` elect their leader themselves.
             if (hosted.getKey() == PartitionId.SYSTEM.code()) continue;
             if (!(hosted.getValue() instanceof HostedReplica replica)) continue;
@@ -45,7 +47,7 @@ final class Departure {
             if (successor.isEmpty()) continue;
             isLeading = true;
             replica.handOver(successor.get());
-            node.replicas().touch(hosted.getKey());
+            replicas.touch(hosted.getKey());
         }
         if (isLeading && env.monotonicNanos() < untilNanos) env.schedule(LOOK_NANOS, this::begin);
         else then.run();
@@ -61,7 +63,7 @@ final class Departure {
     }
 
     private boolean isThere(NodeId replica) {
-        return node.membership().verdicts().stream()
+        return membership.verdicts().stream()
                 .filter(verdict -> verdict.node().equals(replica))
                 .anyMatch(Verdict::isAlive);
     }

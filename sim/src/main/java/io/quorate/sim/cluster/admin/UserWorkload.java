@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.all;
+package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
@@ -23,10 +23,9 @@ import java.util.stream.Stream;
 /// - A node that has made a change, or has started and lets clients in, knows all earlier changes.
 /// - No user ever writes another key.
 /// - In the end all nodes have just the acknowledged users, and only those can write.
-
 public final class UserWorkload implements ClusterWorkload {
-    static final String CHANGED = "a user is changed";
-    static final String DENIED = "a user is denied another's key";
+    public static final String CHANGED = "a user is changed";
+    public static final String DENIED = "a user is denied another's key";
 
     private static final String PREFIX = "user";
     private static final long THINK_NANOS_MAX = 1_500_000_000L;
@@ -35,9 +34,12 @@ public final class UserWorkload implements ClusterWorkload {
     private final Chance chance;
     private final Callers callers;
     private final SetHistory history;
+    private final long beginNanos;
 
-    public UserWorkload(ClusterRun<NodeProcess> run) {
+    /// @param beginNanos time before which no user is changed
+    public UserWorkload(ClusterRun<NodeProcess> run, long beginNanos) {
         this.run = run;
+        this.beginNanos = beginNanos;
         chance = run.chance().split();
         callers = new Callers(run);
         history = new SetHistory(PREFIX, run::violate);
@@ -65,7 +67,7 @@ public final class UserWorkload implements ClusterWorkload {
 
     private void change(NodeProcess process) {
         ClusterUsers users = process.runtime().users();
-        if (!users.isReady()) return;
+        if (!users.isReady() || run.nowNanos() < beginNanos) return;
         SetHistory.Edit edit = history.next(chance);
         Consumer<Collection<String>> read = history.read("the changing " + process.self());
         Consumer<ClusterUsers.Outcome> then = outcome -> {
