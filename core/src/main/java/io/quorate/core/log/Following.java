@@ -16,6 +16,9 @@ final class Following {
     /// Offset up to which the log is known to match that of the promised epoch's leader; 0 after a promise and
     /// after a start. Invariant: `matched <= log.end().offset()`.
     private long matched;
+    /// End of the log when this process started. Its leader may believe that all of that is known to be committed.
+    private long recoveredEnd;
+
     /// True if an answer to the leader is due.
     private boolean isAnswerDue;
     /// Number of appends and snapshot offers received.
@@ -27,6 +30,17 @@ final class Following {
         this.log = log;
         this.listener = listener;
         this.rules = rules;
+    }
+
+    /// Learns that the log is restored from the journal.
+    void recovered() {
+        recoveredEnd = log.end().offset();
+    }
+
+    /// True until the recovered entries are known to be committed. A late append does not show that the leader knows of
+    /// the restart.
+    boolean awaitsCommit() {
+        return log.committed() < Math.min(recoveredEnd, log.end().offset());
     }
 
     /// Begins a new epoch: how far the log matches that of the new leader is unknown.
@@ -179,6 +193,7 @@ final class Following {
 
     @Override
     public String toString() {
-        return "life " + life + " matched " + matched + (isAnswerDue ? " answer due" : "");
+        return "life " + life + " matched " + matched + (isAnswerDue ? " answer due" : "")
+                + (log.committed() < recoveredEnd ? " recovered " + recoveredEnd : "");
     }
 }

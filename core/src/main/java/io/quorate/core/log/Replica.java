@@ -151,6 +151,7 @@ public final class Replica {
         if (applied.last().epoch() > promise.epoch()) promise(applied.last().epoch(), Optional.empty());
         ledger.committed(log);
         receipt.recovered();
+        following.recovered();
     }
 
     private void goOnFrom(Coverage coverage) {
@@ -382,10 +383,10 @@ public final class Replica {
         orders.leader().ifPresent(node -> peers.send(node, following.mismatch(epoch)));
     }
 
-    /// True if the leader of the newest known epoch, or of a newer one, has sent something.
+    /// True if the leader of the newest known epoch, or of a newer one, has sent what this process needs.
     private boolean isHeard() {
         long epoch = orders.epoch();
-        return promise.epoch() > epoch || promise.epoch() == epoch && following.hasBegun();
+        return promise.epoch() > epoch || promise.epoch() == epoch && following.hasBegun() && !following.awaitsCommit();
     }
 
     // ---- Messages ----

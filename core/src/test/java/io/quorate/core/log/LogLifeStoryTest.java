@@ -46,6 +46,25 @@ class LogLifeStoryTest implements RuleStories {
     }
 
     @Test
+    void aRestartedFollowerLearnsTheCommitAlthoughALateAppendComesFirst() {
+        Assignment reign = cluster.hand(1, 1);
+        for (int node = 1; node <= 3; node++) cluster.assign(node, reign);
+        cluster.settle();
+        one.write("a");
+        cluster.settle();
+        cluster.tickAndSettle();
+        three.crash();
+        cluster.assign(3, reign);
+        cluster.deliver(1, 3, new Message.Append(1, new Position(1, 2), List.of(), 1));
+        cluster.loseAll();
+        assertThat(three.replica().log().committed()).isEqualTo(1);
+
+        for (int round = 0; round < 3; round++) cluster.tickAndSettle();
+        assertThat(three.replica().log().committed()).isEqualTo(2);
+        assertThat(three.replica().isAtRest()).isTrue();
+    }
+
+    @Test
     void aLearnerThatComesBackWithItsCopyCatchesUpWithTheNextWrite() {
         fillThree();
         assertThat(one.reign().awaitsEntry()).isFalse();

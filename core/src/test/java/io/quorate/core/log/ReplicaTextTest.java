@@ -58,7 +58,7 @@ class ReplicaTextTest {
                 .containsExactlyInAnyOrder("source", "electorate", "leader", "takeover", "reign");
         assertThat(fields(Promise.class)).containsExactlyInAnyOrder("partition", "epoch", "to", "lsn", "asker");
         assertThat(fields(Orders.class)).containsExactlyInAnyOrder("self", "epoch", "leader", "postponed");
-        assertThat(fields(Following.class)).containsExactlyInAnyOrder("life", "matched", "isAnswerDue");
+        assertThat(fields(Following.class)).containsExactlyInAnyOrder("life", "matched", "recoveredEnd", "isAnswerDue");
         assertThat(fields(Retirement.class)).containsExactlyInAnyOrder("recordLsn", "isDropping");
         assertThat(fields(SnapshotSource.class))
                 .containsExactlyInAnyOrder("self", "viewCount", "view", "isOpening", "asked", "idleTicks", "reading");
