@@ -5,12 +5,14 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableName;
 import io.quorate.sim.cluster.fault.RollingUpgrade;
+import io.quorate.sim.cluster.fault.SlowRounds;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.node.Convergence;
@@ -84,7 +86,8 @@ public final class AdminSimulation {
             long usersNanos = chance.oneIn(2) ? 0 : STORM_NANOS_MIN / 2;
             cluster.with(new UserWorkload(run, usersNanos)).with(new UserLimits(run, console));
         }
-        if (chance.oneIn(3)) cluster.with(new LibraryWorkload(run));
+        if (chance.oneIn(2)) cluster.with(new LibraryWorkload(run));
+        if (chance.oneIn(2)) cluster.with(new SlowRounds(run, QuorumConfig.DEFAULT));
         if (isNarrow) cluster.with(new LargeRequests(run));
         return cluster.with(new FirstUses(run, console));
     }

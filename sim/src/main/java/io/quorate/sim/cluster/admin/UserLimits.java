@@ -12,6 +12,9 @@ import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
@@ -68,7 +71,7 @@ public final class UserLimits implements ClusterWorkload {
                     for (int i = 0; i < FLOOD_COUNT; i++) expectRefusal(process, _ -> new UserRequests.Plan.Refuse(""));
                 }
                 default -> {
-                    hinder(process.node().metadata());
+                    hinder(process);
                     run.after(HEARD_NANOS, () -> changeDefault(process));
                 }
             }
@@ -76,10 +79,15 @@ public final class UserLimits implements ClusterWorkload {
     }
 
     /// Takes a node away, or holds the metadata back from it, while changes still need all nodes.
-    private void hinder(Metadata now) {
+    private void hinder(NodeProcess asked) {
+        Metadata now = asked.node().metadata();
         if (now.users().isKnownToAll() || now.members().level() < FeatureLevel.USERS) return;
-        SimNode<NodeProcess> node = chance.oneOf(run.fleet().nodes());
-        if (chance.oneIn(2)) {
+        List<SimNode<NodeProcess>> followers = new ArrayList<>(run.fleet().nodes());
+        followers.removeIf(each -> each.id().equals(asked.self().node())
+                || asked.node().controller().equals(Optional.of(each.id())));
+        if (followers.isEmpty()) return;
+        SimNode<NodeProcess> node = chance.oneOf(followers);
+        if (!chance.oneIn(3)) {
             console.hideMetadata(node.id(), ABSENCE_NANOS);
         } else {
             node.kill();

@@ -134,7 +134,12 @@ public final class Unfinished<P extends GovernedProcess> {
                                 && log.end().equals(whole.end()))
                         .isEmpty())
                 .findFirst()
-                .map(node -> "the copy of partition " + id + " on " + node + " is incomplete");
+                .map(node -> "the copy of partition " + id + " on " + node + " is incomplete: "
+                        + replica(node, id).map(Replica::toString).orElse("none") + "; the leader: "
+                        + state.leader()
+                                .flatMap(leader -> replica(leader.node(), id))
+                                .map(Replica::toString)
+                                .orElse("none"));
     }
 
     private Optional<Replica> replica(NodeId node, PartitionId id) {

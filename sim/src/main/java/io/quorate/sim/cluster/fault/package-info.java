@@ -1,4 +1,5 @@
-/// Faults that only some profiles have: changes of members, upgrades, lost folders, failing stores and wrong clocks.
+/// Faults that only some profiles have: changes of members, upgrades, lost folders, failing stores, wrong
+/// clocks, and slow rounds of leaderless replicas.
 ///
 /// Begin at [Operator].
 ///

@@ -16,6 +16,7 @@ import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Replication;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.Zones;
+import io.quorate.sim.cluster.fault.SlowRounds;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Machine;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -63,6 +64,9 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
     private final QuorumWork work;
     private final SeatPlan plan;
     private final SlowRounds slowRounds;
+
+    /// Whether reads may miss writes, so that replicas probe each other.
+    private final boolean hasProbes;
     /// Whether the replicas have the real commit log and store below them.
     private final boolean isHosted;
 
@@ -95,6 +99,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
                 config(chance, own != null),
                 rules);
         isHosted = chance.oneIn(3);
+        hasProbes = r + w <= n;
         slowRounds = new SlowRounds(run, settings.config());
         List<NodeId> ids = new ArrayList<>();
         for (int i = 1; i <= nodeCount; i++) ids.add(new NodeId(i));
@@ -172,7 +177,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         plan.begin();
         reach.begin();
         // Seldom, because the answers of a slow network are not checked.
-        if (chance.oneIn(3)) slowRounds.begin();
+        if (chance.oneIn(3) || hasProbes && plan.isMoving()) slowRounds.begin();
         int clients = 6 + chance.below(CLIENTS_MAX);
         for (int i = 0; i < clients; i++) {
             int client = i;

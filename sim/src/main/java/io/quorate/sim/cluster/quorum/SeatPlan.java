@@ -45,6 +45,11 @@ final class SeatPlan {
         return seats;
     }
 
+    /// True if the replica sets change in this run.
+    boolean isMoving() {
+        return isMoving;
+    }
+
     void begin() {
         run.after(
                 isHasty ? chance.between(0, 1_000_000_000) : chance.between(1_000_000_000, 10_000_000_000L),

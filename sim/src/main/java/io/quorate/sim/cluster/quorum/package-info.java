@@ -2,7 +2,7 @@
 ///
 /// Begin at [QuorumSimulation].
 ///
-/// May use `cluster.check`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`.
+/// May use `cluster.check`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`.
 @NullMarked
 package io.quorate.sim.cluster.quorum;
 

@@ -1,9 +1,10 @@
-package io.quorate.sim.cluster.quorum;
+package io.quorate.sim.cluster.fault;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.quorum.QuorumMessage;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNetwork;
 import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
@@ -13,11 +14,11 @@ import java.util.TreeMap;
 /// Delays the background work of leaderless replicas until it meets other work: rows of a comparison arrive after a
 /// round of forgetting, the answer to a probe after a change of the replica set, and the order to forget while a
 /// process that has just started counts its rows.
-final class SlowRounds {
+public final class SlowRounds implements ClusterWorkload {
     /// Number of times that an order to forget is repeated after a start, one each millisecond.
     private static final int REPEAT_COUNT = 20;
 
-    private final ClusterRun<QuorumProcess> run;
+    private final ClusterRun<?> run;
     private final Chance chance;
     private final SimNetwork network;
     private final long delayNanosMax;
@@ -26,14 +27,15 @@ final class SlowRounds {
     private final Map<NodeId, WireMessage> orders = new TreeMap<>();
 
     /// @param config the delays end before a question is given up
-    SlowRounds(ClusterRun<QuorumProcess> run, QuorumConfig config) {
+    public SlowRounds(ClusterRun<?> run, QuorumConfig config) {
         this.run = run;
         chance = run.chance().split();
         network = run.fleet().network();
         delayNanosMax = config.answerTime().toNanos();
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         network.watch(this::sent);
         run.onStart(process -> {
             WireMessage order = orders.get(process.self().node());
