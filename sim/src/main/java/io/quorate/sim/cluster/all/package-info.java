@@ -2,8 +2,7 @@
 ///
 /// Begin at [AllSimulation].
 ///
-/// May use `cluster.admin`, `cluster.check`, `cluster.commands`, `cluster.control`, `cluster.fault`, `cluster.harness`,
-/// `cluster.lock`,
+/// May use `cluster.admin`, `cluster.check`, `cluster.commands`, `cluster.fault`, `cluster.harness`, `cluster.lock`,
 /// `cluster.node`, `cluster.once`, `cluster.session`, `cluster.tables`, `cluster.watermark`, `core`, `fault`,
 /// `machine`, `run`, `workload`.
 @NullMarked
