@@ -16,7 +16,7 @@ final class Following {
     /// Offset up to which the log is known to match that of the promised epoch's leader; 0 after a promise and
     /// after a start. Invariant: `matched <= log.end().offset()`.
     private long matched;
-    /// End of the log when this process started. Its leader may believe that all of that is known to be committed.
+    /// End of the log at the start of this process. A restart may lose the commit offset, and the leader not know.
     private long recoveredEnd;
 
     /// True if an answer to the leader is due.

@@ -54,7 +54,7 @@ public final class UserLimits implements ClusterWorkload {
         // The cluster is not formed yet.
         run.fleet().processes().forEach(process -> expectRefusal(process, _ -> new UserRequests.Plan.Refuse("")));
         SimNode<NodeProcess> hasty = chance.oneOf(run.fleet().nodes());
-        // Its folder says that there are users, and the metadata in its store does not yet.
+        // A crash after the folder has noted users, and before the store has their metadata.
         console.when(() -> hasty.machine().files().users().hadUsers(), Long.MAX_VALUE, () -> {
             hasty.kill();
             run.startLater(hasty);
