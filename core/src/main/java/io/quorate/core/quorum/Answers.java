@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Answers the questions of other replicas from this node's copy.
@@ -26,10 +25,10 @@ final class Answers {
 
     private final Site site;
     private final Ranges ranges;
-    private final Supplier<List<Spread>> open;
+    private final List<Spread> open;
 
-    /// @param open the rows that are on their way to other replicas
-    Answers(Site site, Ranges ranges, Supplier<List<Spread>> open) {
+    /// @param open the rows that are on their way to other replicas; the caller keeps the list current
+    Answers(Site site, Ranges ranges, List<Spread> open) {
         this.open = open;
         this.site = site;
         this.ranges = ranges;
@@ -81,7 +80,7 @@ final class Answers {
             }
             case Ask.Now _ ->
                 afterWrites(
-                        open.get(),
+                        open,
                         () -> then.accept(new Reply.Time(site.stamps.next().time())));
             case Ask.Closed(long time) -> {
                 site.closed(time);

@@ -37,7 +37,7 @@ public final class QuorumReplica {
     private int readers;
     private int writers;
 
-    private List<Spread> open = new ArrayList<>();
+    private final List<Spread> open = new ArrayList<>();
     private @Nullable Filling filling;
     private boolean isStarted;
     private boolean isLoaded;
@@ -76,7 +76,7 @@ public final class QuorumReplica {
         var rows = new OwnRows(copy, new Leaves(firstSlot, slotCount), rules, concurrent, env);
         site = new Site(self, env, config, rules, stamps, rows, seats);
         ranges = new Ranges(env, rows, rules);
-        answers = new Answers(site, ranges, () -> open);
+        answers = new Answers(site, ranges, open);
         site.answers(answers);
         site.uninformed(true);
         site.staleness.terms(readers, writers);
@@ -128,13 +128,7 @@ public final class QuorumReplica {
         if (newer.version() <= site.seats().version()) return;
         site.seats(newer);
         takePart();
-        List<Spread> moved = open;
-        open = new ArrayList<>();
-        for (Spread each : moved) {
-            if (each.isDone()) continue;
-            open.add(each);
-            each.seatsChanged();
-        }
+        for (Spread each : List.copyOf(open)) if (!each.isDone()) each.seatsChanged();
     }
 
     /// Sets how many replicas the table's reads and writes need from now on.

@@ -343,6 +343,23 @@ class QuorumReplicaTest {
         assertThat(answers).containsExactly("uncertain: 2 replicas have confirmed the write, and 3 must");
     }
 
+    /// Its repair begins after one change of the replica sets, and is under way during the next.
+    @Test
+    void aRepairOfAnEarlierReadIsConfirmedAgainWhenTheReplicaSetsChange() {
+        var replicas = new Replicas(3, 3, QuorumConfig.DEFAULT);
+        List<NodeId> all = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
+        Replicas.Member reader = replicas.member(1);
+        reader.edits.set(reader.copy, CART, new byte[] {1}, 0);
+        replicas.delays = (from, _) -> from.value() == 3 ? 5_000_000 : Replicas.DELAY_NANOS;
+        reader.replica.read(List.of(CART), 2, answer());
+        reader.replica.seats(new Seats(2, all, all.reversed()));
+        replicas.pass(1); // node 2 has confirmed the repair, node 3 not yet
+        replicas.cutOff(2);
+        for (int i = 1; i <= 3; i++) replicas.member(i).replica.seats(new Seats(3, all, List.of()));
+        replicas.pass(4_000);
+        assertThat(answers).containsExactly("refused: replicas differ, and only 2 could be brought up to date");
+    }
+
     /// With `w=1` a write may be on the leaving replica alone.
     @Test
     void aSetLosesASilentReplicaOnceThatIsGivenUp() {
