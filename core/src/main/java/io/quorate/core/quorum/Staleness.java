@@ -35,6 +35,7 @@ final class Staleness {
     private final long seed;
 
     private final SplittableRandom random;
+    private final long pauseNanos;
     private final List<TimedWrite> newest = new ArrayList<>();
     /// For each of the newest writes, whether a read would have missed it.
     private final List<Boolean> missed = new ArrayList<>();
@@ -48,6 +49,7 @@ final class Staleness {
         this.site = site;
         seed = KeyHash.of(site.rows.leaves().from(0).bytes());
         random = new SplittableRandom(seed + site.self.node().value() + site.self.start());
+        pauseNanos = site.rules.limit(PAUSE_MILLIS, 50) * 1_000_000L;
         dueNanos = site.env.monotonicNanos();
     }
 
@@ -81,7 +83,7 @@ final class Staleness {
         if (wanted != writers || !isPossible(wanted)) return null;
         long now = site.env.monotonicNanos();
         if (now < dueNanos) return null;
-        dueNanos = now + site.rules.limit(PAUSE_MILLIS, 50) * 1_000_000L;
+        dueNanos = now + pauseNanos;
         if (!current.equals(replicas)) {
             replicas = current;
             forget();

@@ -54,6 +54,9 @@ public final class LogOracle {
     /// Entries, and lines of loss ledgers, of which some replica lost its copy with the folder.
     private final Set<Position> gone = new TreeSet<>();
 
+    /// Number of losses that a full ledger had only counted, and has lost with the power or the folder.
+    private long uncounted;
+
     private final Statements statements = new Statements();
     private Consumer<Entry> onCommit = _ -> {};
 
@@ -156,6 +159,11 @@ public final class LogOracle {
         gone.add(entry);
     }
 
+    /// A replica lost its count of some losses that its ledger no longer listed.
+    public void uncounted(long count) {
+        uncounted += count;
+    }
+
     /// The newest epoch that has a committed entry; 0 if none has.
     public long committedEpoch() {
         return committed.isEmpty() ? 0 : committed.getLast().epoch();
@@ -215,9 +223,10 @@ public final class LogOracle {
         }
         // A full ledger only counts its oldest losses.
         long[] countedLeft = {
-            Stream.concat(ledgers.stream(), former.stream())
-                    .mapToLong(LossLedger::forgottenCount)
-                    .sum()
+            uncounted
+                    + Stream.concat(ledgers.stream(), former.stream())
+                            .mapToLong(LossLedger::forgottenCount)
+                            .sum()
         };
         acknowledged.forEach((position, write) -> {
             if (isCommitted(position)) return;

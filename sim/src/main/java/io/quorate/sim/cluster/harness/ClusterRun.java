@@ -91,7 +91,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private static final long STORM_NANOS_MIN = 60_000_000_000L;
     /// Fewest operations of a run; the storm goes on until then.
     private static final int OPERATIONS_MIN = 1_000;
-    /// Longest time that a storm is extended to reach [#OPERATIONS_MIN].
+    /// Longest time without a new operation in a storm that is extended to reach [#OPERATIONS_MIN].
     private static final long PATIENCE_NANOS = 240_000_000_000L;
     /// Time between two looks at an awaited condition.
     private static final long LOOK_NANOS = 10_000_000;
@@ -151,9 +151,12 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         nemesis.begin();
         fleet.network().beginReplays();
         long end = chance.between(nanosMin, nanosMin + nanosMin / 4);
+        long lastOperationNanos = end;
         while (isClean() && (nowNanos() < end || scenario.operationCount() < operationsMin)) {
+            long before = scenario.operationCount();
             runUntil(nowNanos() + 1_000_000_000);
-            if (nowNanos() > end + PATIENCE_NANOS) {
+            if (scenario.operationCount() > before) lastOperationNanos = Math.max(end, nowNanos());
+            if (nowNanos() > lastOperationNanos + PATIENCE_NANOS) {
                 violate("the clients have sent only " + scenario.operationCount() + " operations");
             }
         }

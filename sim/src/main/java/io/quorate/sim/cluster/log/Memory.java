@@ -11,9 +11,11 @@ import java.util.TreeMap;
 ///
 /// @param agesNanos the entries of the log, each with the time since it was appended
 /// @param lost the entries in the loss ledger
+/// @param forgottenCount number of losses that the ledger only counts
 /// @param promised the newest promised epoch
 /// @param oracle takes the losses
-record Memory(Map<Position, Long> agesNanos, List<Position> lost, long promised, LogOracle oracle) {
+record Memory(
+        Map<Position, Long> agesNanos, List<Position> lost, long forgottenCount, long promised, LogOracle oracle) {
     static Memory of(PartitionReplica partition) {
         Replica replica = partition.replica();
         Map<Position, Long> agesNanos = new TreeMap<>();
@@ -23,7 +25,11 @@ record Memory(Map<Position, Long> agesNanos, List<Position> lost, long promised,
             agesNanos.put(replica.log().positionAt(at), partition.ageNanos(at));
         }
         return new Memory(
-                agesNanos, List.copyOf(replica.ledger().lost().keySet()), replica.promised(), partition.oracle());
+                agesNanos,
+                List.copyOf(replica.ledger().lost().keySet()),
+                replica.ledger().forgottenCount(),
+                replica.promised(),
+                partition.oracle());
     }
 
     /// Reports everything that is missing after a restart.
@@ -36,6 +42,8 @@ record Memory(Map<Position, Long> agesNanos, List<Position> lost, long promised,
                     position.offset() <= partition.replica().log().base().offset();
             oracle.vanished(position, isReplaced ? 0 : ageNanos);
         });
+        oracle.uncounted(
+                Math.max(0, forgottenCount - partition.replica().ledger().forgottenCount()));
         for (Position position : lost) {
             boolean isStillKnown =
                     partition.replica().ledger().lost().containsKey(position) || partition.hadAtStart(position);
@@ -47,5 +55,6 @@ record Memory(Map<Position, Long> agesNanos, List<Position> lost, long promised,
     void lose() {
         agesNanos.keySet().forEach(oracle::gone);
         lost.forEach(oracle::gone);
+        oracle.uncounted(forgottenCount);
     }
 }
