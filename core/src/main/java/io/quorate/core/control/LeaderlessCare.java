@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +47,22 @@ final class LeaderlessCare {
                 placement.partitions().stream().filter(Seating::isChanging).count();
         for (int number = 0; number < placement.partitions().size(); number++) {
             Seating seating = placement.partitions().get(number);
-            // Partitions that are about to end stay where they are, unless they would wait for a removed node.
-            if (getsLeaders && seating.last().nodes().stream().allMatch(metadata.members()::isPresent)) continue;
+            // Partitions that are about to end stay where they are, unless they would wait for ever.
+            if (getsLeaders && seating.last().nodes().stream().allMatch(this::mayAnswer)) continue;
             ReplicaSet wanted = ReplicaSet.of(ring.replicas(number, table.placement()));
             if (wanted.equals(seating.last()) || !areLiving(seating, wanted)) continue;
             if (!seating.isChanging() && changingCount++ >= changesMax) continue;
             changes.add(new Change.SeatsChanged(new PartitionId(placement.id(), number), seating.version(), wanted));
         }
+    }
+
+    /// False for a node that is removed, or that is silent and leaves: nobody will start it again.
+    private boolean mayAnswer(NodeId node) {
+        return metadata.members()
+                .find(node)
+                .filter(member -> !member.is(Member.State.REMOVED))
+                .filter(member -> !member.is(Member.State.LEAVING) || choice.isLiving(node))
+                .isPresent();
     }
 
     /// True if all nodes that would get a replica can take it now.

@@ -93,10 +93,19 @@ class OutageTest {
 
     @Test
     void aLeaderlessTableThatGetsLeadersDoesNotWaitForARemovedNode() {
+        assertReplicaIsDroppedAfter(new Change.Removed(node(5)));
+    }
+
+    @Test
+    void aLeaderlessTableThatGetsLeadersDoesNotWaitForASilentNodeThatLeaves() {
+        assertReplicaIsDroppedAfter(new Change.Leaving(node(5)));
+    }
+
+    private static void assertReplicaIsDroppedAfter(Change ofNode5) {
         Metadata metadata = cluster(replicas(1, 2, 3, 4, 5), table("q", "replication=quorum", "n=5"));
         long version = metadata.tables().find("q").orElseThrow().version();
         metadata = apply(metadata, new Change.TableAltered(table("q", "n=5"), version, 2));
-        metadata = apply(metadata, new Change.Removed(node(5)));
+        metadata = apply(metadata, ofNode5);
         var ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
         var choice = new LeaderChoice(metadata, new Trust(new ControllerConfig(0, 1, 100, 1, 1), 0));
 
