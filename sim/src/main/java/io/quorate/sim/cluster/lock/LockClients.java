@@ -5,6 +5,7 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.lock.LockLog.Lock;
 import io.quorate.sim.cluster.node.NodeCall;
+import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
@@ -67,7 +68,7 @@ public final class LockClients implements ClusterWorkload {
 
     private void created(Optional<Reply> reply) {
         String text = reply.map(Replies::toString).orElse("");
-        isCreated = text.equals("+OK") || text.contains("already");
+        isCreated = text.equals("+OK") || text.contains("already") && NodeCluster.isOpen(run.fleet(), "j");
         if (!isCreated) {
             begin();
             return;

@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.node;
 
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.partition.Partitioning;
@@ -161,5 +162,15 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
                             .noneMatch(row -> row.kind() == CellRow.SPACE));
             return stored;
         });
+    }
+
+    /// True if the creation of a table is complete. Until then a node that is behind serves its keys in `default`.
+    public static boolean isOpen(Fleet<NodeProcess> fleet, String table) {
+        return new ControlPlaneView<>(fleet)
+                .newest()
+                .tables()
+                .find(table)
+                .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
+                .isPresent();
     }
 }
