@@ -24,7 +24,7 @@ function connect({ isCluster, protocol, isAdvised, ports }) {
   return client;
 }
 
-async function check(client, other, key) {
+async function check(client, other, key, isCluster) {
   // Strings
   assert.equal(await client.set(key('s'), 'v'), 'OK');
   assert.equal(await client.get(key('s')), 'v');
@@ -76,7 +76,8 @@ async function check(client, other, key) {
 
   // Errors
   await assert.rejects(client.incr(key('s')), { message: 'ERR value is not an integer or out of range' });
-  await assert.rejects(client.rename(key('s'), 'elsewhere'), { message: /^CROSSSLOT / });
+  if (isCluster) await assert.rejects(client.rename(key('s'), 'elsewhere'), { message: /^CROSSSLOT / });
+  else assert.equal(await client.rename(key('s'), `{elsewhere}${key('s')}`), 'OK');
   await assert.rejects(client.call('NONSENSE', key('a')), { message: /^ERR unknown command 'NONSENSE'/ });
 }
 

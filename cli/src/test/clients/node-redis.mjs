@@ -75,7 +75,8 @@ async function check(client, other, key, isCluster) {
 
   // Errors
   await assert.rejects(client.incr(key('s')), { message: 'ERR value is not an integer or out of range' });
-  await assert.rejects(client.rename(key('s'), 'elsewhere'), { message: /^CROSSSLOT / });
+  if (isCluster) await assert.rejects(client.rename(key('s'), 'elsewhere'), { message: /^CROSSSLOT / });
+  else assert.equal(await client.rename(key('s'), `{elsewhere}${key('s')}`), 'OK');
 }
 
 await run({

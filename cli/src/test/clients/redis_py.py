@@ -96,8 +96,8 @@ def check(client, key, is_cluster):
 
     # Errors
     refused(redis.ResponseError, "value is not an integer or out of range", lambda: client.incr(key("s")))
-    if not is_cluster:  # its client for clusters refuses both itself
-        refused(redis.ResponseError, "CROSSSLOT ", lambda: client.rename(key("s"), "elsewhere"))
+    if not is_cluster:  # its client for clusters refuses these itself
+        assert client.rename(key("s"), "{elsewhere}" + key("s"))
         refused(redis.ResponseError, "unknown command 'NONSENSE'", lambda: client.execute_command("NONSENSE", "k"))
 
 

@@ -2,11 +2,13 @@ package io.quorate.cli;
 
 import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.cli.status.InDoubt;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.cli.terminal.Consent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.ConnectException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +96,8 @@ final class NodeCommand implements Runnable {
                     out.println("done"
                             + leaving.map(name -> "; " + name + " is removed, and its folder is of no more use")
                                     .orElse(""));
+                    if (List.of(request).getLast().equals("FORCE"))
+                        InDoubt.ask(asked).forEach(out::println);
                     return 0;
                 }
                 if (left != told && left > 0)

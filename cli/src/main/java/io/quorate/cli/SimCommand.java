@@ -122,7 +122,7 @@ final class SimCommand implements Callable<Integer> {
                     "The simulated system: node, one node with its disk (the default); log, a cluster that replicates"
                             + " logs; commands, a cluster whose nodes run commands; tables, one with changing tables;"
                             + " quorum, a cluster with a table that has no leaders; watermark, one whose watermarks are asked for;"
-                            + " lock, session and once, clusters whose clients use these; clocks, clusters with wrong clocks;"
+                            + " lock, session, once and transactions, clusters whose clients use these; clocks, clusters with wrong clocks;"
                             + " outage, one that loses nodes; admin, one with careless operators;"
                             + " all, whole nodes under all workloads and faults.")
     private Profile profile = Profile.NODE;

@@ -16,6 +16,7 @@ enum Subcommand {
     TABLES,
     CLOCKS,
     NODE,
+    UPGRADE,
     CONFIG,
     RESTORE,
     RECOVER,
@@ -48,6 +49,7 @@ enum Subcommand {
             case TABLES -> new TablesCommand();
             case CLOCKS -> new ClocksCommand();
             case NODE -> new NodeCommand();
+            case UPGRADE -> new UpgradeCommand();
             case CONFIG -> new ConfigCommand();
             case RESTORE -> new RestoreCommand();
             case RECOVER -> new RecoverCommand();

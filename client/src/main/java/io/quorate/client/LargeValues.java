@@ -29,7 +29,7 @@ final class LargeValues {
     private record Piece(PageDecoder.Alone of, Reply reply) {}
 
     private final Failover failover;
-    private final @Nullable Level level;
+    private final Split split;
     private final Projection projection;
     private final Deque<PageDecoder.Alone> waiting = new ArrayDeque<>();
     private final Deque<Piece> pieces = new ArrayDeque<>();
@@ -39,10 +39,9 @@ final class LargeValues {
     /// Bytes that the node's pace does not know of yet.
     private long unbookedBytes;
 
-    /// @param level see [Split#level()]
-    LargeValues(Failover failover, @Nullable Level level, Projection projection) {
+    LargeValues(Failover failover, Split split, Projection projection) {
         this.failover = failover;
-        this.level = level;
+        this.split = split;
         this.projection = projection;
     }
 
@@ -172,16 +171,19 @@ final class LargeValues {
 
     /// Without a level each request is a transaction, which the leader runs.
     List<Reply> read(List<Request> requests) {
+        Level level = split.level();
+        boolean isOfSnapshot = Plans.isOfSnapshot(split);
         List<Request> sent = new ArrayList<>();
         for (Request request : requests) {
-            if (level != null) sent.add(request.at(level));
+            if (isOfSnapshot) sent.add(request.behind("ASOF", split.token()));
+            else if (level != null) sent.add(request.at(level));
             else sent.addAll(Write.transaction(List.of(request)).requests());
         }
         sent.add(Request.of("BULK", "PACE", unbookedBytes / ROW_BYTES));
         List<Reply> all = failover.read(sent);
         Failover.pause(Duration.ofNanos(
                 TimeUnit.MICROSECONDS.toNanos(all.get(all.size() - 1).number())));
-        List<Reply> replies = level != null
+        List<Reply> replies = isOfSnapshot || level != null
                 ? all.subList(0, requests.size())
                 : IntStream.range(0, requests.size())
                         .mapToObj(i -> all.get(3 * i + 2).list().get(0))

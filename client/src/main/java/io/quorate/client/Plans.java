@@ -19,11 +19,27 @@ final class Plans {
     private Plans() {}
 
     static Request request(Selection selection, boolean isEventual) {
+        return isEventual ? request(selection, "EVENTUAL") : request(selection);
+    }
+
+    private static Request request(Selection selection, String... options) {
         List<String> arguments = new ArrayList<>(List.of("PLAN", "MATCH", selection.pattern()));
         String table = selection.table();
         if (table != null) arguments.addAll(List.of("TABLE", table));
-        if (isEventual) arguments.add("EVENTUAL");
+        arguments.addAll(List.of(options));
         return Request.of("BULK", arguments);
+    }
+
+    /// The request for a plan of a snapshot.
+    ///
+    /// @param earlier a split of the snapshot to read; null for a new one
+    static Request snapshotRequest(Selection selection, @Nullable Split earlier) {
+        return earlier == null ? request(selection, "SNAPSHOT") : request(selection, "ASOF", earlier.token());
+    }
+
+    /// True for a split of such a plan.
+    static boolean isOfSnapshot(Split split) {
+        return split.token().startsWith("@");
     }
 
     /// @param usesCopies false if the splits are read through the client's own addresses

@@ -210,6 +210,21 @@ public final class QuorateClient implements AutoCloseable {
         return Plans.of(selection, read(Plans.request(selection, false)), splitCountMin, true);
     }
 
+    /// As [#plan], for a snapshot: all splits show one moment of the cluster, and never half a transaction. Writes
+    /// pause for that moment. The snapshot ends when nobody has read it for ten minutes.
+    ///
+    /// @throws QuorateException also if a table of the selection has no leaders
+    public ReadPlan planSnapshot(Selection selection, int splitCountMin) {
+        return Plans.of(selection, read(Plans.snapshotRequest(selection, null)), splitCountMin, true);
+    }
+
+    /// As above, for other keys of the same moment.
+    ///
+    /// @param earlier a split of [#planSnapshot(Selection, int)]
+    public ReadPlan planSnapshot(Selection selection, int splitCountMin, Split earlier) {
+        return Plans.of(selection, read(Plans.snapshotRequest(selection, earlier)), splitCountMin, true);
+    }
+
     /// As [#plan], but no leader is asked. The splits are read through the client's own addresses, from copies that may
     /// lack acknowledged writes, whatever the watermark says.
     public ReadPlan planEventual(Selection selection, int splitCountMin) {

@@ -74,8 +74,8 @@ public final class Request {
         return new Request(words, level);
     }
 
-    /// The same request, which is refused if the lock has had a later holder. The lock's name must lie in the partition
-    /// of the keys, as `{job}lock` and `{job}total` do.
+    /// The same request, which is refused if the lock has had a later holder. It is fastest if the lock's name has the
+    /// hash tag of the keys, as `{job}lock` and `{job}total` do.
     public Request fenced(Lock lock) {
         return behind("FENCED", lock.name(), Long.toString(lock.token()));
     }

@@ -25,7 +25,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         projection = new Projection(options);
         pages = new Pages(failover, split, options, true);
         decoder = new PageDecoder(projection.chosen());
-        large = new LargeValues(failover, split.level(), projection);
+        large = new LargeValues(failover, split, projection);
         onAlone = large::add;
     }
 
@@ -34,7 +34,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         var projection = new Projection(options.withFields(List.of()));
         var pages = new Pages(failover, split, options, false);
         var decoder = new PageDecoder(projection.chosen());
-        var large = new LargeValues(failover, split.level(), projection);
+        var large = new LargeValues(failover, split, projection);
         long[] counts = new long[4];
         Consumer<PageDecoder.Alone> onAlone = key -> {
             if (key.type().equals("stream") && options.equalities().isEmpty()) counts[2] += key.entryCount();

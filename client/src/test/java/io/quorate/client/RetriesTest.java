@@ -123,7 +123,7 @@ class RetriesTest {
                 () -> client.write("GET", "marked"),
                 () -> client.write("PUBLISH", "marked", "hello"),
                 () -> client.write("EVAL", "return 'marked'", 0),
-                () -> client.write("DEL", "marked-a", "marked-b", "marked-c"),
+                () -> client.write("DEL", "marked-a", "marked-b", "loose:marked"),
                 () -> client.transaction(List.of(Request.of("GET", "marked"))));
 
         for (Supplier<Outcome> write : writes) {

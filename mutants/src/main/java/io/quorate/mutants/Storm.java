@@ -13,6 +13,7 @@ import io.quorate.sim.cluster.outage.OutageSimulation;
 import io.quorate.sim.cluster.quorum.QuorumSimulation;
 import io.quorate.sim.cluster.session.SessionSimulation;
 import io.quorate.sim.cluster.tables.TableSimulation;
+import io.quorate.sim.cluster.transactions.TransactionSimulation;
 import io.quorate.sim.cluster.watermark.WatermarkSimulation;
 import io.quorate.sim.membership.MembershipStorm;
 import io.quorate.sim.run.SeedResult;
@@ -34,6 +35,7 @@ enum Storm {
     LOCK,
     ONCE,
     SESSION,
+    TRANSACTIONS,
     CLOCKS,
     OUTAGE,
     ADMIN,
@@ -83,6 +85,7 @@ enum Storm {
             case LOCK -> LockSimulation.run(seed);
             case ONCE -> OnceSimulation.run(seed);
             case SESSION -> SessionSimulation.run(seed);
+            case TRANSACTIONS -> TransactionSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
             case ADMIN -> AdminSimulation.run(seed);

@@ -7,7 +7,6 @@ import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.command.Membership;
@@ -28,7 +27,7 @@ final class AloneEngine implements Engine {
     /// @param division that of the table `default` in a cluster that this node may form later
     AloneEngine(Storage storage, Division division, ShardTerms terms) {
         this.storage = storage;
-        tables = new StandaloneTables(division, () -> terms.observer().prepareFor(RowForm.KEPT));
+        tables = new StandaloneTables(division, form -> terms.observer().prepareFor(form));
         List<Command> commands = new ArrayList<>(terms.commands());
         commands.addAll(terms.services().commands());
         shard = new Shard(

@@ -160,7 +160,7 @@ final class ShardHost implements Figures {
         cacheBlocks = new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration)::bytes);
         SteadyClock time = clock.steady(configuration.get(Keys.MAX_CLOCK_SKEW));
         env = new EventLoopEnv(loop, time, this::happened, this::bug, longScripts, cacheBlocks);
-        timekeeper = new Timekeeper(this, env, time, storage::rewindsTime);
+        timekeeper = new Timekeeper(this, env, time, storage::needsNewestFormat);
         engine = maker.make(
                 new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
         shard().rights().listen(denials);
@@ -283,6 +283,7 @@ final class ShardHost implements Figures {
                 case STREAM -> storage.changesStreams();
                 case ARRIVAL -> storage.stampsArrivals();
                 case KEPT -> storage.keepsRows();
+                case COMMIT_WAIT -> storage.needsNewestFormat();
                 case FIELD_TIMES -> true;
             };
             if (isPrepared) preparedForms.add(form);

@@ -189,9 +189,9 @@ final class Storage implements AutoCloseable {
     /// Keeps programs that know no eras of time from opening the folder.
     ///
     /// @return as [#changesStreams()]
-    boolean rewindsTime() {
+    boolean needsNewestFormat() {
         try {
-            data.rewindsTime();
+            data.needsNewestFormat();
             return true;
         } catch (IOException failure) {
             NodeLog.warn("disk.format", "why", failure);

@@ -134,7 +134,9 @@ class QuorateClusterTest {
                             .isEqualTo("$1\r\na\r\n");
                 }
             }
-            assertThat(ask(cluster, "MSET one:{1} a two:{1} a", 0)).startsWith("-CROSSSLOT");
+            assertThat(ask(cluster, "MSET one:{1} a two:{1} a", 0)).isEqualTo("+OK\r\n");
+            assertThat(RunningNode.talk(cluster.directPort(0), "MSET one:{1} a two:{1} a\r\nQUIT\r\n"))
+                    .startsWith("-CROSSSLOT");
             cluster.stop(1);
             for (int i = 0; i < KEYS; i++) {
                 assertThat(ask(cluster, "GET five:" + i, 0, 2)).isEqualTo("$1\r\na\r\n");
@@ -192,7 +194,7 @@ class QuorateClusterTest {
             for (int node = 0; node < 3; node++) {
                 assertThat(RunningNode.talk(cluster.port(node), "SET k v\r\nRECEIPT\r\nQUIT\r\n"))
                         .startsWith(
-                                "+OK\r\n*14\r\n$5\r\ntable\r\n$7\r\ndefault\r\n$5\r\nlevel\r\n$12\r\nlinearizable\r\n")
+                                "+OK\r\n*16\r\n$5\r\ntable\r\n$7\r\ndefault\r\n$5\r\nlevel\r\n$12\r\nlinearizable\r\n")
                         .contains("answered-by\r\n$2\r\nn", "acknowledged-by\r\n*");
             }
             // Every second each follower learns where the leaders' logs end, and from then on it answers by itself.
@@ -202,7 +204,7 @@ class QuorateClusterTest {
                 String reply;
                 do reply = RunningNode.talk(cluster.port(node), read);
                 while (!reply.contains(answeredBy) || !reply.contains("stale-at-most-ms\r\n:"));
-                assertThat(reply).startsWith("*2\r\n$1\r\nv\r\n*14\r\n").contains("level\r\n$8\r\neventual\r\n");
+                assertThat(reply).startsWith("*2\r\n$1\r\nv\r\n*16\r\n").contains("level\r\n$8\r\neventual\r\n");
             }
         }
     }

@@ -70,12 +70,15 @@ class ScriptClusterTest {
     }
 
     @Test
-    void aScriptMayUseNoKeysOfOtherPartitions() throws IOException {
+    void aScriptMayUseKeysOfOtherPartitionsOnThePlainPortAlone() throws IOException {
         String refused = "-ERR Script attempted to access a non local key in a cluster node";
-        assertThat(ask(0, "EVAL", "return redis.call('set', 'a', 'b')", "0")).startsWith(refused);
-        assertThat(ask(0, "EVAL", "return redis.call('dbsize')", "0")).startsWith(refused);
-        assertThat(ask(0, "EVAL", "return redis.call('set', 'a', 'b')", "1", "b"))
+        assertThat(ask(0, "EVAL", "return redis.call('set', 'a', 'b')", "0")).isEqualTo("+OK");
+        assertThat(RunningNode.talk(cluster.directPort(0), "EVAL \"return redis.call('set', 'a', 'b')\" 0\r\nQUIT\r\n"))
                 .startsWith(refused);
+        assertThat(ask(0, "EVAL", "return redis.call('dbsize')", "0")).startsWith(refused);
+        assertThat(ask(0, "EVAL", "return redis.call('get', 'a')", "1", "b")).isEqualTo("$1\r\nb");
+        String ofTheClock = "local t = redis.call('time') return redis.call('incr', KEYS[1] .. t[1] .. t[2])";
+        assertThat(ask(0, "EVAL", ofTheClock, "1", "b")).isEqualTo(":1");
         assertThat(ask(0, "EVAL", "return redis.call('set', '{b}a', 'b')", "1", "b"))
                 .isEqualTo("+OK");
         assertThat(ask(0, "EVAL", "return ARGV[1]", "0", "x")).isEqualTo("$1\r\nx");

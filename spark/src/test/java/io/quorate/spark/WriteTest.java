@@ -30,7 +30,8 @@ class WriteTest {
 
     @Test
     void aJobThatWasKilledAndRunAgainLeavesTheSameResult() throws Exception {
-        String sql = "select id, 'new' state from range(1000, 3000)";
+        // Too large for one transaction.
+        String sql = "select id, 'new' state, repeat('x', 5000) text from range(1000, 3000)";
         rig.run("TABLE", "CREATE", "killed");
         rig.writer("select id, 'old' state, 1 gone from range(2000)", "killed").save();
 
@@ -141,8 +142,8 @@ class WriteTest {
     void anUncertainDeletionOfAStreamThatGrowsAgainFailsTheJob() throws IOException {
         rig.run("TABLE", "CREATE", "cut");
         rig.run("XADD", "cut:s", "1-1", "n", "old");
-        rig.run("XADD", "cut:t", "1-1", "n", "old"); // of another slot, so that no transaction covers the job
-        String sql = "select 's' id, timestamp_millis(id + 5) _time, id n from range(600)";
+        // Too large for one transaction.
+        String sql = "select 's' id, timestamp_millis(id + 5) _time, repeat('x', 15000) n from range(600)";
         try (var wire = new Tripwire(rig.cluster.port(0), "DEL\r\n$5\r\ncut:s\r\n", _ -> {})) {
             var writer = rig.writer(sql, "cut").option("row", "stream").option("address", wire.address());
             assertThatThrownBy(writer::save).hasStackTraceContaining("key 'cut:s': uncertain");

@@ -235,8 +235,9 @@ public final class DataFolder implements AutoCloseable {
         raise(KEPT_ROWS_VERSION);
     }
 
-    /// Keeps programs that know no eras of time from opening the folder. Durable when the call returns.
-    public void rewindsTime() throws IOException {
+    /// Keeps programs that know no eras of time and no `commit-wait` from
+    /// opening the folder. Durable when the call returns.
+    public void needsNewestFormat() throws IOException {
         raise(NEWEST_VERSION);
     }
 

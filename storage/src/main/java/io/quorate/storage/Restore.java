@@ -78,7 +78,7 @@ public final class Restore {
             BackupFiles.syncFolder(target);
             try (DataFolder folder = DataFolder.take(target)) {
                 folder.keepsRows(); // a backup does not say which forms of rows it has
-                if (manifest.isRewound()) folder.rewindsTime();
+                if (manifest.isRewound()) folder.needsNewestFormat();
             }
         } catch (IOException | UnusableStoreException failure) {
             try {

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.core.command.Errors;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.LossForecast;
@@ -16,6 +17,7 @@ import io.quorate.core.log.StoppedLog;
 import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.standalone.Adoption;
+import io.quorate.core.store.Key;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -33,7 +36,7 @@ import java.util.function.Predicate;
 ///
 /// The rows stay where they are. The steps are:
 /// 1. The folder is marked with the new cluster's number. From then on no node starts on it.
-/// 2. All records of the commit log are applied, and the locks are voided. Both may be repeated.
+/// 2. All records of the commit log are applied, the locks are voided and the intents marked. All may be repeated.
 /// 3. One batch gives every partition, and `system`, the first state of the new cluster.
 /// 4. The commit log is deleted, the node gets its new identity, and the mark is removed.
 ///
@@ -42,6 +45,8 @@ public final class Survivor {
     /// Least distance of the new fencing tokens from all old ones. A new era of time raises tokens by 2^43; the rest
     /// allows for clocks that were ahead by up to 25 years.
     public static final long TOKEN_MARGIN = 8_000_000_000_000L;
+
+    private static final int KEYS_SHOWN = 20;
 
     private final DataFolder folder;
     private final WaitingStore rows;
@@ -96,7 +101,9 @@ public final class Survivor {
                         "the node has no copy of any partition: choose another survivor, or restore a backup"));
         long newestTime = copies.newestTime();
         long time = nextEra(old, newestTime);
-        if (!consent.test(forecast(old, member, newestTime))) return OptionalLong.empty();
+        List<String> lines = forecast(old, member, newestTime);
+        if (old.level() >= FeatureLevel.TRANSACTIONS) lines.addAll(doubts(copies.inDoubt()));
+        if (!consent.test(lines)) return OptionalLong.empty();
 
         var random = new SecureRandom();
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
@@ -106,6 +113,7 @@ public final class Survivor {
         rows.flush();
         afterStep.run();
         copies.voidLocks(time);
+        copies.orphanIntents();
         rows.flush();
         afterStep.run();
         var founder = new ProcessId(new NodeId(random.nextLong(1, Long.MAX_VALUE)), 1);
@@ -164,6 +172,18 @@ public final class Survivor {
                 "all held locks are void, and fencing tokens are raised by a margin of at least %d",
                 TOKEN_MARGIN));
         lines.add("session tokens and nodes of the old cluster are refused");
+        return lines;
+    }
+
+    private static List<String> doubts(Map<String, List<Key>> inDoubt) {
+        List<String> lines = new ArrayList<>();
+        lines.add("of a transaction over several partitions among its last writes, it may have only a part");
+        inDoubt.forEach((id, keys) -> lines.add("transaction " + id + " is in doubt, and holds "
+                + keys.stream()
+                        .limit(KEYS_SHOWN)
+                        .map(key -> Errors.quoted(key.bytes()))
+                        .toList()));
+        if (!inDoubt.isEmpty()) lines.add("settle each after the start with TRANSACTIONS SETTLE id COMMIT, or ABORT");
         return lines;
     }
 

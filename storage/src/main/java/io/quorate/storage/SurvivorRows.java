@@ -16,9 +16,14 @@ import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore.Applied;
 import io.quorate.core.store.OrderedStore.Batch;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.TransactionRows;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.txn.Decision;
+import io.quorate.core.txn.Intent;
 import io.quorate.core.wire.ByteSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -168,6 +173,68 @@ final class SurvivorRows {
                         mark(code).lsn(),
                         _ -> mark(code).outline());
             });
+        }
+    }
+
+    /// The intents whose decision this node does not have, with their keys. Changes nothing.
+    Map<String, List<Key>> inDoubt() throws IOException {
+        Map<String, List<Key>> keys = new TreeMap<>();
+        List<String> decided = new ArrayList<>();
+        for (PartitionId partition : partitions) {
+            if (partition.isLeaderless()) continue;
+            transactionRows(partition.code()).forEach((row, value) -> {
+                if (TransactionRows.kindOf(row) == TransactionRows.DECISION)
+                    decided.add(Decision.decode(value).id().toString());
+                if (TransactionRows.kindOf(row) != TransactionRows.INTENT) return;
+                Intent intent = Intent.decode(value);
+                keys.computeIfAbsent(intent.id().toString(), _ -> new ArrayList<>())
+                        .addAll(intent.rows().stream()
+                                .filter(held -> held.kind() == RowKey.HEAD_SPACE)
+                                .map(Key::ofHead)
+                                .toList());
+            });
+        }
+        decided.forEach(keys::remove);
+        return keys;
+    }
+
+    /// The rows of transactions in a partition, as they are once its log is applied.
+    private Map<RowKey, byte[]> transactionRows(int code) throws IOException {
+        Map<RowKey, byte[]> found = new TreeMap<>();
+        rows.scan(
+                code,
+                TransactionRows.FROM,
+                TransactionRows.MARKER,
+                page -> page.forEach(row -> found.put(row.key(), row.value())));
+        for (Entry entry : log(code).behind(RowSnapshots.coverage(mark(code)), Long.MAX_VALUE)) {
+            if (entry.kind() != Entry.Kind.EFFECTS) continue;
+            for (WriteSet.Change change :
+                    WriteSet.decode(new ByteSource(entry.payload())).changes()) {
+                if (change instanceof WriteSet.Change.Put put && TransactionRows.isOne(put.key()))
+                    found.put(put.key(), put.value());
+                if (change instanceof WriteSet.Change.Delete deletion) found.remove(deletion.key());
+            }
+        }
+        return found;
+    }
+
+    /// Marks all intents, so that the new cluster aborts none for lack of a decision. After [#settle()].
+    void orphanIntents() throws IOException {
+        for (PartitionId partition : partitions) {
+            int code = partition.code();
+            if (partition.isLeaderless()) continue;
+            List<WriteSet.Change> marked = new ArrayList<>();
+            transactionRows(code).forEach((row, value) -> {
+                if (TransactionRows.kindOf(row) == TransactionRows.INTENT)
+                    marked.add(new WriteSet.Change.Put(
+                            row, Intent.decode(value).orphaned().encoded()));
+            });
+            if (!marked.isEmpty())
+                apply(
+                        code,
+                        List.of(new WriteSet(0, 0, 0, marked)),
+                        mark(code).lsn(),
+                        _ -> mark(code).outline());
         }
     }
 

@@ -153,7 +153,11 @@ final class CassandraNodes implements Store {
                     LOCK,
                     CAUSAL_READ,
                     COUNT,
-                    COUNT_ONCE -> throw new IllegalArgumentException("Cassandra has no leaders for " + operation);
+                    COUNT_ONCE,
+                    TRANSFER,
+                    READ_TEN,
+                    READ_TEN_EVENTUAL ->
+                throw new IllegalArgumentException("Cassandra has no leaders for " + operation);
         };
     }
 

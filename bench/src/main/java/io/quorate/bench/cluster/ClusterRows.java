@@ -8,6 +8,7 @@ import static io.quorate.bench.cluster.Contender.QUORATE;
 import static io.quorate.bench.cluster.Contender.QUORATE_AT_LEADERS;
 import static io.quorate.bench.cluster.Contender.QUORATE_LINEARIZABLE;
 import static io.quorate.bench.cluster.Contender.QUORATE_WITHOUT_ONCE;
+import static io.quorate.bench.cluster.Contender.QUORATE_WRITES;
 import static io.quorate.bench.cluster.Contender.REDISSON;
 import static io.quorate.bench.cluster.Contender.REDIS_BUFFERED;
 import static io.quorate.bench.cluster.Contender.REDIS_CLUSTER;
@@ -57,6 +58,12 @@ final class ClusterRows {
                     new Load(Operation.COUNT_ONCE, 64, 1),
                     List.of(Aim.cpu(QUORATE_WITHOUT_ONCE, 1.15), Aim.rate(QUORATE_WITHOUT_ONCE, 0.87))),
             new ClusterRow.Loaded(
+                    "transfer 64",
+                    new Load(Operation.TRANSFER, 64, 1),
+                    List.of(Aim.rate(ETCD, 2), Aim.rate(QUORATE_WRITES, 0.25))),
+            new ClusterRow.Loaded("MGET 10", new Load(Operation.READ_TEN, 64, 1), List.of()),
+            new ClusterRow.Loaded("MGET 10 eventual", new Load(Operation.READ_TEN_EVENTUAL, 64, 1), List.of()),
+            new ClusterRow.Loaded(
                     "lock 64", new Load(Operation.LOCK, 64, 1), List.of(Aim.rate(ETCD, 1), Aim.rate(REDISSON, 1))),
             new ClusterRow.Loaded(
                     "lock 1", new Load(Operation.LOCK, 1, 1), List.of(Aim.rate(ETCD, 1), Aim.rate(REDISSON, 1))),
@@ -88,6 +95,8 @@ final class ClusterRows {
             new ClusterRow.Observed("waiting clients", Observation.WAITING, List.of(QUORATE)),
             new ClusterRow.Observed(
                     "failover", Observation.FAILOVER, List.of(QUORATE, ETCD, REDIS_CLUSTER_WITH_REPLICAS)),
+            new ClusterRow.Observed("cut", Observation.CUT, List.of(QUORATE)),
+            new ClusterRow.Observed("dead coordinator", Observation.DEAD_COORDINATOR, List.of(QUORATE)),
             new ClusterRow.Grown("growth"));
 
     private ClusterRows() {}

@@ -14,6 +14,7 @@ enum Contender {
     QUORATE_LINEARIZABLE("quorate, linearizable", "", ""),
     QUORATE_AT_LEADERS("quorate, linearizable, direct port", "", ""),
     QUORATE_WITHOUT_ONCE("quorate, without ONCE", "", ""),
+    QUORATE_WRITES("quorate, SET", "", ""),
     /// Driven through jetcd.
     ETCD("etcd", "etcd", "apt-get install etcd-server"),
     /// Three copies like Quorate's, but a failover may lose acknowledged writes.
@@ -79,7 +80,7 @@ enum Contender {
     /// The contender whose running store this one uses: itself, unless Quorate is compared with itself.
     Contender host() {
         return switch (this) {
-            case QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE -> QUORATE;
+            case QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES -> QUORATE;
             default -> this;
         };
     }
@@ -90,6 +91,7 @@ enum Contender {
             case QUORATE_LINEARIZABLE -> Load.Operation.READ_ANYWHERE;
             case QUORATE_AT_LEADERS -> Load.Operation.READ;
             case QUORATE_WITHOUT_ONCE -> Load.Operation.COUNT;
+            case QUORATE_WRITES -> Load.Operation.WRITE;
             default -> ofRow.operation();
         };
         return new Load(operation, ofRow.connections(), ofRow.pipeline());
@@ -98,7 +100,7 @@ enum Contender {
     /// Starts the store and writes all keys.
     Store start(Settings settings) throws IOException {
         return switch (this) {
-            case QUORATE, QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE ->
+            case QUORATE, QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES ->
                 QuorateNodes.start(settings);
             case ETCD -> EtcdNodes.start(settings);
             case REDIS_FSYNC -> RedisNodes.replicated(Durability.FSYNC, settings);

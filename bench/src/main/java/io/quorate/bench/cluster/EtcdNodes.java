@@ -25,6 +25,7 @@ final class EtcdNodes implements Store {
     private @Nullable JavaClient keys;
 
     private @Nullable JavaClient locks;
+    private @Nullable JavaClient pairs;
 
     private EtcdNodes(List<ServerProcess> servers, Settings settings) {
         this.servers = servers;
@@ -71,7 +72,9 @@ final class EtcdNodes implements Store {
             keys = open("etcd");
             keys.fill();
         }
-        return keys;
+        if (operation != Load.Operation.TRANSFER) return keys;
+        if (pairs == null) pairs = open("etcd-txn");
+        return pairs;
     }
 
     private JavaClient open(String name) throws IOException {
@@ -118,6 +121,7 @@ final class EtcdNodes implements Store {
     public void close() throws IOException {
         if (keys != null) keys.close();
         if (locks != null) locks.close();
+        if (pairs != null) pairs.close();
         Store.super.close();
     }
 }

@@ -38,6 +38,12 @@ record Load(Operation operation, int connections, int pipeline) {
         /// Adds 1 to a counter, with the guarantee of [#WRITE].
         COUNT,
         /// As [#COUNT], under a new token of `ONCE`.
-        COUNT_ONCE
+        COUNT_ONCE,
+        /// Changes two keys in one transaction, with the guarantee of [#WRITE], through any node.
+        TRANSFER,
+        /// Reads ten keys at one moment, through any node.
+        READ_TEN,
+        /// Reads ten keys, each at some past moment, through any node.
+        READ_TEN_EVENTUAL
     }
 }

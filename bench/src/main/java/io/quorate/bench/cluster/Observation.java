@@ -127,6 +127,26 @@ enum Observation {
             return String.format(Locale.ROOT, "%s (%.0f without the keys)", what, without);
         }
     },
+    /// The longest write while a cut is taken.
+    CUT {
+        @Override
+        List<Figure> of(Store store, int kills) throws IOException {
+            double[] seconds = new TransactionPauses(store).ofCuts();
+            return List.of(
+                    new Figure("median", 1e3 * seconds[(seconds.length - 1) / 2], "ms", 50),
+                    new Figure("longest", 1e3 * seconds[seconds.length - 1], "ms", 500));
+        }
+    },
+    /// Time for which keys stay held after the death of the node that coordinates transactions over them.
+    DEAD_COORDINATOR {
+        @Override
+        List<Figure> of(Store store, int kills) throws IOException {
+            double[] seconds = new TransactionPauses(store).ofDeaths(kills);
+            return List.of(
+                    new Figure("median", seconds[(seconds.length - 1) / 2], "s", 1),
+                    new Figure("longest", seconds[seconds.length - 1], "s", 3));
+        }
+    },
     /// Time without acknowledged writes after the death of a leader.
     FAILOVER {
         @Override
@@ -165,7 +185,7 @@ enum Observation {
 
     /// Takes the measurement, for some seconds or minutes.
     ///
-    /// @param kills number of leaders to kill; only for [#FAILOVER]
+    /// @param kills number of leaders to kill; only for [#FAILOVER] and [#DEAD_COORDINATOR]
     abstract List<Figure> of(Store store, int kills) throws IOException;
 
     /// Something whose processor time is measured.
@@ -198,7 +218,7 @@ enum Observation {
         return sum;
     }
 
-    private static void sleep(Duration duration) throws IOException {
+    static void sleep(Duration duration) throws IOException {
         try {
             Thread.sleep(duration);
         } catch (InterruptedException interrupt) {

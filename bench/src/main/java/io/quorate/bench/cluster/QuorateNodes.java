@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +36,13 @@ final class QuorateNodes implements RespStore.Routes {
 
     /// Prefix of the keys in a table with `durability=buffered`.
     private static final String BUFFERED = "buffered";
+
+    private static final Set<Load.Operation> THROUGH_ANY_NODE = Set.of(
+            Load.Operation.READ_ANYWHERE,
+            Load.Operation.CAUSAL_READ,
+            Load.Operation.TRANSFER,
+            Load.Operation.READ_TEN,
+            Load.Operation.READ_TEN_EVENTUAL);
 
     /// The ports of one node.
     private record Place(String name, int port, int direct, int admin, int peer) {}
@@ -92,7 +100,7 @@ final class QuorateNodes implements RespStore.Routes {
         if (table != null) return new KeySpace(table.prefix(), keyCount);
         return switch (operation) {
             case BUFFERED_WRITE -> new KeySpace(BUFFERED + ":", keyCount);
-            case COUNT, COUNT_ONCE -> new KeySpace("count:", keyCount);
+            case COUNT, COUNT_ONCE, TRANSFER -> new KeySpace("count:", keyCount);
             default -> KeySpace.of(keyCount);
         };
     }
@@ -100,9 +108,7 @@ final class QuorateNodes implements RespStore.Routes {
     @Override
     public List<Share> shares(Load.Operation operation) throws IOException {
         KeySpace keys = keys(operation);
-        if (operation == Load.Operation.READ_ANYWHERE
-                || operation == Load.Operation.CAUSAL_READ
-                || LeaderlessTable.of(operation) != null) {
+        if (THROUGH_ANY_NODE.contains(operation) || LeaderlessTable.of(operation) != null) {
             return places.stream()
                     .map(place -> Share.all(address(place.port), keys))
                     .toList();

@@ -53,7 +53,8 @@ final class QuorateStore implements Store {
 
     @Override
     public Optional<String> prepare(Load.Operation operation) throws IOException {
-        if (operation == Load.Operation.COUNT_ONCE) resp.fill(Load.Operation.COUNT);
+        if (operation == Load.Operation.COUNT_ONCE || operation == Load.Operation.TRANSFER)
+            resp.fill(Load.Operation.COUNT);
         LeaderlessTable table = LeaderlessTable.of(operation);
         if (table == null || created.contains(table)) return Optional.empty();
         try (var client = new RespClient(servers().getFirst().address(), ANSWER_MILLIS)) {

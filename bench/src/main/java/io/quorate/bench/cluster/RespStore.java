@@ -97,6 +97,10 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
             case INCREMENT, COUNT -> write(Request.increment());
             case COUNT_ONCE -> Request.increment().behind(new Argument.Literal("ONCE"), new Argument.Token());
             case CAUSAL_READ -> Request.get().behind(new Argument.Literal("AT"), new Argument.Literal("causal"));
+            case TRANSFER -> Request.transfer(routes.keys(operation));
+            case READ_TEN -> Request.getMany(routes.keys(operation), 10);
+            case READ_TEN_EVENTUAL ->
+                request(Load.Operation.READ_TEN).behind(new Argument.Literal("AT"), new Argument.Literal("eventual"));
             case ADD_MEMBER -> write(Request.addMember(MEMBERS));
             case BUFFERED_WRITE_FROM_JAVA, LOCK ->
                 throw new IllegalArgumentException("this load generator is not Lettuce");

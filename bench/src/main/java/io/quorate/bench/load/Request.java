@@ -53,6 +53,24 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
                 ExpectedReply.INTEGER);
     }
 
+    /// Moves 1 from the key to any key of a space, in `MULTI` and `EXEC`.
+    public static Request transfer(KeySpace keys) {
+        var exec = new Request("EXEC", List.of(new Argument.Literal("EXEC")), ExpectedReply.AGGREGATE);
+        Request credit = before(exec, new Argument.Literal("INCR"), new Argument.Member(keys.prefix(), keys.count()));
+        return before(before(credit, new Argument.Literal("DECR"), new Argument.Key()), new Argument.Literal("MULTI"));
+    }
+
+    private static Request before(Request rest, Argument... arguments) {
+        return new Request("transfer", List.of(arguments), ExpectedReply.SIMPLE_STRING, Optional.of(rest));
+    }
+
+    /// `MGET` of any keys of a space.
+    public static Request getMany(KeySpace keys, int count) {
+        List<Argument> all = new ArrayList<>(List.of(new Argument.Literal("MGET")));
+        for (int i = 0; i < count; i++) all.add(new Argument.Member(keys.prefix(), keys.count()));
+        return new Request("MGET", all, ExpectedReply.AGGREGATE);
+    }
+
     /// The same request behind a modifier, such as `AT causal`.
     public Request behind(Argument... modifier) {
         List<Argument> all = new ArrayList<>(List.of(modifier));

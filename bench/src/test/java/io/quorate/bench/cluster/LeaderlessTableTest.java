@@ -38,6 +38,9 @@ class LeaderlessTableTest {
                         Operation.LOCK,
                         Operation.CAUSAL_READ,
                         Operation.COUNT,
-                        Operation.COUNT_ONCE);
+                        Operation.COUNT_ONCE,
+                        Operation.TRANSFER,
+                        Operation.READ_TEN,
+                        Operation.READ_TEN_EVENTUAL);
     }
 }

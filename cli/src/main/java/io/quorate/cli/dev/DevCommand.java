@@ -166,10 +166,7 @@ public final class DevCommand implements Callable<Integer> {
         }
         out.println("  " + quorate + " status --port " + last.port() + "     what " + last.name()
                 + " knows about the cluster");
-        if (plan.division() == Division.HASH) {
-            out.println("A command over several keys needs them in one hash slot. For BullMQ, Sidekiq and the like:");
-            out.println("  " + quorate + " dev --partition one");
-        }
+
         out.println("Ctrl-C stops all nodes.");
         out.flush();
     }

@@ -13,6 +13,7 @@ import io.quorate.sim.cluster.outage.OutageSimulation;
 import io.quorate.sim.cluster.quorum.QuorumSimulation;
 import io.quorate.sim.cluster.session.SessionSimulation;
 import io.quorate.sim.cluster.tables.TableSimulation;
+import io.quorate.sim.cluster.transactions.TransactionSimulation;
 import io.quorate.sim.cluster.watermark.WatermarkSimulation;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
@@ -76,6 +77,13 @@ public enum Profile {
             SessionSimulation::runWithout),
     /// A cluster whose clients repeat their writes under `ONCE`.
     ONCE(OnceSimulation.RULES, OnceSimulation.RARE_EVENTS, Map.of(), OnceSimulation::run, OnceSimulation::runWithout),
+    /// A cluster whose clients use keys of several partitions at once.
+    TRANSACTIONS(
+            TransactionSimulation.RULES,
+            TransactionSimulation.RARE_EVENTS,
+            TransactionSimulation.UNIT_TESTED,
+            TransactionSimulation::run,
+            TransactionSimulation::runWithout),
     /// A cluster that loses nodes for good, so that tables lose their majority.
     OUTAGE(
             OutageSimulation.RULES,

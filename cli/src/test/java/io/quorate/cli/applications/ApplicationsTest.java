@@ -13,6 +13,7 @@ import io.quorate.core.partition.HashSlot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,21 +78,46 @@ class ApplicationsTest {
         }
     }
 
-    /// First the applications' own node dies, so that they have to connect again; then the node that leads after it.
     @Test
-    void applicationsWorkOnWhileLeadersDie() throws Exception {
-        try (var cluster = ClusterProcesses.startWhole(NODES, folder)) {
-            Reign first = Reign.of(cluster);
-            int port = cluster.port(first.leader());
-            int otherPort = cluster.port((first.leader() + 1) % NODES);
-            try (var applications = Applications.start(Application.ALL, port, otherPort, "faults")) {
-                applications.awaitDone(JOBS);
-                killAndRestart(cluster, first.leader());
-                applications.awaitDone(JOBS);
-                killAndRestart(cluster, Reign.of(cluster).leader());
+    void applicationsWorkOnTheDefaultCluster() throws Exception {
+        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+            long before = newestEpochs(cluster);
+            try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1))) {
                 applications.awaitDone(JOBS);
                 List<Account> accounts = applications.finish();
-                long faults = DEATHS + Reign.of(cluster).epoch() - first.epoch();
+                boolean isFaulty = newestEpochs(cluster) != before;
+                assertThat(accounts).allMatch(each -> isFaulty || each.isPerfect(), "without a fault");
+            }
+        }
+    }
+
+    /// The sum of the epochs of all partitions, which grows with each change of a leader.
+    private static long newestEpochs(ClusterProcesses cluster) throws IOException {
+        return ClusterReport.ask(cluster.admin(2)).partitions().stream()
+                .mapToLong(Partition::epoch)
+                .sum();
+    }
+
+    /// First the applications' own node dies, so that they have to connect again; then one that leads a third of their
+    /// keys.
+    @Test
+    void applicationsWorkOnWhileLeadersDie() throws Exception {
+        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+            List<Partition> first = ClusterReport.ask(cluster.admin(2)).partitions();
+            try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1), "faults")) {
+                applications.awaitDone(JOBS);
+                killAndRestart(cluster, 0);
+                applications.awaitDone(JOBS);
+                killAndRestart(cluster, 1);
+                applications.awaitDone(JOBS);
+                List<Account> accounts = applications.finish();
+                List<Partition> last = ClusterReport.ask(cluster.admin(2)).partitions();
+                long faults = DEATHS
+                        + IntStream.range(0, first.size())
+                                .mapToLong(
+                                        i -> last.get(i).epoch() - first.get(i).epoch())
+                                .max()
+                                .orElseThrow();
                 for (Account each : accounts) {
                     System.out.printf(
                             "%s: %d done, %d lost, %d again, %d errors%n",

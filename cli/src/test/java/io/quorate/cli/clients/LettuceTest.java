@@ -52,6 +52,8 @@ class LettuceTest {
             String name = "lettuce-plain-" + protocol;
             commands(connection.sync(), connection.async(), "{" + name + "}");
             transactions(connection.sync(), other.sync(), "{" + name + "}");
+            assertThat(connection.sync().rename("{" + name + "}s", name + "-elsewhere"))
+                    .isEqualTo("OK");
             tables(connection.sync(), name);
         }
     }
@@ -69,6 +71,9 @@ class LettuceTest {
             String name = "lettuce-cluster-" + protocol;
             String key = "{" + name + "}";
             commands(connection.sync(), connection.async(), key);
+            assertThatThrownBy(() -> connection.sync().rename(key + "s", "elsewhere"))
+                    .isInstanceOf(RedisCommandExecutionException.class)
+                    .hasMessageStartingWith("CROSSSLOT ");
             String leader = connection
                     .getPartitions()
                     .getPartitionBySlot(SlotHash.getSlot(key))
@@ -128,9 +133,6 @@ class LettuceTest {
         assertThatThrownBy(() -> redis.incr(key + "s"))
                 .isInstanceOf(RedisCommandExecutionException.class)
                 .hasMessage("ERR value is not an integer or out of range");
-        assertThatThrownBy(() -> redis.rename(key + "s", "elsewhere"))
-                .isInstanceOf(RedisCommandExecutionException.class)
-                .hasMessageStartingWith("CROSSSLOT ");
     }
 
     private static void transactions(

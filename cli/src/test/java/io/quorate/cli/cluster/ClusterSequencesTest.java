@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the random sequences, which a single node answers like Redis, on a cluster of three whose leaders are killed
 /// in between.
 ///
-/// The keys of a sequence are in one slot. In some sequences the leader of that slot is killed while a command is in
+/// Half the sequences have no hash tags, so their keys lie in several partitions. The others have their keys in one
+/// slot. In some sequences the leader of the first key is killed while a command is in
 /// progress. If the client gets no reply, or `-UNCERTAIN`, the keys' values at the next leader are compared with
 /// those in Redis before and after the command, and must equal one of them: if the command was applied, the sequence
 /// continues after it, otherwise the command is sent again. Only commands that were refused as not applied
@@ -50,10 +51,10 @@ class ClusterSequencesTest {
             int number = 0;
             for (int kill = 0; kill < KILLS || fates.isEmpty(); kill++) {
                 for (int i = 0; i < SEQUENCES_BETWEEN_KILLS; i++) {
-                    run(cluster, redis, "{" + number++ + "}", random).undisturbed();
+                    run(cluster, redis, prefix(number++, i), random).undisturbed();
                 }
-                String tag = "{" + number++ + "}";
-                int leader = leaderOf(tag, cluster);
+                String tag = prefix(number++, kill);
+                int leader = leaderOf(tag + "a", cluster);
                 try (var delay = new RespConnection(cluster.port(leader))) {
                     int roundTrips = random.nextInt(ROUND_TRIPS_MAX);
                     SequenceRun run = run(cluster, redis, tag, random);
@@ -69,6 +70,10 @@ class ClusterSequencesTest {
         } catch (AssertionError wrong) {
             throw new AssertionError("seed " + seed + ", " + fates, wrong);
         }
+    }
+
+    private static String prefix(int number, int turn) {
+        return turn % 2 == 0 ? number + "-" : "{" + number + "}";
     }
 
     private static SequenceRun run(ClusterProcesses cluster, RedisServer redis, String tag, SplittableRandom random) {

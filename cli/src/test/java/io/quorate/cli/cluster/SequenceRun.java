@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a sequence of commands on a cluster and on a Redis. Its keys have their own hash tag.
+/// Runs a sequence of commands on a cluster and on a Redis. Its keys have their own prefix, which may be a hash tag.
 final class SequenceRun {
-    /// The names of the keys, without the hash tag.
+    /// The names of the keys, without the prefix.
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "lex", "bits");
 
     private static final List<String> FIELDS = RandomSequence.members();
@@ -50,15 +50,14 @@ final class SequenceRun {
         this.redis = redis;
         this.tag = tag;
         this.commands = commands.stream()
-                .filter(SequenceRun::isOfOneSlot)
+                .filter(SequenceRun::namesItsKeys)
                 .map(this::tagged)
                 .toList();
         this.node = node;
     }
 
-    /// True if all keys are in one slot. `DBSIZE` counts all keys, and `SORT` may build keys in any slot from
-    /// elements.
-    private static boolean isOfOneSlot(byte[][] arguments) {
+    /// True if all keys can get the prefix. `DBSIZE` counts all keys, and `SORT` may build keys from elements.
+    private static boolean namesItsKeys(byte[][] arguments) {
         Command command = COMMANDS.find(arguments[0]);
         return command == null
                 || !command.accepts(arguments.length)
@@ -80,7 +79,7 @@ final class SequenceRun {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /// Number of commands that are sent: without those that are about several slots.
+    /// Number of commands that are sent: without those that use keys of other sequences.
     int length() {
         return commands.size();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class ClusterRestoreTest {
     private static final int NODES = 3;
     private static final int ANSWERS = 2_000;
-    /// Number of pairs of keys, each pair in its own slot.
+    /// Number of pairs of keys, half of them with a hash tag.
     private static final int PAIRS = 50;
 
     @TempDir
@@ -33,6 +33,10 @@ class ClusterRestoreTest {
         Path restored = folder.resolve("restored");
         long asked;
         try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+            try (var client = new RespClient(cluster.port(2))) {
+                for (int pair = 0; pair < PAIRS; pair++)
+                    client.call("MSET", prefix(pair) + "1", "first", prefix(pair) + "2", "first");
+            }
             var isOver = new AtomicBoolean();
             var pairs = Thread.ofPlatform().start(() -> writePairs(cluster.port(2), isOver));
             try (var client = new RespClient(cluster.port(1));
@@ -53,18 +57,22 @@ class ClusterRestoreTest {
             assertThat(ledger.compareMoments(node, asked)).isEmpty();
             try (var client = new RespClient(node.port())) {
                 for (int pair = 0; pair < PAIRS; pair++) {
-                    Object one = client.ask("GET", "{" + pair + "}1");
-                    assertThat(one).isNotNull().isEqualTo(client.ask("GET", "{" + pair + "}2"));
+                    Object one = client.ask("GET", prefix(pair) + "1");
+                    assertThat(one).isNotNull().isEqualTo(client.ask("GET", prefix(pair) + "2"));
                 }
             }
         }
+    }
+
+    private static String prefix(int pair) {
+        return pair % 2 == 0 ? "{" + pair + "}" : "pair" + pair + "-";
     }
 
     /// Writes the same number to both keys of a pair in one transaction, repeatedly.
     private static void writePairs(int port, AtomicBoolean isOver) {
         try (var client = new RespClient(port)) {
             for (int number = 0; !isOver.get(); number++) {
-                String tag = "{" + number % PAIRS + "}";
+                String tag = prefix(number % PAIRS);
                 client.send(List.of(
                         new String[] {"MULTI"},
                         new String[] {"SET", tag + "1", "" + number},

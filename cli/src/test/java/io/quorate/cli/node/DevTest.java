@@ -39,7 +39,8 @@ class DevTest {
             assertThat(admin.get("/metrics").body())
                     .contains("quorate_cluster_partitions 64.0", "quorate_cluster_partitions_short 0.0")
                     .contains("quorate_cluster_suspected{node=\"n2\",state=\"member\",zone=\"z2\"} 0.0");
-            assertThat(dev.awaitLine(line -> line.contains("--partition"))).endsWith(" dev --partition one");
+            assertThat(admin.get("/metrics").body())
+                    .contains("quorate_transactions_in_doubt 0.0", "quorate_transactions_total{outcome=\"written\"}");
             assertThat(said(1, "partition", "n1")).contains("quorate dev --chaos");
             assertThat(said(0, "kill", "n1")).contains("n1 killed");
             assertThat(process(nodes.getFirst())).isEmpty();

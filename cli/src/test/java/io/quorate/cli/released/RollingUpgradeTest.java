@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
+import io.quorate.cli.node.NodeProcess;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.server.client.RespClient;
@@ -72,8 +73,37 @@ class RollingUpgradeTest {
                 replace(cluster, 1, old);
                 workload.awaitAnswers(ANSWERS);
                 mixture.check("one replaced by an old one");
+                finishUpgrade(cluster, workload);
             }
             assertThat(workload.violations()).isEmpty();
+        }
+    }
+
+    /// The successor of the second node still runs the old program.
+    private static void finishUpgrade(ClusterProcesses cluster, ClusterWorkload workload) throws Exception {
+        assertThat(ask(cluster, 0, "MSET", "from", "1", "to", "2")).asString().contains("CROSSSLOT", "upgrade finish");
+        String[] finish = {"upgrade", "finish", "--yes", "--port", Integer.toString(cluster.port(0))};
+        try (var early = NodeProcess.run(List.of(), finish)) {
+            assertThat(early.awaitEnd()).isEqualTo(1);
+            assertThat(early.output()).contains("Upgrade all nodes first");
+        }
+        cluster.use(NODES, Released.today());
+        assertThat(cluster.stop(NODES)).as(cluster::output).isZero();
+        cluster.launch(NODES);
+        cluster.awaitReady(NODES);
+        workload.awaitAnswers(ANSWERS);
+        try (var client = new RespClient(cluster.port(0))) {
+            long began = System.nanoTime();
+            while (client.ask("NODE", "UPGRADE", "FINISH") instanceof RespClient.Refused refused) {
+                if (System.nanoTime() - began > WHOLE_WITHIN_NANOS)
+                    throw new AssertionError(refused); // it has to hear of the restart
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            }
+            assertThat(Lister.ask(client, "MSET", "from", "1", "to", "2")).isEqualTo("OK");
+            assertThat(Lister.ask(client, "MGET", "from", "to")).isEqualTo(List.of("1", "2"));
+        }
+        try (var repeated = NodeProcess.run(List.of(), finish)) {
+            assertThat(repeated.awaitEnd()).as(repeated::output).isZero();
         }
     }
 

@@ -12,7 +12,8 @@ sealed interface BackupMessage {
     ///
     /// @param start of the process that makes the backup
     /// @param number number of the backup among those of that process
-    record Subject(long start, long number, int partition) {}
+    /// @param cut the cut whose view is meant; 0 for any recent state
+    record Subject(long start, long number, int partition, long cut) {}
 
     Subject subject();
 
@@ -36,16 +37,23 @@ sealed interface BackupMessage {
     /// Reports that the disk cannot return the rows of a view.
     record Unreadable(Subject subject, SnapshotId view, String why) implements BackupMessage {}
 
+    /// Says that the view of a cut is not needed any more.
+    record Close(Subject subject) implements BackupMessage {}
+
     int OPEN = 1;
     int OPENED = 2;
     int FETCH = 3;
     int PIECE = 4;
     int UNREADABLE = 5;
+    int CLOSE = 6;
+    /// Added to the kind of a message whose subject has a cut.
+    int OF_CUT = 64;
 
     /// Appends the encoded message to a sink.
     default void encode(ByteSink sink) {
         switch (this) {
             case Open _ -> head(sink, OPEN);
+            case Close _ -> head(sink, CLOSE);
             case Opened opened -> {
                 head(sink, OPENED);
                 opened.view().encode(sink);
@@ -72,10 +80,11 @@ sealed interface BackupMessage {
     }
 
     private void head(ByteSink sink, int kind) {
-        sink.putByte(kind);
+        sink.putByte(subject().cut() == 0 ? kind : kind + OF_CUT);
         sink.putVarint(subject().start());
         sink.putVarint(subject().number());
         sink.putVarint(subject().partition());
+        if (subject().cut() != 0) sink.putLong(subject().cut());
     }
 
     /// Decodes a message.
@@ -83,9 +92,14 @@ sealed interface BackupMessage {
     /// @throws MalformedException if the bytes are not a message
     static BackupMessage decode(ByteSource source) {
         int kind = source.getByte();
-        var subject = new Subject(source.getVarint(), source.getVarint(), partition(source.getVarint()));
-        return switch (kind) {
+        var subject = new Subject(
+                source.getVarint(),
+                source.getVarint(),
+                partition(source.getVarint()),
+                kind > OF_CUT ? source.getLong() : 0);
+        return switch (kind > OF_CUT ? kind - OF_CUT : kind) {
             case OPEN -> new Open(subject);
+            case CLOSE -> new Close(subject);
             case OPENED -> new Opened(subject, SnapshotId.decode(source), source.getLong());
             case FETCH -> new Fetch(subject, SnapshotId.decode(source), source.getSized());
             case PIECE ->

@@ -13,6 +13,7 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.TransactionRows;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
@@ -24,17 +25,24 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A backup in progress.
 ///
-/// (1) This node learns of every partition that existed at the start. (2) Views of all partitions are opened at the
-/// same time, so that they are close together in time. (3) Section by section, the rows are fetched in pieces; each
-/// piece is requested when the previous one is written, which leaves room for other traffic. (4) The tables are written
-/// last. If a view is lost with its node, another node opens one, and the section starts again.
+/// 1. This node learns of every partition, and takes a cut of them ([BackupStart]).
+/// 2. Views of all partitions are opened at the same time.
+/// 3. Section by section, the rows are fetched in pieces. Each piece is requested when the previous one is written,
+///    which leaves room for other traffic.
+/// 4. The tables are written last.
+///
+/// If a view is lost with its node, another copy takes over. If none has the view of the cut, the whole backup starts
+/// again. Without a cut only the section does, from a newer view.
 final class BackupRun {
-    /// Interval at which to check whether this node knows all partitions.
-    private static final long LOOK_NANOS = 50_000_000;
+    /// Time after a cut in which the copies open their views, as a rule.
+    private static final long VIEWS_NANOS = 300_000_000;
+    /// Time without a view of a cut after which another cut is taken.
+    private static final long VIEW_LOST_NANOS = 15_000_000_000L;
     /// Interval at which views are requested again, which also keeps them open.
     private static final long ASK_AGAIN_NANOS = 1_000_000_000;
     /// Time without a message from a node after which another copy is tried.
@@ -69,6 +77,9 @@ final class BackupRun {
     /// Names the present views.
     private long number;
 
+    /// The first such name since the last cut.
+    private long firstNumber;
+
     private int reopenings;
     /// Null before the first row of a section.
     private @Nullable TableHomes homes;
@@ -87,7 +98,7 @@ final class BackupRun {
     private DatabaseCounts othersBefore = DatabaseCounts.NONE;
     private long keyCountBefore;
     private long expiringCountBefore;
-    private long beganNanos;
+
     private long progressNanos;
     private boolean hasBegunInOutage;
     private boolean isWriting;
@@ -116,28 +127,31 @@ final class BackupRun {
     }
 
     void begin() {
-        beganNanos = env.monotonicNanos();
-        progressNanos = beganNanos;
-        lookAround();
+        new BackupStart(
+                        env,
+                        cluster,
+                        gaps.areAllowed(),
+                        PATIENCE_NANOS,
+                        this::copy,
+                        why -> end(new OrderedStore.Outcome.Failed(why)))
+                .begin();
     }
 
-    /// Waits until this node knows all partitions: there may be writes in one that it has not learned of yet.
-    private void lookAround() {
-        if (!cluster.isKnownUntil(beganNanos)) {
-            if (env.monotonicNanos() - beganNanos <= PATIENCE_NANOS) env.schedule(LOOK_NANOS, this::lookAround);
-            else end(new OrderedStore.Outcome.Failed("this node finds no leader of the cluster's metadata"));
-            return;
-        }
+    private void copy(BackupStart.Scope scope) {
+        progressNanos = env.monotonicNanos();
         hasBegunInOutage = cluster.outage().isPresent();
         tables.putAll(cluster.tables());
-        sections = Section.of(cluster.partitions());
+        sections = Section.of(scope.areas());
         for (Section section : sections) {
             for (Part part : section.parts()) {
                 byPartition.put(part.area.partition(), part);
+                if (scope.inCut().contains(part.area.partition())) part.cut = scope.cut();
                 turnToNextCopy(part);
             }
         }
-        tick();
+        long its = number;
+        tick(its);
+        if (scope.cut() != 0) env.schedule(VIEWS_NANOS, () -> askForViews(its));
     }
 
     boolean isOver() {
@@ -161,15 +175,14 @@ final class BackupRun {
         part.isOpen = false;
     }
 
-    private void tick() {
-        if (isOver) return;
+    /// @param its the name of the views for which the tick was scheduled
+    private void tick(long its) {
+        if (isOver || its < firstNumber) return;
         if (!isWriting) passEnded();
         long now = env.monotonicNanos();
         List<Part> needed = needed();
-        for (Part part : needed) {
-            if (now - part.heardNanos > SILENCE_NANOS) turnToNextCopy(part);
-            if (part.from != null) messenger.accept(part.from, new BackupMessage.Open(subject(part)));
-        }
+        for (Part part : needed) if (now - part.heardNanos > SILENCE_NANOS) turnToNextCopy(part);
+        askForViews(its);
         long stalledNanos = isWriting ? 0 : now - progressNanos;
         List<Part> unreadable = stalledNanos > OUTAGE_NANOS ? unreadable(needed) : List.of();
         if (!unreadable.isEmpty() && gaps.areAllowed()) {
@@ -181,15 +194,64 @@ final class BackupRun {
             end(new OrderedStore.Outcome.Failed(whatIsMissing(needed, PATIENCE_NANOS)));
             return;
         }
+        if (unreadable.isEmpty()
+                && stalledNanos > VIEW_LOST_NANOS
+                && needed.stream().anyMatch(part -> part.cut != 0 && !part.isOpen)) {
+            cutAnew("the copies keep losing their views; see quorate status, and try again");
+            return;
+        }
         goOn();
-        env.schedule(ASK_AGAIN_NANOS, this::tick);
+        env.schedule(ASK_AGAIN_NANOS, () -> tick(its));
+    }
+
+    /// Asks for the views, which also keeps them open. All copies keep those of a cut, so that one can take over.
+    private void askForViews(long its) {
+        if (isOver || its < firstNumber) return;
+        for (Section section : sections.subList(current, sections.size())) {
+            for (Part part : section.parts()) {
+                if (part.cut != 0) tellCopies(part, new BackupMessage.Open(subject(part)));
+                else if (!part.isDone && part.from != null)
+                    messenger.accept(part.from, new BackupMessage.Open(subject(part)));
+            }
+        }
+    }
+
+    private void tellCopies(Part part, BackupMessage message) {
+        for (NodeId node : cluster.copies(part.area.partition())) messenger.accept(node, message);
+    }
+
+    private void closeViews() {
+        for (Part part : byPartition.values())
+            if (part.cut != 0) tellCopies(part, new BackupMessage.Close(subject(part)));
+    }
+
+    /// Restarts the whole backup with another cut: views of two cuts must not mix.
+    ///
+    /// @param otherwise the failure if that has happened too often
+    private void cutAnew(String otherwise) {
+        if (++reopenings > REOPENINGS_MAX) {
+            end(new OrderedStore.Outcome.Failed(otherwise));
+            return;
+        }
+        closeViews();
+        byPartition.clear();
+        sections = List.of();
+        current = 0;
+        number = numbers.getAsLong();
+        firstNumber = number;
+        keyCountBefore = 0;
+        expiringCountBefore = 0;
+        othersBefore = DatabaseCounts.NONE;
+        rewind(List.of(new WriteSet.Change.DeleteRange(
+                RowKey.startOf(RowKey.HEAD_SPACE), RowKey.startOf(RowKey.END_OF_DATA_SPACES))));
+        begin();
     }
 
     /// Leaves out partitions that were dropped since the start. They had no keys at their end.
     private void passEnded() {
         List<Layout.Area> existing = cluster.partitions();
         List<Part> ended = needed().stream()
-                .filter(part -> !part.isOpen && !existing.contains(part.area))
+                .filter(part -> !part.isOpen && part.cut == 0 && !existing.contains(part.area))
                 .toList();
         if (!ended.isEmpty()) leaveOut(ended);
     }
@@ -234,11 +296,15 @@ final class BackupRun {
     }
 
     private Subject subject(Part part) {
-        return new Subject(self.start(), number, part.area.partition());
+        return new Subject(self.start(), number, part.area.partition(), part.cut);
     }
 
     void receive(NodeId from, BackupMessage.Opened opened) {
         Part part = heard(from, opened.subject());
+        if (opened.subject().cut() != 0) {
+            takeViewOfCut(from, opened);
+            return;
+        }
         if (part == null) return;
         boolean isSame = opened.view().equals(part.view);
         if (part.isOpen && isSame) return;
@@ -253,6 +319,20 @@ final class BackupRun {
         part.isOpen = true;
         generations.witness(opened.time());
         progressNanos = env.monotonicNanos();
+        goOn();
+    }
+
+    /// Takes the first copy that answers, or another one if that has fallen silent. The copy goes on where it was.
+    private void takeViewOfCut(NodeId from, BackupMessage.Opened opened) {
+        Part part = byPartition.get(opened.subject().partition());
+        if (isOver || part == null || part.isDone || !opened.subject().equals(subject(part))) return;
+        if (part.isOpen) return;
+        part.from = from;
+        part.heardNanos = env.monotonicNanos();
+        part.view = opened.view();
+        part.isOpen = true;
+        generations.witness(opened.time());
+        if (!part.hasBegun) progressNanos = part.heardNanos;
         goOn();
     }
 
@@ -276,7 +356,14 @@ final class BackupRun {
             part.hasBegun = false;
             part.next = new byte[0];
         }
-        erasing = section.erasing();
+        rewind(section.erasing());
+    }
+
+    /// Goes back to the start of the current section.
+    ///
+    /// @param deletions delete the rows that were written since
+    private void rewind(List<WriteSet.Change> deletions) {
+        erasing = Stream.concat(erasing.stream(), deletions.stream()).distinct().toList();
         generations.nextSlots();
         homes = null;
         keyCount = keyCountBefore;
@@ -287,8 +374,13 @@ final class BackupRun {
 
     /// Restarts the current section with new views of all partitions that are not copied yet.
     private void reopen() {
+        String otherwise = "tables keep being created, moved or dropped; try again afterwards";
+        if (byPartition.values().stream().anyMatch(part -> part.cut != 0)) {
+            cutAnew(otherwise);
+            return;
+        }
         if (++reopenings > REOPENINGS_MAX) {
-            end(new OrderedStore.Outcome.Failed("tables keep being created, moved or dropped; try again afterwards"));
+            end(new OrderedStore.Outcome.Failed(otherwise));
             return;
         }
         beginAnew();
@@ -299,7 +391,7 @@ final class BackupRun {
     // ---- Rows ----
 
     private void goOn() {
-        if (isOver || isWriting) return;
+        if (isOver || isWriting || sections.isEmpty()) return;
         List<Part> needed = needed();
         if (needed.isEmpty()) {
             finish();
@@ -321,6 +413,7 @@ final class BackupRun {
         if (homes == null) homes = new TableHomes(sections.get(current));
         for (WriteSet.Change.Put row : RowPieces.rows(piece.chunk())) {
             if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
+            if (TransactionRows.isOne(row.key())) continue;
             if (KeptRows.isKept(row.key())) part.keptTime = part.viewTime;
             changes.add(isAlone ? row : generations.of(row));
             if (row.key().kind() != RowKey.HEAD_SPACE) continue;
@@ -403,6 +496,7 @@ final class BackupRun {
 
     private void end(OrderedStore.Outcome outcome) {
         isOver = true;
+        closeViews();
         then.accept(outcome);
     }
 }

@@ -21,6 +21,7 @@ public final class ClusterBackup implements PeerService {
     private final KnownCluster cluster;
     private final PeerChannel carriage;
     private final OpenViews views;
+    private final CutService cuts;
     private @Nullable BackupRun copying;
     private long lastNumber;
 
@@ -39,12 +40,13 @@ public final class ClusterBackup implements PeerService {
         this.cluster = cluster;
         carriage = replicas.carry(this);
         views = new OpenViews(self, env, replicas, store, pieceBytesMax, this::say);
+        cuts = new CutService(self, cluster::viewsOf, pieceBytesMax, this::say);
     }
 
     /// Copies the rows of all partitions. A node makes one backup at a time.
     ///
-    /// The backup has each partition as it was at one moment between this call and the end, as a rule within the
-    /// first two seconds.
+    /// The backup has all partitions with leaders as they were at one moment between this call and the end. Until
+    /// the cluster takes cuts, each partition has a moment of its own.
     ///
     /// @param sink receives the rows, in the form that a single node has them
     /// @param gaps receives the partitions that are left out
@@ -72,8 +74,9 @@ public final class ClusterBackup implements PeerService {
 
     private void take(NodeId from, BackupMessage message) {
         switch (message) {
-            case BackupMessage.Open open -> views.receive(from, open);
-            case BackupMessage.Fetch fetch -> views.receive(from, fetch);
+            case BackupMessage.Open open when open.subject().cut() == 0 -> views.receive(from, open);
+            case BackupMessage.Fetch fetch when fetch.subject().cut() == 0 -> views.receive(from, fetch);
+            case BackupMessage.Open _, BackupMessage.Fetch _, BackupMessage.Close _ -> cuts.receive(from, message);
             case BackupMessage.Opened opened -> {
                 if (copying != null) copying.receive(from, opened);
             }

@@ -2,10 +2,15 @@ package io.quorate.core.backup;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.shard.coordinator.Cuts;
+import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster as this node knows it now.
 public interface KnownCluster {
@@ -16,6 +21,21 @@ public interface KnownCluster {
 
     /// The partitions of all tables, those of `default` last.
     List<Layout.Area> partitions();
+
+    /// True if the cluster takes cuts.
+    default boolean hasCuts() {
+        return false;
+    }
+
+    /// Takes a cut: see [Cuts#take].
+    default void cut(Supplier<List<Integer>> partitions, Consumer<Cuts.Taken> then) {
+        throw new IllegalStateException("this cluster takes no cuts");
+    }
+
+    /// The views of this node's copy of a partition; null if there is no copy.
+    default @Nullable CutViews viewsOf(int partition) {
+        return null;
+    }
 
     /// The tables with their options.
     SortedMap<String, Table> tables();

@@ -169,7 +169,7 @@ final class OpenViews {
         });
     }
 
-    private static BackupMessage answer(BackupMessage.Fetch fetch, OrderedStore.Fetched<Page> fetched) {
+    static BackupMessage answer(BackupMessage.Fetch fetch, OrderedStore.Fetched<Page> fetched) {
         return switch (fetched) {
             case OrderedStore.Fetched.Value<Page>(Page page) ->
                 new BackupMessage.Piece(fetch.subject(), fetch.view(), RowPieces.piece(fetch.after(), page));

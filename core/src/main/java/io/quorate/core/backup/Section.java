@@ -24,6 +24,8 @@ final class Section {
     /// The copy of one partition.
     static final class Part {
         final Layout.Area area;
+        /// The cut whose view is copied; 0 for any recent state.
+        long cut;
         /// Number of copies that were tried before this one.
         int turn;
         /// The node that is asked for a view; null if no node is known to have a copy.

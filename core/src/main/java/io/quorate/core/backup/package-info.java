@@ -14,8 +14,8 @@
 ///
 /// Partitions without leaders are the exception to the one moment: each row is as it was when it was copied.
 ///
-/// May use `command`, `control`, `identity`, `log`, `node.host`, `partition`, `quorum`, `rpc`, `shard.env`,
-/// `shard.slots`, `shard.standalone`, `store`, `table`, `wire`.
+/// May use `command`, `control`, `identity`, `log`, `node.host`, `partition`, `quorum`, `rpc`, `shard.coordinator`,
+/// `shard.env`, `shard.partition`, `shard.slots`, `shard.standalone`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.backup;
 

@@ -15,13 +15,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// `BULK PLAN`: finds the partitions of a selection, and asks each leader for the position that a copy must have.
 public final class Planning implements Course {
     /// The name of the command that a leader is asked.
     public static final String POSITION = "bulk|position";
+    /// The name of the command that has a node take a cut. Its reply is the id and the time.
+    public static final String CUT = "takecut";
 
     /// The number of keys of a partition whose leader is not asked.
     private static final long UNKNOWN = -1;
@@ -32,6 +37,11 @@ public final class Planning implements Course {
     private final boolean isEventual;
     private final List<KnownTables.Entry> tables;
     private final List<Layout.Area> areas;
+    /// The index of the tables that the plan is about.
+    private final long index;
+
+    /// Null while a cut is still to be taken.
+    private Token.@Nullable Cut cut = Token.Cut.NONE;
 
     /// A node that has a copy of a partition.
     ///
@@ -48,11 +58,14 @@ public final class Planning implements Course {
         String table = "";
         byte[] pattern = Selection.ANY;
         boolean eventual = false;
+        Token earlier = null;
         for (var words = new Words(arguments, 2); words.hasNext(); ) {
             switch (words.option()) {
                 case "TABLE" -> table = existing(Errors.quoted(words.next()), known);
                 case "MATCH" -> pattern = words.next();
                 case "EVENTUAL" -> eventual = true;
+                case "SNAPSHOT" -> cut = null;
+                case "ASOF" -> earlier = Token.decode(words.next());
                 default -> throw new Refusal(Errors.SYNTAX);
             }
         }
@@ -60,6 +73,9 @@ public final class Planning implements Course {
         isEventual = eventual;
         tables = known.selected(selection);
         refuseUnserved();
+        index = earlier == null ? known.index() : earlier.index();
+        if (earlier != null) share(earlier);
+        if (needsCuts()) refuseWithoutCut();
         int slot = selection.onlySlot();
         areas = known.areas().stream()
                 .filter(area -> (slot < 0 || area.has(slot)) && !tablesOf(area).isEmpty())
@@ -69,6 +85,33 @@ public final class Planning implements Course {
     private static String existing(String name, KnownTables known) {
         if (known.tables().stream().anyMatch(entry -> entry.name().equals(name))) return name;
         throw new Refusal("ERR there is no table '" + name + "': TABLE LIST lists all tables");
+    }
+
+    /// Takes over the cut of an earlier plan.
+    private void share(Token earlier) {
+        if (cut == null || !earlier.hasCut())
+            throw new Refusal("ERR ASOF takes a token of BULK PLAN ... SNAPSHOT, and stands in place of SNAPSHOT");
+        known.check(earlier);
+        for (KnownTables.Entry entry : known.deciding(selection)) {
+            if (entry.version() > index)
+                throw new Refusal(
+                        "ERR table '" + entry.name() + "' was created or altered since the snapshot: take another one");
+        }
+        cut = earlier.cut();
+    }
+
+    /// True if the plan is about a snapshot.
+    public boolean needsCuts() {
+        return !Token.Cut.NONE.equals(cut);
+    }
+
+    private void refuseWithoutCut() {
+        if (isEventual) throw new Refusal("ERR a snapshot and EVENTUAL exclude each other");
+        for (KnownTables.Entry entry : tables) {
+            if (entry.table().quorum().isEmpty()) continue;
+            throw new Refusal("ERR table '" + entry.name()
+                    + "' has no leaders, and so no snapshot: read it without one, or choose other keys");
+        }
     }
 
     private void refuseUnserved() {
@@ -95,7 +138,14 @@ public final class Planning implements Course {
     }
 
     /// The plan of a single node, which has the only partition itself.
-    public Reply alone(Execution execution) {
+    ///
+    /// @param cutter takes a cut with an id
+    public Reply alone(Execution execution, LongConsumer cutter) {
+        if (cut == null) {
+            long id = execution.random() | 1;
+            cut = new Token.Cut(id, execution.transaction().time());
+            execution.effect(() -> cutter.accept(id));
+        }
         return plan(isEventual ? List.of() : List.of(position(execution)));
     }
 
@@ -107,6 +157,21 @@ public final class Planning implements Course {
     @Override
     public Step next(List<Reply> replies) {
         for (Reply reply : replies) if (reply instanceof Reply.Error) return new Step.Answer(reply);
+        if (cut == null && replies.isEmpty()) {
+            // Any leader takes the cut. It knows which partitions there are.
+            return new Step.Ask(List.of(new Part(
+                    known.areas().stream()
+                            .filter(this::isAsked)
+                            .findFirst()
+                            .orElseThrow()
+                            .partition(),
+                    new byte[][] {ascii(CUT), ascii(Long.toString(index))})));
+        }
+        if (cut == null) {
+            List<Reply> both = ((Reply.Array) replies.getFirst()).elements();
+            cut = new Token.Cut(numberOf(both.getFirst()), numberOf(both.getLast()));
+            return next(List.of());
+        }
         List<Part> parts =
                 areas.stream().filter(this::isAsked).map(this::question).toList();
         return replies.size() == parts.size() ? new Step.Answer(plan(replies)) : new Step.Ask(parts);
@@ -123,8 +188,16 @@ public final class Planning implements Course {
     }
 
     private Token token(Layout.Area area) {
-        long tableCount = known.unchangedCount(selection, area.partition(), known.index());
-        return new Token(known.origin(), known.index(), area.partition(), tableCount, 0, isEventual, selection);
+        long tableCount = known.unchangedCount(selection, area.partition(), index);
+        return new Token(
+                known.origin(),
+                index,
+                area.partition(),
+                tableCount,
+                0,
+                isEventual,
+                selection,
+                Objects.requireNonNull(cut));
     }
 
     /// @param positions the replies of the partitions that were asked

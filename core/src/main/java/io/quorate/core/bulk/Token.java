@@ -4,6 +4,8 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 
 /// The part of a plan that a client sends with each request for a page. Clients treat it as opaque.
@@ -13,6 +15,7 @@ import java.util.Base64;
 /// @param tableCount number of the partition's tables that the selection depended on then
 /// @param position offset that a copy must have applied
 /// @param isEventual true if any copy may answer, however old, and no leader is asked
+/// @param cut the cut whose views are read; [Cut#NONE] for the newest state
 public record Token(
         long origin,
         long index,
@@ -20,12 +23,23 @@ public record Token(
         long tableCount,
         long position,
         boolean isEventual,
-        Selection selection) {
+        Selection selection,
+        Cut cut) {
+    /// One moment of all partitions with leaders.
+    ///
+    /// @param time the hybrid time that decides what has expired
+    public record Cut(long id, long time) {
+        public static final Cut NONE = new Cut(0, 0);
+    }
+
+    /// The first character of a token with a cut. Clients read large values of such a plan with `ASOF`.
+    private static final byte OF_CUT = '@';
+
     private static final int VERSION = 1;
     private static final int USUAL_BYTES = 64;
 
     Token at(long offset) {
-        return new Token(origin, index, partition, tableCount, offset, isEventual, selection);
+        return new Token(origin, index, partition, tableCount, offset, isEventual, selection, cut);
     }
 
     byte[] encoded() {
@@ -39,13 +53,24 @@ public record Token(
         sink.putByte(isEventual ? 1 : 0);
         sink.putText(selection.table());
         sink.putSized(selection.pattern());
-        return Base64.getUrlEncoder().withoutPadding().encode(sink.toByteArray());
+        if (hasCut()) {
+            sink.putLong(cut.id());
+            sink.putLong(cut.time());
+        }
+        String text = Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toByteArray());
+        return (hasCut() ? (char) OF_CUT + text : text).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    public boolean hasCut() {
+        return cut.id() != 0;
     }
 
     /// @throws Refusal if the bytes are no token
     public static Token decode(byte[] text) {
         try {
-            var source = new ByteSource(Base64.getUrlDecoder().decode(text));
+            boolean hasCut = text.length > 0 && text[0] == OF_CUT;
+            var source = new ByteSource(
+                    Base64.getUrlDecoder().decode(Arrays.copyOfRange(text, hasCut ? 1 : 0, text.length)));
             if (source.getByte() != VERSION) throw malformed();
             return new Token(
                     source.getLong(),
@@ -54,7 +79,8 @@ public record Token(
                     source.getVarint(),
                     source.getVarint(),
                     source.getByte() == 1,
-                    new Selection(source.getText(), source.getSized()));
+                    new Selection(source.getText(), source.getSized()),
+                    hasCut ? new Cut(source.getLong(), source.getLong()) : Cut.NONE);
         } catch (IllegalArgumentException | MalformedException _) {
             throw malformed();
         }

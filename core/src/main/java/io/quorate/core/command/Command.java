@@ -172,6 +172,20 @@ public record Command(
         return is(Flag.WRITE) || is(Flag.MAY_REPLICATE) && !is(Flag.READONLY) && !keys.isEmpty();
     }
 
+    /// True for a command about the keys of a whole database, such as `DBSIZE` or `FLUSHALL`.
+    public boolean isAboutAllKeys() {
+        return keys.isEmpty() && (is(Flag.WRITE) || is(Flag.READONLY)) && !isScripting(); // FUNCTION LOAD writes no key
+    }
+
+    /// True for `EVAL`, `FCALL` and their kind, whose first argument names what runs.
+    public boolean runsScript() {
+        return is(Flag.NO_MANDATORY_KEYS) && isScripting();
+    }
+
+    private boolean isScripting() {
+        return docs.group().equals("scripting");
+    }
+
     /// True if the command accepts this number of arguments, its name included.
     public boolean accepts(int argumentCount) {
         return arity >= 0 ? argumentCount == arity : argumentCount >= -arity;

@@ -60,6 +60,6 @@ public record CommandLimits(long valueBytesMax, int rowsPerTurnMax, long listing
     /// @param changed number of elements to remove or move
     /// @param left number of elements afterwards
     public boolean makesAnew(Execution execution, long changed, long left) {
-        return changed > (long) TURNS_IN_PLACE * rowsPerTurnMax && (execution.isAlone() || left < changed);
+        return changed > (long) TURNS_IN_PLACE * rowsPerTurnMax && (execution.mayContinue() || left < changed);
     }
 }

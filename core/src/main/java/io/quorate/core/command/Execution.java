@@ -30,6 +30,7 @@ public final class Execution {
     private boolean isInScript;
     private PartObserver partObserver = PartObserver.NONE;
     private @Nullable List<Runnable> effects;
+    private @Nullable Runnable earlyEffect;
     private final long seed;
     private long randomState;
     /// The run of which this one is a part; null if there is none.
@@ -147,10 +148,14 @@ public final class Execution {
         database = number;
     }
 
-    /// True if the command is a transaction of its own, and so may return [Reply.Continued]. Commands inside `MULTI`
-    /// run in one piece.
+    /// True if the command is a request of its own, and not part of a `MULTI` or a script.
     public boolean isAlone() {
         return isAlone;
+    }
+
+    /// True if the command may return [Reply.Continued], and so work in pieces.
+    public boolean mayContinue() {
+        return isAlone && !transaction.spansPartitions();
     }
 
     /// Number of arguments, the name included.
@@ -320,6 +325,19 @@ public final class Execution {
         effects.add(effect);
     }
 
+    /// As [#effect], for state of this node that cannot wait for other nodes: a run over several partitions has this
+    /// effect when it begins to commit.
+    public void earlyEffect(Runnable effect) {
+        if (!transaction.spansPartitions()) effect(effect);
+        else if (outer != null) outer.earlyEffect(effect);
+        else earlyEffect = effect;
+    }
+
+    /// Runs the last [#earlyEffect].
+    public void beginCommit() {
+        if (earlyEffect != null) earlyEffect.run();
+    }
+
     /// Notes the state that deferred effects will bring, for the later commands of the same run.
     public void draft(Object state) {
         if (outer == null) draft = state;
@@ -359,6 +377,7 @@ public final class Execution {
     public void takeBack() {
         transaction.refuse();
         effects = null;
+        earlyEffect = null;
     }
 
     /// A random number, uniform over all 64-bit numbers (SplitMix64: Steele, Lea and Flood 2014).

@@ -221,7 +221,9 @@ public record Metadata(
                 needed <= founders.level(),
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
-        int known = Math.min(founders.level(), FeatureLevel.LIBRARIES);
+        int known = founders.level() >= FeatureLevel.TRANSACTIONS
+                ? FeatureLevel.TRANSACTIONS
+                : Math.min(founders.level(), FeatureLevel.LIBRARIES);
         return new Metadata(
                 index + 1,
                 formed.clusterId(),

@@ -34,6 +34,9 @@ public sealed interface Rearrangement {
         public static final String DONE = "the time of all partitions follows the clock again";
     }
 
+    /// The cluster begins to use all that this release has, and refuses older programs from then on.
+    record FinishUpgrade() implements Rearrangement {}
+
     /// A node is lost for good, and is removed at once. Partitions that it leaves without a majority are rebuilt.
     ///
     /// @param by the spare node that takes its place; empty if its replicas go to the other members
@@ -63,6 +66,7 @@ public sealed interface Rearrangement {
                 case Replace(String node, String by) ->
                     replace(metadata, named(metadata, node), named(metadata, by), isAlive);
                 case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis), isAlive);
+                case FinishUpgrade _ -> finishUpgrade(metadata, isAlive);
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
                 case GiveUp(String node, Optional<String> by) ->
                     giveUp(metadata, named(metadata, node), by.map(name -> named(metadata, name)), isAlive);
@@ -75,19 +79,31 @@ public sealed interface Rearrangement {
     private static Answer rewind(Metadata metadata, Change.TimeRewound change, Predicate<NodeId> isAlive) {
         if (change.isMadeIn(metadata.tables().times())) return new Answer.Begun(Rewind.DONE);
         int level = change.levelNeeded();
+        if (level <= metadata.level()) return new Answer.Make(change, Rewind.DONE);
+        return new Answer.Make(raising(metadata, level, isAlive, "the first rewind after an upgrade"), Rewind.DONE);
+    }
+
+    private static Answer finishUpgrade(Metadata metadata, Predicate<NodeId> isAlive) {
+        String words =
+                "the upgrade is finished: requests may have keys of any partitions, and older releases are refused";
+        if (metadata.level() >= FeatureLevel.NEWEST) return new Answer.Begun(words);
+        return new Answer.Make(raising(metadata, FeatureLevel.NEWEST, isAlive, "the end of an upgrade"), words);
+    }
+
+    /// @param purpose for a refusal
+    private static Change raising(Metadata metadata, int level, Predicate<NodeId> isAlive, String purpose) {
         if (metadata.members().level() < level) {
             throw new RefusedException("nothing was done: a node runs an older release. Upgrade all nodes first");
         }
-        if (level <= metadata.level()) return new Answer.Make(change, Rewind.DONE);
         List<String> silent = metadata.members().present().stream()
                 .filter(isAlive.negate())
                 .map(metadata.members()::nameOf)
                 .toList();
         if (!silent.isEmpty()) {
-            throw new RefusedException("nothing was done: the first rewind after an upgrade needs all nodes, so"
-                    + " start or remove " + String.join(", ", silent));
+            throw new RefusedException("nothing was done: " + purpose + " needs all nodes, so" + " start or remove "
+                    + String.join(", ", silent));
         }
-        return new Answer.Make(new Change.Raised(level), Rewind.DONE);
+        return new Change.Raised(level);
     }
 
     /// The newest node with this name: a removed node's name may be used again.
@@ -179,6 +195,10 @@ public sealed interface Rearrangement {
                 + copies(after).orElse(""));
         List<String> losses = LossForecast.of(metadata, others::contains);
         lines.addAll(losses.isEmpty() ? List.of("no table loses its majority or its only copy") : losses);
+        if (!losses.isEmpty() && metadata.level() >= FeatureLevel.TRANSACTIONS) {
+            lines.add(
+                    "transactions over several partitions that were under way may be in doubt: TRANSACTIONS lists them");
+        }
         return new Answer.Make(change, String.join("\n", lines));
     }
 

@@ -14,6 +14,7 @@ package io.quorate.core.identity;
 /// | 3 | the second, with locks | locks, `ONCE` and its option, sessions, measured clocks, users |
 /// | 4 | the third | the additions whose constants below are 4 |
 /// | 5 | the fourth | the additions whose constants below are 5 |
+/// | 6 | the fifth | the additions whose constants below are 6 |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -23,7 +24,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -71,6 +72,10 @@ public final class FeatureLevel {
     /// The level that a cluster needs to take a large change of libraries in pieces. The first such change that all
     /// nodes are there for raises a cluster.
     public static final int LIBRARY_PIECES = 5;
+
+    /// The level that a cluster needs for transactions over partitions, cuts and `commit-wait`. A new cluster has it;
+    /// `quorate upgrade finish` raises others.
+    public static final int TRANSACTIONS = 6;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

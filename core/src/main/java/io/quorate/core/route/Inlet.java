@@ -114,7 +114,8 @@ final class Inlet {
         RemoteSession session = sessions.get(ask.session());
         if (session == null) {
             if (ask.isEnd()) return;
-            if (sessions.size() >= SESSIONS_MAX || rules.strikes(Fault.FULL_INLET)) {
+            // A session whose first request was refused takes no later one, which would overtake it.
+            if (sessions.size() >= SESSIONS_MAX || ask.number() > 1 || rules.strikes(Fault.FULL_INLET)) {
                 var refusal = new Answer(ask.session(), ask.number(), true, TOO_MANY, Optional.empty());
                 outflow.say(refusal.encoded(), router.nowNanos());
                 return;

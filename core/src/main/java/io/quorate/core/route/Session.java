@@ -62,7 +62,9 @@ public final class Session {
     /// Records the answer to a request that was not refused.
     void answered(Pending pending, boolean isUncertainNow) {
         isUncertain |= isUncertainNow;
-        if (pending.asked.mayWrite() && isBroken()) overtaken.add(pending.asked.partition());
+        // A watch that began again would miss the changes since a read behind it.
+        boolean isWatchRefused = isBroken() && refused.stream().anyMatch(each -> each.is(Route.Watch.BEGINS));
+        if (isWatchRefused || pending.asked.mayWrite() && isBroken()) overtaken.add(pending.asked.partition());
     }
 
     boolean awaits(int partition) {

@@ -22,7 +22,9 @@ public enum MessageKind {
     /// Commands for a client of another node.
     CLIENTS(137),
     /// Measurements of clocks.
-    CLOCKS(138);
+    CLOCKS(138),
+    /// Transactions over several partitions.
+    TRANSACTIONS(139);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -388,7 +388,46 @@ public enum Rule {
     START_CLOCK_IS_CHECKED(Part.CLOCK, "trust the clock with which a node starts"),
 
     /// A node that knows older tables than a token does not answer from its own copy.
-    SESSION_KNOWS_TABLES(Part.SESSION, "read a key in the partition that its table has left");
+    SESSION_KNOWS_TABLES(Part.SESSION, "read a key in the partition that its table has left"),
+
+    /// A participant prepares, and the home decides, only under the unbroken grant with which the run has read (T1).
+    COMMIT_NEEDS_GRANT(Part.TRANSACTION, "commit a transaction whose hold has ended"),
+    /// An intent never times out (T2).
+    INTENT_STAYS(Part.TRANSACTION, "abort an intent whose coordinator is silent"),
+    /// A new leader restores the holds of intents before it serves (T2).
+    HOLDS_ARE_RESTORED(Part.TRANSACTION, "serve the keys of an inherited intent"),
+    /// The home decides only after a majority has synced each intent (T3).
+    DECIDE_AFTER_INTENTS(Part.TRANSACTION, "decide before the intents are committed"),
+    /// Participants finish only after a majority has synced the decision (T3).
+    FINISH_AFTER_DECISION(Part.TRANSACTION, "finish before the decision is committed"),
+    /// The home says "aborted" only when the attempt has no grant there any more (T4).
+    ABORT_ENDS_ATTEMPT(Part.TRANSACTION, "say that an attempt is aborted which may still decide"),
+    /// Only a confirmed leader of the home says "aborted" (T4).
+    ABORT_IS_CONFIRMED(Part.TRANSACTION, "a deposed home says that an attempt is aborted"),
+    /// The home keeps a decision until all participants have committed their finish (T5).
+    DECISION_STAYS(Part.TRANSACTION, "forget a decision before all participants have finished"),
+    /// A failure after the decision was sent is uncertain (T6).
+    DECIDED_IS_UNCERTAIN(Part.TRANSACTION, "repeat a transaction whose decision may be committed"),
+    /// The reply waits until all participants have finished (T7).
+    REPLY_AFTER_FINISH(Part.TRANSACTION, "answer a transaction before its participants have finished"),
+    /// A partition that was only read confirms its grant and its reign after the run (T8).
+    READ_IS_CONFIRMED(Part.TRANSACTION, "trust what a participant has shown without a confirmation"),
+    /// A request within one partition waits for the holds on its keys (T9).
+    REQUEST_AWAITS_HOLDS(Part.TRANSACTION, "run a request on held keys"),
+    /// A transaction waits for a hold only in the order of partitions (T10).
+    HOLDS_ARE_ORDERED(Part.TRANSACTION, "wait for holds in any order"),
+    /// A transaction follows the earlier requests of its connection (T12).
+    TRANSACTION_KEEPS_ORDER(Part.TRANSACTION, "a transaction overtakes a forwarded request"),
+    /// Watches are checked under the hold (T20).
+    WATCH_IS_CHECKED_UNDER_HOLD(Part.TRANSACTION, "ignore the watches in other partitions"),
+    /// A cut marks its partitions only when all of them pause (C1).
+    CUT_PAUSES_ALL(Part.TRANSACTION, "let writes go on while a cut is taken"),
+    /// A view of a cut has no record behind its marker (C2).
+    VIEW_ENDS_AT_MARKER(Part.TRANSACTION, "apply records behind a marker before its view is open"),
+    /// With `commit-wait`, a reply waits until all clocks have passed its stamp (C4).
+    REPLY_AWAITS_STAMP(Part.TRANSACTION, "answer before all clocks have passed the stamp"),
+    /// With `commit-wait`, writes are refused while measurements contradict the bound (C5).
+    CONTRADICTED_BOUND_REFUSES(Part.TRANSACTION, "trust a bound on clocks that measurements contradict");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -420,7 +459,10 @@ public enum Rule {
         OUTAGE,
 
         /// Sessions and causal reads.
-        SESSION
+        SESSION,
+
+        /// Transactions over several partitions, and cuts.
+        TRANSACTION
     }
 
     private final Part part;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// `BULK`: reads a table partition by partition.
 final class BulkCommands {
     private static final String HELP = """
-        PLAN [TABLE <name>] [MATCH <pattern>] [EVENTUAL]
+        PLAN [TABLE <name>] [MATCH <pattern>] [EVENTUAL | SNAPSHOT | ASOF <token>]
             Return the partitions that have these keys, each with its copies and a token.
         READ <token> <cursor> [SLOTS <first> <last>] [MATCH <pattern>] [COUNT <count>]
              [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES] [ANYCASE]
@@ -78,8 +78,10 @@ final class BulkCommands {
                         .complexity("O(N) where N is the number of partitions")
                         .summary("Returns the partitions that have the keys of a table or a pattern, each with its"
                                 + " slots, its copies and a token. Pages of that token show every write that was"
-                                + " acknowledged before; with `EVENTUAL` any copy answers at once.")
-                        .syntax("[TABLE name] [MATCH pattern] [EVENTUAL]")
+                                + " acknowledged before; with `EVENTUAL` any copy answers at once."
+                                + " With `SNAPSHOT` they show one moment of the whole cluster; with `ASOF`, that of an"
+                                + " earlier plan.")
+                        .syntax("[TABLE name] [MATCH pattern] [EVENTUAL | SNAPSHOT | ASOF token]")
                         .apart((arguments, _, _) -> planning(arguments))
                         .reach(Selection::reachOfPlan)
                         .does(this::planAlone))
@@ -133,14 +135,18 @@ final class BulkCommands {
 
     private Reply planAlone(Execution execution) {
         if (execution.database() != 0) throw new Refusal("ERR BULK reads database 0 only");
-        return planning(execution.arguments()).alone(execution);
+        return planning(execution.arguments()).alone(execution, shard.get().transactions()::cutAlone);
     }
 
     private Planning planning(byte[][] arguments) {
         if (cluster != null && cluster.node().metadata().members().level() < FeatureLevel.BULK_READS) {
             throw new Refusal("TRYAGAIN the cluster has no bulk reads until all its nodes run this version");
         }
-        return new Planning(arguments, shard.get().knownTables(), this::copies);
+        var planning = new Planning(arguments, shard.get().knownTables(), this::copies);
+        if (planning.needsCuts() && cluster != null && cluster.node().metadata().level() < FeatureLevel.TRANSACTIONS) {
+            throw new Refusal("ERR the cluster has no snapshots before `quorate upgrade finish`");
+        }
+        return planning;
     }
 
     /// The nodes that have a partition and that this node hears, the leader first.

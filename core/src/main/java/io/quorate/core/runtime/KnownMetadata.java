@@ -9,6 +9,9 @@ import io.quorate.core.control.Seat;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
+import io.quorate.core.shard.Transactions;
+import io.quorate.core.shard.coordinator.Cuts;
+import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Table;
 import java.util.Comparator;
@@ -16,11 +19,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster as known to a node from its metadata.
 ///
 /// @param map partitions from the same metadata
-record KnownMetadata(NodeId self, Node node, SlotMap map) implements KnownCluster {
+record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transactions) implements KnownCluster {
+    @Override
+    public boolean hasCuts() {
+        return map.hasTransactions();
+    }
+
+    @Override
+    public void cut(Supplier<List<Integer>> partitions, Consumer<Cuts.Taken> then) {
+        transactions.cuts().take(partitions, then);
+    }
+
+    @Override
+    public @Nullable CutViews viewsOf(int partition) {
+        return transactions.viewsOf(partition);
+    }
+
     @Override
     public boolean isKnownUntil(long nanos) {
         return node.hasMetadataUntil(nanos);

@@ -22,6 +22,7 @@ import io.quorate.core.node.host.LeaderlessPorts;
 import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.Leaders;
 import io.quorate.core.route.MetadataLeaders;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
@@ -36,6 +37,7 @@ import io.quorate.core.shard.replicated.ReplicatedPartition;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.shard.slots.TableMap;
+import io.quorate.core.txn.TxnNetwork;
 import io.quorate.core.users.ClusterUsers;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// A whole node of a cluster: control plane, replicas, router, shard and services.
 ///
@@ -124,6 +127,12 @@ public final class NodeRuntime {
                 callbacks,
                 router);
         router.serve(shard.shard());
+        shard.shard().commitWait().measureWith(() -> allClocks(ports.nodeEnv()));
+        node.tables().measureWith(shard.shard().transactions().counts()::addTo);
+        shard.shard()
+                .transactions()
+                .network()
+                .join(self, partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
         node.tables()
                 .probeWith((table, then) -> PrefixScan.begin(
                         router.open().orElseThrow(), map, node.metadata().level(), table, then));
@@ -135,7 +144,7 @@ public final class NodeRuntime {
                 node.replicas(),
                 ports.store(),
                 logLimits().chunkBytesMax(),
-                new KnownMetadata(self.node(), node, map));
+                new KnownMetadata(self.node(), node, map, shard.shard().transactions()));
         users = new ClusterUsers(node, env, ports.users());
         services.join(self, env, node, routing.peers());
         wholeCluster = new OneServer(self, env, node, shard, map, services.exchange());
@@ -190,12 +199,27 @@ public final class NodeRuntime {
         return isAlone ? PeerClocks.NONE : clocks;
     }
 
+    /// The wall clocks of the other nodes and of this one, which the node's time does not always follow.
+    private List<PeerClocks.Span> allClocks(NodeEnv own) {
+        List<PeerClocks.Span> all = new ArrayList<>(peerClocks().heard());
+        long before = own.monotonicNanos() / 1_000;
+        long wall = own.wallMicros();
+        all.add(new PeerClocks.Span(wall - own.monotonicNanos() / 1_000, wall - before));
+        return all;
+    }
+
     /// The name of a node, for people.
     public String nameOf(NodeId other) {
         return map.nameOf(other);
     }
 
     // ---- Partitions ----
+
+    private static TxnNetwork.@Nullable Leader leaderOf(Leaders leaders, int partition) {
+        Leaders.Leadership leads = leaders.of(partition).orElse(null);
+        if (leads == null || leaders.seemsEnded(leads.process()) || leaders.hasEnded(leads.process())) return null;
+        return new TxnNetwork.Leader(leads.process().node(), leads.epoch());
+    }
 
     private HostedReplica host(ReplicaPorts ports) {
         return shard.host(

@@ -3,6 +3,7 @@ package io.quorate.core.runtime;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.Execution;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Node;
@@ -139,6 +140,11 @@ public final class NodeServices {
         @Override
         public boolean isIn(int partition, byte[] key) {
             return shard().isIn(partition, key);
+        }
+
+        @Override
+        public boolean reachesBeyond(Execution script, Command command, byte[][] arguments) {
+            return shard().reachesBeyond(script, command, arguments);
         }
 
         @Override

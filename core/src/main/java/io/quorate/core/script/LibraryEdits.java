@@ -42,7 +42,8 @@ final class LibraryEdits implements Execution.Held {
     /// The edits of a run, which go to the cluster once the run counts.
     static LibraryEdits of(Execution execution, Libraries libraries, ClusterLibraries cluster) {
         if (execution.held() instanceof LibraryEdits begun) return begun;
-        var edits = new LibraryEdits(libraries, cluster, !execution.isAlone() && execution.partition() >= 0);
+        boolean hasKeys = execution.partition() >= 0 || execution.transaction().spansPartitions();
+        var edits = new LibraryEdits(libraries, cluster, !execution.isAlone() && hasKeys);
         execution.hold(edits);
         if (!edits.hasKeys) execution.effect(edits::commit);
         return edits;

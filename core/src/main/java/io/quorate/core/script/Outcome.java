@@ -29,6 +29,6 @@ public final class Outcome {
 
     /// Runs a task on the shard's thread if the run counts. Called during the run.
     public void ifCounted(Runnable task) {
-        execution.effect(task);
+        execution.earlyEffect(task);
     }
 }

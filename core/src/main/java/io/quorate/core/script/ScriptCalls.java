@@ -6,7 +6,6 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Flag;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.CutShort;
-import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -20,11 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of one script within the script's own run, as `EXEC` runs those of a transaction.
 final class ScriptCalls implements Calls {
+    private static final String NON_LOCAL = "ERR Script attempted to access a non local key in a cluster node";
     private static final Reply UNKNOWN = Reply.error("ERR Unknown Redis command called from script");
     private static final Reply WRONG_ARITY = Reply.error("ERR Wrong number of args calling Redis command from script");
     private static final Reply NOT_ALLOWED = Reply.error("ERR This Redis command is not allowed from script");
     private static final Reply NOT_LOCAL =
-            Reply.error("ERR Script attempted to access a non local key in a cluster node" + Errors.KEYS_TOGETHER);
+            Reply.error(NON_LOCAL + " (give the keys one {hash tag}, or use the plain port;"
+                    + " after an upgrade, run `quorate upgrade finish`)");
+    private static final Reply ALL_KEYS =
+            Reply.error(NON_LOCAL + " (a command about all keys needs them in one partition:"
+                    + " send it alone, or form the cluster with --partition one)");
     private static final Reply READ_ONLY = Reply.error("ERR Write commands are not allowed from read-only scripts.");
 
     /// Commands of one run that `MONITOR` shows: they are kept until the run has succeeded.
@@ -111,11 +115,18 @@ final class ScriptCalls implements Calls {
 
     private @Nullable Reply whyNotHere(Command command, byte[][] arguments) {
         boolean isAboutAllKeys = command.keys().isEmpty() && (command.is(Flag.WRITE) || command.is(Flag.READONLY));
-        if (isAboutAllKeys && !node.isWhole(outer.partition())) return NOT_LOCAL;
-        for (int place : command.keyPlaces(arguments)) {
-            if (!node.isIn(outer.partition(), arguments[place])) return NOT_LOCAL;
+        if (isAboutAllKeys && !node.isWhole(outer.partition())) return ALL_KEYS;
+        boolean areHere = true;
+        try {
+            for (int place : command.keyPlaces(arguments)) areHere &= node.isIn(outer.partition(), arguments[place]);
+        } catch (Refusal closedTable) {
+            // A transaction waits for the table, or is refused as a whole. Here the script's earlier writes would stay.
+            if (node.reachesBeyond(outer, command, arguments)) throw NotResidentException.elsewhere();
+            throw closedTable;
         }
-        return null;
+        if (areHere && !command.is(Flag.MOVABLEKEYS)) return null;
+        if (node.reachesBeyond(outer, command, arguments)) throw NotResidentException.elsewhere();
+        return areHere ? null : NOT_LOCAL;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.quorate.core.script;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.Execution;
 import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.script.LongScript;
 
@@ -14,6 +16,11 @@ public interface Surroundings {
 
     /// True if a script that runs in a partition may use a key.
     boolean isIn(int partition, byte[] key);
+
+    /// True if a command of a script has keys in other partitions, and its request may become a transaction over them.
+    default boolean reachesBeyond(Execution script, Command command, byte[][] arguments) {
+        return false;
+    }
 
     /// True if a partition has all keys, so that commands about all keys may run in it.
     boolean isWhole(int partition);

@@ -1,5 +1,7 @@
 package io.quorate.core.shard;
 
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.CutShort;
@@ -10,16 +12,21 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.env.ShardEnv;
-import io.quorate.core.shard.partition.Fetches;
+import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.RowSource;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.RowGate;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import java.util.List;
@@ -34,6 +41,8 @@ import java.util.function.Supplier;
 /// follows the same rules. A script that takes longer than a turn is dropped as well, and runs again beside the shard's
 /// thread ([LongScript]).
 final class CommandExecutor {
+    private static final Tag<Boolean> HAS_AWAITED = new Tag<>();
+
     private final ShardContext shard;
     private final Features features;
     private final LongScript longScript;
@@ -59,14 +68,48 @@ final class CommandExecutor {
 
     /// Runs a request, or its next piece, unless another request keeps its keys.
     Verdict execute(Request request) {
-        if (longScript.isOf(request.connection())) return resumeAside(request);
-        Verdict verdict = longScript.holdUp(request);
-        if (verdict.goesOn()) verdict = features.pieces.holdUp(request);
-        if (verdict.goesOn()) verdict = features.blocking.holdUp(request);
+        boolean isAside = longScript.isOf(request.connection());
+        if (isAside && longScript.isUnderWay()) return new Verdict.Wait(WaitReason.ASIDE);
+        Verdict verdict = features.spanning.requests.hold(request);
+        if (!verdict.goesOn()) return verdict;
+        if (isAside) return resumeAside(request);
+        verdict = features.snapshots.open(request);
+        if (verdict.goesOn() && request.source() == null) verdict = holdUp(request);
+
         if (!verdict.goesOn()) return verdict;
         long beganNanos = shard.env().monotonicNanos();
         Execution execution = executionOf(request, inTurn);
         return runAndCommit(request, execution, () -> runInTurn(request, execution), beganNanos);
+    }
+
+    /// Has a request wait for others that use its partition.
+    private Verdict holdUp(Request request) {
+        Verdict verdict = longScript.holdUp(request);
+        if (verdict.goesOn()) verdict = awaitIntents(request);
+        if (verdict.goesOn()) verdict = features.pieces.holdUp(request);
+        if (verdict.goesOn()) verdict = features.blocking.holdUp(request);
+        return verdict;
+    }
+
+    /// Has a read of all keys wait once for the transactions that are prepared now: their homes may show them already.
+    /// It does not wait for later ones, or it might never run.
+    private Verdict awaitIntents(Request request) {
+        if (!isReadOfAll(request) || !request.target().demand().isLinearizable() || request.find(HAS_AWAITED) != null)
+            return CONTINUE;
+        request.state(HAS_AWAITED, () -> true);
+        List<RowKey> prepared = request.target().partition().locks().preparedRows();
+        return prepared.isEmpty() ? CONTINUE : awaitRows(request, new NotResidentException(prepared, List.of()));
+    }
+
+    private static boolean isReadOfAll(Request request) {
+        return request.command().isAboutAllKeys() && !request.target().mayWrite();
+    }
+
+    private static LockTable.Access accessOf(Request request) {
+        Target target = request.target();
+        if (target.mayWrite()) return LockTable.Access.WRITE;
+        boolean isWeak = !target.demand().isLinearizable() && target.mayBeStale();
+        return isWeak || isReadOfAll(request) ? LockTable.Access.STALE : LockTable.Access.READ;
     }
 
     private Execution executionOf(Request request, PartObserver parts) {
@@ -82,12 +125,14 @@ final class CommandExecutor {
     }
 
     private Transaction transactionOf(Request request) {
+        RowSource source = request.source();
+        if (source != null) return source.begin();
         Partition partition = request.target().partition();
         if (!request.readsNewest()) return partition.beginReading(request.fetched(), request.shownOffset());
         // Beside a long script nothing may write, be it only the deletion of an expired key that WATCH has found.
         boolean mayWrite = !longScript.keeps(request.target().number()) || longScript.isOf(request.connection());
         return mayWrite
-                ? partition.begin(request.fetched()).stamping(stamped)
+                ? partition.begin(request.fetched(), accessOf(request)).stamping(stamped)
                 : partition.beginReading(request.fetched(), Long.MAX_VALUE);
     }
 
@@ -147,14 +192,21 @@ final class CommandExecutor {
             boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
             if (waits) return features.firstUses.awaitLevel(request);
         } catch (TooLargeException tooLarge) {
+            if (request.target().spans())
+                return features.spanning.requests.tooLarge(request, String.valueOf(tooLarge.getMessage()));
             features.transactions.takeBack(request, execution);
             reply = Reply.error(Errors.tooLarge(request.command().name(), String.valueOf(tooLarge.getMessage())));
         } catch (NotResidentException missing) {
-            return awaitRows(request, missing);
+            if (!missing.isElsewhere()) return awaitRows(request, missing);
+            longScript.leave(request.connection());
+            features.spanning.requests.widen(request);
+            return execute(request);
         } catch (CutShort cut) {
             request.requireLeader();
             if (!request.readsNewest()) return shard.scheduler().delay(request, WaitReason.TURN, 0);
-            return longScript.take(request, cut) ? beginAside(request) : new Verdict.Wait(WaitReason.SCRIPT);
+            if (longScript.take(request, cut)) return beginAside(request);
+            features.spanning.requests.release(request); // the script that has the place may wait for these holds
+            return new Verdict.Wait(WaitReason.SCRIPT);
         }
         Verdict verdict = features.pieces.takePlace(request, reply);
         if (verdict.goesOn()) verdict = features.blocking.remote().awaitPresence(request, execution, reply);
@@ -165,24 +217,22 @@ final class CommandExecutor {
     private Verdict awaitRows(Request request, NotResidentException missing) {
         if (longScript.isOf(request.connection())) longScript.startAnew();
         return new Verdict.Wait(WaitReason.ROWS, () -> {
-            Fetches fetches = request.target().partition().fetches();
-            fetches.fetch(
-                    request.reader(),
-                    missing,
-                    error -> shard.scheduler().wake(request, error == null ? null : Reply.error(error)));
-            lookAhead.behind(request);
+            request.fetch(missing, error -> shard.scheduler().wake(request, error == null ? null : Reply.error(error)));
+            if (request.source() == null) lookAhead.behind(request);
         });
     }
 
     // ---- Beside the shard's thread ----
 
     private Verdict beginAside(Request request) {
+        // Nothing may write to the script's partition while it runs, so the transactions there end first.
+        var all = new NotResidentException(List.of(RowGate.ALL_KEYS), List.of());
+        if (request.target().partition().isHeld(all)) return awaitRows(request, all);
         Execution execution = executionOf(request, aside);
         return longScript.prepare(request, execution, () -> run(request, execution));
     }
 
     private Verdict resumeAside(Request request) {
-        if (longScript.isUnderWay()) return new Verdict.Wait(WaitReason.ASIDE);
         LongScript.Attempt ended = longScript.ended();
         return ended == null
                 ? beginAside(request)

@@ -12,17 +12,28 @@ import io.quorate.core.store.WriteSet;
 /// The stage *commit*: appends the writes of a run to its partition's log, as one record.
 ///
 /// The record is part of the newest state at once. All records of a turn share one write and one sync.
-record Committer(Backpressure backpressure, RoomQueue room, FirstUses firstUses, Responder responder) {
+record Committer(Backpressure backpressure, Features features, Responder responder) {
     private static final Reply DISK_FULL =
             Reply.error("MISCONF the disk is full: nothing was written; make room, then try again");
 
     /// Commits a run and has it answered. A run that finds no room yet is dropped, and the request waits.
     Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
         Transaction transaction = execution.transaction();
+        if (request.target().spans()) {
+            features.longScript.leave(request.connection());
+            long done = transaction.isReadOnly() ? 0 : 1;
+            Reply its = features.spanning.requests.replyOf(request, reply);
+            return features.spanning.requests.commit(
+                    request, execution, its, () -> responder.reply(request, execution, its, done, beganNanos));
+        }
         if (transaction.isReadOnly()) return responder.reply(request, execution, reply, 0, beganNanos);
+        String contradiction = features.commitWait.refusal(request.target(), transaction.time());
+        if (contradiction != null && !(reply instanceof Reply.Blocked))
+            return responder.replyUnwritten(request, Reply.error(contradiction), beganNanos);
+        FirstUses firstUses = features.firstUses;
         WriteSet writeSet = transaction.writeSet();
         Room found = backpressure.room(writeSet);
-        if (found == Room.COMING) return room.await(request, Backpressure.sizeOf(writeSet));
+        if (found == Room.COMING) return features.room.await(request, Backpressure.sizeOf(writeSet));
         Reply refusal = found == Room.FULL ? DISK_FULL : firstUses.prepare(transaction);
         if (refusal == null) {
             long offset = request.target()

@@ -7,6 +7,7 @@ import io.quorate.core.leaderless.LeaderlessCommands;
 import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.bulk.BulkRequests;
+import io.quorate.core.shard.bulk.SnapshotReads;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaCounts;
@@ -32,6 +33,7 @@ import io.quorate.core.shard.session.LevelCommands;
 import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.shard.session.SessionCommands;
 import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.stamp.CommitWait;
 import io.quorate.core.shard.watermark.Watermarks;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,9 +52,12 @@ final class Features {
     final ScatterGather scatter;
     final BlockingRequests blocking;
     final Locks locks;
+    final CommitWait commitWait;
+    final Transactions spanning;
     final Pieces pieces;
     final LongScript longScript;
     final BulkRequests bulk;
+    final SnapshotReads snapshots;
     final LeaderlessRequests leaderless;
     final FirstUses firstUses;
     final RoomQueue room;
@@ -78,15 +83,19 @@ final class Features {
         scatter = new ScatterGather(shard, forwarding, causal, storage.memory().readBytesMax());
         blocking = new BlockingRequests(shard, forwarding);
         locks = new Locks(shard, blocking);
+        commitWait = new CommitWait(shard);
+        spanning = new Transactions(shard, storage, watches, blocking, scatter, commitWait, observer::prepareFor);
         pieces = new Pieces(shard);
         longScript = new LongScript(shard);
         bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos));
+        snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
         watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());
         firstUses = new FirstUses(shard, observer);
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         parser = new RequestParser(commands(given), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());
-        storage.observers().addAll(List.of(watches, blocking, locks, pieces.observer(), longScript));
+        storage.observers()
+                .addAll(List.of(watches, blocking, locks, pieces.observer(), longScript, spanning.participants));
     }
 
     private List<Command> commands(List<Command> given) {
@@ -97,6 +106,8 @@ final class Features {
         all.addAll(receipts.commands());
         all.add(new OncePrefix(shard, transactions, authorizer).command());
         all.add(new FencedPrefix(shard.rules()).command());
+        all.add(snapshots.command());
+        all.addAll(spanning.commands());
         all.addAll(locks.commands());
         all.addAll(watermarks.commands());
         all.addAll(LeaderlessCommands.commands());
@@ -131,6 +142,7 @@ final class Features {
             else shard.scheduler().unpark(connection);
             longScript.forget(connection);
             pieces.forget(connection);
+            spanning.requests.leave(connection);
             blocking.forget(connection);
         }
         if (!goesOn || !MultiState.isOpen(connection)) transactions.end(connection);
@@ -141,6 +153,8 @@ final class Features {
     void stopped() {
         longScript.look();
         room.wakeIf(_ -> true);
+        spanning.requests.stopped();
+        spanning.participants.stopped();
         blocking.stopped();
     }
 }

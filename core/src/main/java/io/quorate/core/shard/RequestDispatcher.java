@@ -44,7 +44,7 @@ record RequestDispatcher(
         var admission = new Admission(shard.lifecycle(), features.authorizer);
         var router = new RequestRouter(shard, features, resolver);
         var responder = new Responder(shard, features, counts, observer);
-        var committer = new Committer(backpressure, features.room, features.firstUses, responder);
+        var committer = new Committer(backpressure, features, responder);
         var executor =
                 new CommandExecutor(shard, features, new LookAhead(features.parser, router), committer, observer);
         return new RequestDispatcher(shard, features, admission, router, executor, responder);
@@ -156,5 +156,6 @@ record RequestDispatcher(
         features.room.wakeIf(request -> router.refusal(request) != null);
         features.longScript.tick();
         features.blocking.tick();
+        features.spanning.participants.tick();
     }
 }

@@ -34,7 +34,8 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
 
     /// Gives a request its target, or a plan over several partitions.
     Verdict route(Request request) {
-        Verdict verdict;
+        Verdict verdict = features.spanning.scripts.follow(request);
+        if (!verdict.goesOn()) return verdict;
         try {
             features.bulk.count(request);
             features.causal.joinToken(request);
@@ -47,6 +48,7 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         if (verdict.goesOn()) verdict = MultiState.enqueue(request);
         if (verdict.goesOn()) verdict = refuseIfMisdirected(request);
         if (verdict.goesOn()) verdict = features.causal.awaitSession(request);
+        if (verdict.goesOn()) verdict = features.spanning.scripts.precede(request);
         return verdict.goesOn() ? ROUTED : verdict;
     }
 
@@ -78,12 +80,15 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
 
     /// Forwards a request that must not overtake forwarded ones of its connection, whichever node leads.
     Verdict followEarlier(Request request) {
+        if (request.target().spans() && TransactionCommands.isWatch(request.command()))
+            return features.forwarding.watchApart(request);
         if (!Forwarding.mustFollow(request)) return CONTINUE;
         return forward(request, Forwarding.NOT_YET);
     }
 
     /// Lets a request go on if this node's replica may carry it out now; else forwards, redirects or parks it.
     Verdict chooseReplica(Request request) {
+        if (request.target().spans()) return CONTINUE; // each attempt finds its leaders
         Verdict verdict = routeAgain(request);
         if (verdict.goesOn()) verdict = features.blocking.forwarded().stayForwarded(request);
         if (!verdict.goesOn()) return verdict;

@@ -31,6 +31,11 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
             counts.ran(execution.transaction());
             return features.blocking.block(request, blocked);
         }
+        boolean hasOwnTime = done > 0 || request.target().spans();
+        request.stamp(
+                hasOwnTime
+                        ? execution.transaction().time()
+                        : request.target().partition().writtenTime());
         shard.scheduler().release(request);
         Reply reply = shard.errors().unlessAppended(done, request.command(), execution::takeEffect, result);
         counts.ran(execution.transaction());
@@ -47,12 +52,15 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
     }
 
     private void answer(Request request, Reply reply, long seen, long done) {
+        features.commitWait.delayReply(request);
         if (request.log() instanceof AcknowledgingLog log) log.answer(request, reply, seen, done);
+        else if (request.target().spans())
+            shard.gate().answer(request.connection(), features.spanning.requests.pending(request, reply));
         else shard.gate().answer(request.connection(), PendingReply.released(reply)); // the request names no key
     }
 
     private void answerLater(Request request, Reply.Later later, long seen, long done) {
-        if (later.isDeferred() && shard.rules().hold(Rule.LIBRARIES_FOLLOW_KEYS)) {
+        if (later.isDeferred() && !request.target().spans() && shard.rules().hold(Rule.LIBRARIES_FOLLOW_KEYS)) {
             shard.scheduler().awaitReply(request.connection(), WaitReason.REPLY, later, () -> {});
             answer(request, later, seen, done); // the log begins the work
             return;
@@ -95,6 +103,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
     private void leavePlaces(Connection connection) {
         features.pieces.leave(connection);
         features.longScript.leave(connection);
+        features.spanning.requests.leave(connection);
     }
 
     /// Reports a request to the observer. The end of a wait is no command of a user.

@@ -5,6 +5,8 @@ import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
@@ -27,6 +29,7 @@ import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.RowStats;
 import io.quorate.core.shard.partition.StoreFeed;
 import io.quorate.core.shard.partition.Sweep;
+import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PartitionProvider;
@@ -38,6 +41,7 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.stamp.CommitWait;
 import io.quorate.core.shard.standalone.StandaloneProvider;
 import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.KeyEvents;
@@ -333,6 +337,29 @@ public final class Shard {
     /// True if a partition has the keys of all slots.
     public boolean isWhole(int partition) {
         return partitions.isWhole(partition);
+    }
+
+    /// True if a command of a script has keys in other partitions, and its request may become a transaction over them.
+    public boolean reachesBeyond(Execution script, Command command, byte[][] arguments) {
+        int own = script.partition();
+        boolean isDirect = script.caller().seesCluster();
+        if (own == Target.SEVERAL || isDirect || !partitions.hasTransactions()) return false;
+        try {
+            return command.keysOf(arguments).stream().anyMatch(key -> !partitions.isIn(own, key))
+                    || command.patternsOf(arguments).stream().anyMatch(pattern -> !partitions.isIn(own, pattern));
+        } catch (Refusal _) {
+            return true; // a table comes or goes
+        }
+    }
+
+    /// The waits of tables with `commit-wait`.
+    public CommitWait commitWait() {
+        return features.commitWait;
+    }
+
+    /// The transactions over several partitions.
+    public Transactions transactions() {
+        return features.spanning;
     }
 
     /// Requests that wait, for figures.

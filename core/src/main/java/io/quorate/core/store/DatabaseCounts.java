@@ -57,7 +57,7 @@ public final class DatabaseCounts {
     public byte[] encode() {
         var sink = new ByteSink(Long.BYTES);
         for (int database = 0; database < keys.length; database++) {
-            if (keys[database] == 0) continue;
+            if (keys[database] == 0 && expiring[database] == 0) continue; // a difference may have only the latter
             sink.putByte(database);
             sink.putVarint(keys[database]);
             sink.putVarint(expiring[database]);

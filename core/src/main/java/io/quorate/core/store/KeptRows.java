@@ -22,7 +22,7 @@ public final class KeptRows {
     public static final RowKey END_OF_LOCKS = start(ONCE);
 
     /// The end of the rows.
-    public static final RowKey TO = RowKey.startOf(RowKey.STATE_SPACE + 1);
+    public static final RowKey TO = TransactionRows.FROM;
 
     private KeptRows() {}
 
@@ -32,7 +32,7 @@ public final class KeptRows {
 
     /// True for a row of either kind.
     public static boolean isKept(RowKey row) {
-        return row.space() == RowKey.STATE_SPACE && row.compareTo(FROM) >= 0;
+        return row.space() == RowKey.STATE_SPACE && row.compareTo(FROM) >= 0 && row.compareTo(TO) < 0;
     }
 
     /// True for the row of a lock.

@@ -16,10 +16,27 @@ public final class NotResidentException extends RuntimeException {
     /// The pages to fetch.
     private final transient List<Scan> scans;
 
+    private final boolean isElsewhere;
+
     public NotResidentException(List<RowKey> rows, List<Scan> scans) {
+        this(rows, scans, false);
+    }
+
+    /// A script has reached for a key of another partition: its request starts again as a transaction over several.
+    public static NotResidentException elsewhere() {
+        return new NotResidentException(List.of(), List.of(), true);
+    }
+
+    private NotResidentException(List<RowKey> rows, List<Scan> scans, boolean isElsewhere) {
         super("not resident", null, false, false);
+        this.isElsewhere = isElsewhere;
         this.rows = rows;
         this.scans = scans;
+    }
+
+    /// See [#elsewhere()].
+    public boolean isElsewhere() {
+        return isElsewhere;
     }
 
     /// The rows to fetch.

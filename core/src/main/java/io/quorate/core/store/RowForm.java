@@ -9,7 +9,9 @@ public enum RowForm {
     /// A value with the time of its arrival.
     ARRIVAL(4),
     /// One of the [KeptRows].
-    KEPT(8);
+    KEPT(8),
+    /// The tables of a single node, if one has the option `commit-wait`.
+    COMMIT_WAIT(16);
 
     private final int bit;
 

@@ -34,8 +34,17 @@ public final class RowMemory {
 
     /// As above, with the cache in given memory.
     public RowMemory(long cacheBytesMax, CacheBlocks blocks, long readBytesMax, long writeBytesMax) {
-        cache = new RowCache(cacheBytesMax, blocks);
-        ranges = new RangeCache(rangeBytesMax(readBytesMax));
+        this(new RowCache(cacheBytesMax, blocks), rangeBytesMax(readBytesMax), readBytesMax, writeBytesMax);
+    }
+
+    /// Memory that caches nothing.
+    static RowMemory none(long readBytesMax, long writeBytesMax) {
+        return new RowMemory(new RowCache(0, CacheBlocks.HEAP), 0, readBytesMax, writeBytesMax);
+    }
+
+    private RowMemory(RowCache cache, long rangeBytesMax, long readBytesMax, long writeBytesMax) {
+        this.cache = cache;
+        ranges = new RangeCache(rangeBytesMax);
         this.readBytesMax = readBytesMax;
         this.writeBytesMax = writeBytesMax;
     }

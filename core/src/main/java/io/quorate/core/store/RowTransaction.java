@@ -19,6 +19,8 @@ abstract sealed class RowTransaction permits Transaction {
     /// fetches several times.
     private static final int FETCHED_ROWS_MAX = 1 << 17;
 
+    private static final int REMOTE_ROWS_AHEAD = 16;
+
     /// Value of [#shownLsn] for the newest state.
     static final long NEWEST = Long.MAX_VALUE;
 
@@ -36,6 +38,13 @@ abstract sealed class RowTransaction permits Transaction {
     private @Nullable Writes writes;
     /// A bit for each [RowForm] among the writes.
     private int forms;
+
+    /// Null while no row of the partition is held.
+    @Nullable
+    RowGate gate;
+    /// Null for a transaction within one partition.
+    @Nullable
+    Span span;
 
     private int generationCount;
     private long seenLsn;
@@ -58,6 +67,16 @@ abstract sealed class RowTransaction permits Transaction {
     /// The hybrid time of the transaction.
     public final long time() {
         return time;
+    }
+
+    /// True if the transaction is over several partitions. It then runs in one piece, and lists no keys.
+    public final boolean spansPartitions() {
+        return span != null;
+    }
+
+    /// Drops the run if a row is held.
+    final void pass(RowKey row, boolean isWrite) {
+        if (gate != null && gate.stops(row, isWrite)) throw new NotResidentException(List.of(row), List.of());
     }
 
     // ---- Single rows ----
@@ -128,6 +147,7 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// The version of a row without the transaction's own writes; null if the row is not in memory.
     final @Nullable Version version(RowKey row) {
+        pass(row, false);
         // A row that was fetched is not looked for in the store again, which would take half as long as the fetch.
         if (shownLsn == NEWEST && !fetched.isTooLarge()) {
             byte[] value = fetched.row(row);
@@ -157,12 +177,23 @@ abstract sealed class RowTransaction permits Transaction {
         return page.rows().isEmpty() ? null : page.rows().getFirst();
     }
 
+    /// A row as it is stored, whatever its deadline.
+    ///
+    /// @param isWhole false if the prefix of a row suffices, where the whole is not in memory
+    /// @return null if there is no such row
+    public final Page.@Nullable Row storedRow(RowKey row, boolean isWhole) {
+        byte[] value = isWhole ? value(row) : peek(row);
+        if (value == null) return prefix(row);
+        return OrderedStore.isAbsent(value) ? null : new Page.Row(row, value, value.length);
+    }
+
     // ---- Ranges of rows ----
 
     /// The rows of a scan, in their newest versions.
     ///
     /// @return the parts that the filter keeps, including heads of expired keys that are not yet deleted
     public final Page scan(Scan scan) {
+        if (scan.from().kind() == RowKey.HEAD_SPACE) pass(RowGate.ALL_KEYS, false);
         boolean isCacheable = seesNewest() && scan.isShort() && scan.filter().needsOnlyPrefixes();
         Page cached = isCacheable ? rows.cachedPrefixes(scan) : null;
         if (cached != null) return withOwnWrites(scan, cached);
@@ -215,7 +246,7 @@ abstract sealed class RowTransaction permits Transaction {
         boolean needsStore = !isOfOwnGeneration(scan.from()) && !newer.hidesStore();
         Page base = needsStore ? fetched.within(needed) : Page.NOTHING;
         if (base == null && isShort) base = rows.look(needed);
-        if (base == null) throw new NotResidentException(List.of(), List.of(wider));
+        if (base == null) throw new NotResidentException(List.of(), List.of(span == null ? wider : ahead(scan)));
         RowKey reached = base.next().orElse(needed.to());
         Page page = newer.isWhole() ? merged(needed, base, newer.before(reached)) : merged(needed, base);
         if (needsStore && seesNewest() && ranges.hasRoom()) {
@@ -231,6 +262,13 @@ abstract sealed class RowTransaction permits Transaction {
         }
         if (page.next().isPresent() || needed.to().equals(scan.to())) return page;
         return new Page(page.rows(), Optional.of(needed.to()));
+    }
+
+    /// The scan to fetch from another node. Nobody else writes meanwhile, so it is not much wider than needed, but
+    /// grows with the writes: a script that pops many elements needs few fetches.
+    private Scan ahead(Scan scan) {
+        long count = scan.rowCountMax() + writeCount + REMOTE_ROWS_AHEAD;
+        return new Scan(scan.from(), scan.to(), (int) Math.min(count, Scan.UNBOUNDED), scan.filter());
     }
 
     /// Announces a search for the front of a queue. The next rows of a busy queue are cached, so that its next
@@ -337,14 +375,18 @@ abstract sealed class RowTransaction permits Transaction {
     /// A generation is a hybrid time, and each hybrid time is given out once. The write set records the times that
     /// a transaction uses beyond its own.
     public final long newGeneration() {
-        return rules.hold(Rule.GENERATION_IS_NEW) ? time + generationCount++ : 1;
+        return rules.hold(Rule.GENERATION_IS_NEW) ? firstGeneration() + generationCount++ : 1;
+    }
+
+    private long firstGeneration() {
+        return span == null ? time : span.firstNewGeneration();
     }
 
     /// True if the row's generation was created by this transaction, so that only its own writes are there. The row
     /// must not be fetched: each new attempt at the command takes a new generation and would fetch again.
     private boolean isOfOwnGeneration(RowKey row) {
         if (generationCount == 0 || row.kind() != RowKey.ELEMENT_SPACE) return false;
-        long age = Key.generationOf(row) - time;
+        long age = Key.generationOf(row) - firstGeneration();
         return age >= 0 && age < generationCount;
     }
 
@@ -379,6 +421,7 @@ abstract sealed class RowTransaction permits Transaction {
     /// The writes, to add to them.
     final Writes writes() {
         if (!isWriter) throw new IllegalStateException("a write in a transaction that only reads");
+        pass(RowGate.ANY_WRITE, true);
         writeCount++;
         if (writes == null) writes = new Writes(rows.memory().writeBytesMax(), rules);
         return writes;
@@ -389,14 +432,15 @@ abstract sealed class RowTransaction permits Transaction {
         return writeCount;
     }
 
-    /// Deletes all rows but the [KeptRows].
+    /// Deletes all rows but the [KeptRows] and the [TransactionRows].
     final void deleteAll() {
+        pass(RowGate.ALL_KEYS, true);
         RowKey first = RowKey.startOf(RowKey.HEAD_SPACE);
         RowKey end = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
         List<WriteSet.Change.DeleteRange> ranges = rules.hold(Rule.KEPT_ROWS_OUTLIVE_FLUSH)
                 ? List.of(
                         new WriteSet.Change.DeleteRange(first, KeptRows.FROM),
-                        new WriteSet.Change.DeleteRange(KeptRows.TO, end))
+                        new WriteSet.Change.DeleteRange(RowKey.startOf(RowKey.STATE_SPACE + 1), end))
                 : List.of(new WriteSet.Change.DeleteRange(first, end));
         Writes own = writes();
         writes = own.thenDelete(
@@ -405,6 +449,7 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// Deletes all rows of some ranges, after the earlier writes. Parameters as of [Writes#thenDelete].
     final void delete(List<WriteSet.Change.DeleteRange> ranges, long keyCount, long expiringCount) {
+        pass(RowGate.ALL_KEYS, true);
         writes = writes().thenDelete(ranges, keyCount, expiringCount);
     }
 
@@ -430,6 +475,7 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// Number of keys, including expired keys that are not yet deleted.
     public final long keyCount() {
+        pass(RowGate.ALL_KEYS, false);
         seeAll();
         return rows.keyCount() + (writes == null ? 0 : writes.keyCountChange());
     }

@@ -50,6 +50,11 @@ public final class Rows {
         goOnFrom(store.applied(partition));
     }
 
+    /// Rows that lie elsewhere. A transaction on them sees only what was [Fetched] for it, and nothing is cached.
+    public static Rows remote(long readBytesMax, long writeBytesMax, Rules rules) {
+        return new Rows(new RemoteStore(), 0, RowMemory.none(readBytesMax, writeBytesMax), rules);
+    }
+
     private void goOnFrom(OrderedStore.Applied applied) {
         keyCount = applied.keyCount();
         expiringCount = applied.expiringCount();
@@ -109,9 +114,10 @@ public final class Rows {
         return version;
     }
 
-    /// False for tokens of `ONCE`. Few of them are ever read again, and they would evict the rows that are in use.
+    /// False for tokens of `ONCE` and rows of transactions. Few of them are ever read again, and they would evict the
+    /// rows that are in use.
     private static boolean isCached(RowKey key) {
-        return !KeptRows.isOnce(key);
+        return key.space() != RowKey.STATE_SPACE || key.compareTo(KeptRows.END_OF_LOCKS) < 0;
     }
 
     /// Has the store prepare for a read of a row, unless the row is in memory.

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// A key past its deadline counts as absent, and a transaction that finds such a key also writes its deletion.
 /// So a client learns that the key has expired only once the log has the deletion.
 public final class Transaction extends RowTransaction {
+    private int readingCount;
+
     private final long nowMillis;
     /// Number of times that [#changes] was asked for.
     private long noteCount;
@@ -54,6 +56,36 @@ public final class Transaction extends RowTransaction {
     /// @param shownLsn at least [Rows#appliedLsn()]; [Long#MAX_VALUE] for the newest state
     public static Transaction reading(Rows rows, Fetched fetched, long time, long shownLsn, Rules rules) {
         return new Transaction(rows, fetched, time, rules, shownLsn, false);
+    }
+
+    /// Keeps the transaction away from held rows.
+    ///
+    /// @param its null if none is held
+    public Transaction behind(@Nullable RowGate its) {
+        gate = its;
+        return this;
+    }
+
+    /// Makes the transaction one over several partitions, on [Rows#remote].
+    public Transaction over(Span partitions) {
+        span = partitions;
+        return this;
+    }
+
+    /// A reading of the clock for a client. Runs over several partitions repeat it: a script that makes a key of it
+    /// would miss another row each time.
+    public long repeatable(long micros) {
+        return span == null ? micros : span.reading(readingCount++, micros);
+    }
+
+    /// True if the elements of one key may become those of another without a copy.
+    public boolean sharesRows(Key one, Key other) {
+        return one.slot() == other.slot() && (span == null || span.isTogether(one, other));
+    }
+
+    /// The last millisecond in which no later write to the partition can arrive.
+    public long closedMillis() {
+        return HybridTime.millis(gate == null ? time() : Math.min(time(), gate.oldestWriteTime())) - 1;
     }
 
     /// Has the transaction take note of what it does to keys, if events of keys are wanted.
@@ -195,7 +227,7 @@ public final class Transaction extends RowTransaction {
 
     /// True if the transaction may delete fields of a hash that nobody has asked it to change.
     public boolean mayExpireFields(Key key) {
-        return isWriter && !held.test(key);
+        return isWriter && !held.test(key) && (gate == null || !gate.stops(key.head(), true));
     }
 
     /// True if the transaction may write, be it only the deletion of what has expired.
@@ -224,6 +256,7 @@ public final class Transaction extends RowTransaction {
     }
 
     private void put(Key key, @Nullable Head former, Head head) {
+        pass(key.head(), true);
         boolean wasPast = former != null && isPast(former);
         if (wasPast) expiredCount++; // the former key has expired; this is a new key
         if (!events.isOff()) {
@@ -252,6 +285,7 @@ public final class Transaction extends RowTransaction {
     }
 
     private void delete(Key key, Head head) {
+        pass(key.head(), true);
         count(key, head, null);
         writes().deleteHead(key, head);
     }

@@ -48,6 +48,7 @@ public record Measured(
                             ? "no leader has had to confirm a read yet."
                             : quantiles(figures.reads(), "reads so far were confirmed")));
         }
+        lines.add("Measured, several partitions: " + crossing(table));
         if (setting.replicaCount(table.placement()) > 1) lines.add("Measured, replicas: " + lag(table));
         lines.add("Measured, changes of leaders: "
                 + (figures.takeoverNanos().isEmpty()
@@ -76,6 +77,33 @@ public record Measured(
         figures.leaderless().ifPresent(its -> lines.addAll(new LeaderlessState(table, setting, its, hints).lines()));
         lines.addAll(unheardLines());
         return lines;
+    }
+
+    private String crossing(Table table) {
+        LatencyBuckets times = figures.crossing().times();
+        if (times.count() == 0) return "no request has crossed partitions since the nodes started.";
+        long all = times.count() + figures.writes().count() + figures.reads().count();
+        String prefix = figures.crossing().prefix();
+        String tag = prefix.isEmpty()
+                ? "Give keys that are used together one {hash tag}"
+                : "Most use only keys that begin with '" + prefix + "': give these the hash tag "
+                        + tagOf(table, prefix);
+        String option = table.placement().isWhole()
+                ? "give the other tables the same n, zones and partition"
+                : "use partition=one";
+        return String.format(
+                        Locale.ROOT,
+                        "%.1f %% of the writes and confirmed reads cross partitions; ",
+                        100.0 * times.count() / all)
+                + quantiles(times, "took effect") + " A write of these takes three commits in place of one. " + tag
+                + ", or " + option + ".";
+    }
+
+    /// The prefix with its last word in braces. The name of the table has to stay in front.
+    private static String tagOf(Table table, String prefix) {
+        if (prefix.equals(table.name() + ":")) return prefix + "{" + table.name() + "}:";
+        int last = prefix.lastIndexOf(':', prefix.length() - 2) + 1;
+        return prefix.substring(0, last) + "{" + prefix.substring(last, prefix.length() - 1) + "}:";
     }
 
     private List<String> unheardLines() {

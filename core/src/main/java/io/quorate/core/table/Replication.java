@@ -8,7 +8,14 @@ public sealed interface Replication {
     /// @param read the default level of a read
     /// @param reads how a leader makes sure that it still leads
     /// @param once how long tokens of `ONCE` are kept
-    record Log(Ack ack, ReadLevel read, LeaderProof reads, OnceTime once) implements Replication {}
+    /// @param commitWait the bound on all clocks, if stamps are to be in real-time order
+    record Log(Ack ack, ReadLevel read, LeaderProof reads, OnceTime once, ClockBound commitWait)
+            implements Replication {
+        /// Options without `commit-wait`.
+        public Log(Ack ack, ReadLevel read, LeaderProof reads, OnceTime once) {
+            this(ack, read, reads, once, ClockBound.OFF);
+        }
+    }
 
     /// There are no leaders: any replica takes writes.
     ///

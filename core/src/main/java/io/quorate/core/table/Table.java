@@ -14,6 +14,7 @@ import java.util.Optional;
 /// without leaders: | name | QUORUM | r varint | w varint | conflict | sloppy u8 | durability | n varint | zones |
 /// ```
 /// All but the numbers are sized text. A time for `ONCE` other than the usual one follows `reads`, as in `LEASE/5m`.
+/// A bound of `commit-wait` follows that time, as in `LEASE/1h/7ms`.
 ///
 /// @param name one to 64 letters, digits, `.`, `_` and `-`; not `system`
 /// @param durability the state in which a replica counts as having a write
@@ -92,6 +93,11 @@ public record Table(String name, Replication replication, Durability durability,
         return log().once();
     }
 
+    /// The bound on all clocks; off for a table without leaders.
+    public ClockBound commitWait() {
+        return replication instanceof Replication.Log log ? log.commitWait() : ClockBound.OFF;
+    }
+
     private Replication.Log log() {
         if (replication instanceof Replication.Log log) return log;
         throw new IllegalStateException("table " + name + " has no leaders");
@@ -127,6 +133,7 @@ public record Table(String name, Replication replication, Durability durability,
 
     @Override
     public int levelNeeded() {
+        if (!commitWait().isOff()) return FeatureLevel.TRANSACTIONS;
         if (quorum().isEmpty() && !once().equals(OnceTime.USUAL)) return FeatureLevel.KEPT_ROWS;
         if (quorum().isEmpty() && read() == ReadLevel.CAUSAL) return FeatureLevel.SESSIONS;
         return Math.max(quorum().isPresent() ? FeatureLevel.LEADERLESS : FeatureLevel.FIRST, levelNeeded(placement));
@@ -144,9 +151,11 @@ public record Table(String name, Replication replication, Durability durability,
             case Replication.Log log -> {
                 sink.putText(log.ack().name());
                 sink.putText(log.read().name());
-                boolean isUsual = log.once().equals(OnceTime.USUAL);
+                String wait =
+                        log.commitWait().isOff() ? "" : "/" + log.commitWait().word();
+                boolean isUsual = log.once().equals(OnceTime.USUAL) && wait.isEmpty();
                 sink.putText(
-                        log.reads().name() + (isUsual ? "" : "/" + log.once().word()));
+                        log.reads().name() + (isUsual ? "" : "/" + log.once().word()) + wait);
             }
             case Replication.Quorum quorum -> {
                 sink.putText(QUORUM);
@@ -179,14 +188,16 @@ public record Table(String name, Replication replication, Durability durability,
     private static Replication log(String ack, ByteSource source) {
         Ack its = ByteSource.oneOf(ack, Ack.values());
         ReadLevel read = source.getOneOf(ReadLevel.values());
-        String[] reads = source.getText().split("/", 2);
+        String[] reads = source.getText().split("/", 3);
         OnceTime once;
+        ClockBound commitWait;
         try {
             once = reads.length == 1 ? OnceTime.USUAL : OnceTime.of(reads[1]);
+            commitWait = reads.length < 3 ? ClockBound.OFF : ClockBound.of(reads[2]);
         } catch (IllegalArgumentException wrong) {
             throw new MalformedException(String.valueOf(wrong.getMessage()));
         }
-        return new Replication.Log(its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once);
+        return new Replication.Log(its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once, commitWait);
     }
 
     private static Replication quorum(ByteSource source) {

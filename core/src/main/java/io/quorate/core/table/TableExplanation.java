@@ -41,6 +41,7 @@ public final class TableExplanation {
         lines.add(table.name() + ": " + String.join(" ", TableOptions.of(table)));
         lines.add("Write: " + write());
         lines.add("Read: " + read());
+        lines.add("Several partitions: " + transactions());
         lines.addAll(time.promises());
         lines.add("A node crashes: " + crash());
         lines.add("The network is cut: " + cut());
@@ -82,6 +83,20 @@ public final class TableExplanation {
                         + " lasts."
                 : "it sees every write that completed before it began. The leader first asks a majority, with one small"
                         + " message for all waiting reads.";
+    }
+
+    private String transactions() {
+        if (!setting.hasTransactions()) return "the keys of a request must lie in one, until `quorate upgrade finish`.";
+        String own = "a request over several is atomic, and synced on majorities";
+        boolean mayLose = isLeaderEnough() || !isSynced();
+        boolean readsCopies = table.read() != ReadLevel.LINEARIZABLE;
+        if (!mayLose && !readsCopies) {
+            return own + ". All requests are strictly serializable"
+                    + (table.reads() == LeaderProof.LEASE ? " as long as leases hold." : ", whatever the clocks do.");
+        }
+        return own + ". But " + (mayLose ? "a failover may cut off a write within one partition" : "")
+                + (mayLose && readsCopies ? ", and " : "")
+                + (readsCopies ? "a read at the table's level may be stale and see half a transaction." : ".");
     }
 
     private String crash() {

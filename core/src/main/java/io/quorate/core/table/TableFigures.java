@@ -15,6 +15,7 @@ public final class TableFigures {
 
     private final LatencyBuckets writes;
     private final LatencyBuckets reads;
+    private final CrossingFigures crossing = new CrossingFigures();
     private long lagEntries;
     private long takeoverNanos;
     private long sinceTakeoverNanos;
@@ -43,6 +44,11 @@ public final class TableFigures {
     /// Time that reads waited after their execution until the leader had confirmed that they may be answered.
     public LatencyBuckets reads() {
         return reads;
+    }
+
+    /// The requests over several partitions, which are not among the writes and reads.
+    public CrossingFigures crossing() {
+        return crossing;
     }
 
     /// Number of log entries that the slowest follower lacks.
@@ -83,6 +89,7 @@ public final class TableFigures {
     public void add(TableFigures other) {
         writes.add(other.writes);
         reads.add(other.reads);
+        crossing.add(other.crossing);
         lags(other.lagEntries);
         if (other.takeoverNanos != NEVER) tookOver(other.takeoverNanos, other.sinceTakeoverNanos);
         if (other.leaderless != null) add(other.leaderless);
@@ -95,7 +102,12 @@ public final class TableFigures {
         sink.putVarint(lagEntries);
         sink.putSignedVarint(takeoverNanos);
         sink.putVarint(sinceTakeoverNanos);
-        if (leaderless != null) leaderless.encode(sink);
+        if (leaderless != null) {
+            leaderless.encode(sink);
+        } else if (crossing.times().count() > 0) {
+            new LeaderlessFigures().encode(sink); // only keeps its place
+            crossing.encode(sink);
+        }
     }
 
     /// Decodes what [#encode] wrote.
@@ -108,7 +120,10 @@ public final class TableFigures {
                 source.getVarint(),
                 source.getSignedVarint(),
                 source.getVarint());
-        if (source.remaining() > 0) read.add(LeaderlessFigures.decode(source));
+        if (source.remaining() == 0) return read;
+        LeaderlessFigures more = LeaderlessFigures.decode(source);
+        if (source.remaining() == 0) read.add(more);
+        else read.crossing.add(CrossingFigures.decode(source));
         return read;
     }
 }

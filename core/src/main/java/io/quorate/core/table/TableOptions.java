@@ -12,12 +12,13 @@ import java.util.TreeMap;
 ///
 /// An option that is not built yet is refused, unless its value describes what happens anyway.
 public final class TableOptions {
-    private static final List<String> OF_LOG = List.of("ack", "read", "reads", "once");
+    private static final List<String> OF_LOG = List.of("ack", "read", "reads", "once", "commit-wait");
     private static final List<String> OF_QUORUM = List.of("r", "w", "conflict", "sloppy");
 
     private TableOptions() {}
 
-    /// All options of a table as words, in a fixed order. `partition=hash` and `once=1h` are left out.
+    /// All options of a table as words, in a fixed order. `partition=hash`, `once=1h` and `commit-wait=off` are left
+    /// out.
     public static List<String> of(Table table) {
         List<String> words = new ArrayList<>();
         words.add("replication=" + (table.quorum().isPresent() ? "quorum" : "log"));
@@ -32,6 +33,8 @@ public final class TableOptions {
                 words.add("reads=" + word(log.reads()));
                 if (!log.once().equals(OnceTime.USUAL))
                     words.add("once=" + log.once().word());
+                if (!log.commitWait().isOff())
+                    words.add("commit-wait=" + log.commitWait().word());
             }
             case Quorum quorum -> {
                 words.add("r=" + table.replicas(quorum.r()));
@@ -117,8 +120,10 @@ public final class TableOptions {
         LeaderProof reads = option(options, "reads", base.reads(), LeaderProof.values());
         if (isNew && ack == Ack.LEADER && !isReadGiven && read == ReadLevel.LINEARIZABLE) read = ReadLevel.EVENTUAL;
         OnceTime once = taken(options, "once").map(OnceTime::of).orElse(base.once());
+        ClockBound commitWait =
+                taken(options, "commit-wait").map(ClockBound::of).orElse(base.commitWait());
         refuse(options, OF_QUORUM, "quorum");
-        return new Replication.Log(ack, read, reads, once);
+        return new Replication.Log(ack, read, reads, once, commitWait);
     }
 
     private static Replication changed(Quorum base, SortedMap<String, String> options) {
@@ -138,8 +143,9 @@ public final class TableOptions {
     }
 
     private static IllegalArgumentException unknown(String name) {
-        return new IllegalArgumentException("option '" + name + "' (must be replication, n, zones, partition,"
-                + " durability or salt; with leaders ack, read, reads or once; without r, w, conflict or sloppy)");
+        return new IllegalArgumentException(
+                "option '" + name + "' (must be replication, n, zones, partition,"
+                        + " durability or salt; with leaders ack, read, reads, once or commit-wait; without r, w, conflict or sloppy)");
     }
 
     private static SortedMap<String, String> split(List<String> words) {

@@ -5,7 +5,8 @@ package io.quorate.core.table;
 /// @param isCluster true if there can be further replicas
 /// @param memberCount number of members, at least 1
 /// @param zoneCount number of zones of the members, at least 1
-public record TableSetting(boolean isCluster, int memberCount, int zoneCount) {
+/// @param hasTransactions true if a request may have keys of several partitions
+public record TableSetting(boolean isCluster, int memberCount, int zoneCount, boolean hasTransactions) {
     /// A single node.
     public static final TableSetting SINGLE_NODE = new TableSetting(false, 1, 1);
 
@@ -13,6 +14,11 @@ public record TableSetting(boolean isCluster, int memberCount, int zoneCount) {
         if (memberCount < 1 || zoneCount < 1) {
             throw new IllegalArgumentException(memberCount + " members in " + zoneCount + " zones");
         }
+    }
+
+    /// The setting of a new cluster, or of a single node.
+    public TableSetting(boolean isCluster, int memberCount, int zoneCount) {
+        this(isCluster, memberCount, zoneCount, isCluster);
     }
 
     /// Number of replicas that each partition of a placement class has.

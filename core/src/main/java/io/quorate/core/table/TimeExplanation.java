@@ -1,5 +1,6 @@
 package io.quorate.core.table;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// The lines of `TABLE EXPLAIN` about order, locks, `ONCE` and clocks, for a table with leaders or of a single node.
@@ -14,7 +15,16 @@ final class TimeExplanation {
 
     /// The promises.
     List<String> promises() {
-        return List.of("Order: " + order(), "Locks: " + locks(), "ONCE: " + once());
+        List<String> lines = new ArrayList<>(List.of("Order: " + order(), "Locks: " + locks(), "ONCE: " + once()));
+        if (!table.commitWait().isOff()) lines.add("Stamps: " + stamps());
+        return lines;
+    }
+
+    private String stamps() {
+        return "if all clocks are within " + table.commitWait().word()
+                + " of true time, a write that begins after another was acknowledged has the higher stamp. Replies wait up to "
+                + table.commitWait().twice().word()
+                + " for that, and writes are refused while clocks are measured further apart.";
     }
 
     /// The effects of a wrong clock on the promises.

@@ -48,7 +48,7 @@ class HeadEncoderTest {
 
     /// The rows of the reply for the key `k`.
     private static String reply(Head head, long nowMillis, String... options) {
-        byte[] token = new Token(0, 1, 0, 1, 0, false, new Selection("", Selection.ANY)).encoded();
+        byte[] token = new Token(0, 1, 0, 1, 0, false, new Selection("", Selection.ANY), Token.Cut.NONE).encoded();
         byte[][] arguments = Stream.concat(
                         Stream.of(bytes("BULK"), bytes("READ"), token, bytes("0")),
                         Stream.of(options).map(HeadEncoderTest::bytes))

@@ -31,7 +31,8 @@ class KnownTablesTest {
     }
 
     private static Token token(long origin, Selection selection, int tableCount) {
-        return Token.decode(new Token(origin, 10, PARTITION, tableCount, 0, false, selection).encoded());
+        return Token.decode(
+                new Token(origin, 10, PARTITION, tableCount, 0, false, selection, Token.Cut.NONE).encoded());
     }
 
     private static String refusal(Runnable check) {

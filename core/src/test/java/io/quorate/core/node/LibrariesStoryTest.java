@@ -135,7 +135,7 @@ class LibrariesStoryTest {
 
     @Test
     void largeChangesAtTwoNodesAtOnceBothArriveWhole() {
-        NodeCluster cluster = cluster();
+        NodeCluster cluster = cluster(_ -> FeatureLevel.LIBRARY_PIECES);
         List<Outcome> outcomes = new ArrayList<>();
         cluster.node(1).libraries().ask(adding("a", large(1)), outcomes::add);
         cluster.node(2).libraries().ask(adding("b", large(2)), outcomes::add);

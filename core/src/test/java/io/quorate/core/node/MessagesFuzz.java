@@ -3,12 +3,13 @@ package io.quorate.core.node;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.membership.MembershipCodec;
 import io.quorate.core.node.transport.ControlCodec;
+import io.quorate.core.txn.TxnCodec;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 
 /// Decodes random bytes as messages of another node. Every input must be either a message or malformed.
 public final class MessagesFuzz {
-    private static final int CODECS = 3;
+    private static final int CODECS = 4;
 
     private MessagesFuzz() {}
 
@@ -20,6 +21,7 @@ public final class MessagesFuzz {
             switch ((data[0] & 0xff) % CODECS) {
                 case 0 -> MembershipCodec.decode(source);
                 case 1 -> ControlCodec.decode(source);
+                case 3 -> TxnCodec.decode(source);
                 default -> {
                     while (source.remaining() > 0) MessageCodec.decode(source);
                 }

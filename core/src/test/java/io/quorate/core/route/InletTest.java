@@ -171,6 +171,12 @@ class InletTest {
                 .containsExactly(
                         "65537/1: OVERLOADED 65536 clients are served for one node: nothing was done (not done)");
         hand.ask(1, 0).ask(most + 1L, 2, "GET a");
-        assertThat(hand.heard).last().isEqualTo("65537/2: nil");
+        assertThat(hand.heard)
+                .last()
+                .asString()
+                .as("it would overtake the first")
+                .startsWith("65537/2: OVERLOADED");
+        hand.ask(most + 2L, 1, "GET a");
+        assertThat(hand.heard).last().isEqualTo("65538/1: nil");
     }
 }

@@ -42,6 +42,7 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableFigures;
+import io.quorate.core.txn.TxnNetwork;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// A node of a cluster, and its clients. The test controls its disk, store and clock.
 final class ClusterNode {
@@ -166,6 +168,7 @@ final class ClusterNode {
                 new Around(),
                 router);
         router.serve(clusterShard.shard());
+        clusterShard.shard().transactions().network().join(self, this::leaderOf, replicas::carry);
         backup = new ClusterBackup(self, env, replicas, store, LIMITS.chunkBytesMax(), new Known());
         shard = clusterShard.shard();
         for (int i = 1; i <= ShardCluster.PARTITIONS; i++) replicas.host(i);
@@ -426,5 +429,15 @@ final class ClusterNode {
 
     private static String text(Head head) {
         return new String(head.value(), StandardCharsets.UTF_8);
+    }
+
+    /// Has this node believe in a leader of one partition, without a word to its replica.
+    void hear(int partition, long epoch, ProcessId leader) {
+        leaders.put(partition, new Leaders.Leadership(leader, epoch));
+    }
+
+    private TxnNetwork.@Nullable Leader leaderOf(int partition) {
+        Leaders.Leadership known = leaders.get(partition);
+        return known == null ? null : new TxnNetwork.Leader(known.process().node(), known.epoch());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.time.HybridTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Clients that choose the consistency of a read, and ask for receipts.
 class LevelStoryTest {
+    private static final String FIRST_STAMP = " stamp=" + HybridTime.of(1_700_000_000_000L, 1);
+
     private final ShardCluster cluster = new ShardCluster(Rules.ALL).lead(1, 1);
 
     private ClusterNode.Session at(long node) {
@@ -233,7 +236,7 @@ class LevelStoryTest {
         assertThat(client.lastHeard())
                 .isEqualTo("table=default level=linearizable version=1-2 stale-at-most-ms=0 answered-by=n1"
                         + " acknowledged-by=[n1, n2] session="
-                        + client.say("SESSION").lastHeard());
+                        + client.say("SESSION").lastHeard() + FIRST_STAMP);
     }
 
     @Test
@@ -244,7 +247,7 @@ class LevelStoryTest {
         assertThat(client.lastHeard())
                 .isEqualTo("table=fast level=eventual version=1-2 stale-at-most-ms=nil answered-by=n1"
                         + " acknowledged-by=[n1] session="
-                        + client.say("SESSION").lastHeard());
+                        + client.say("SESSION").lastHeard() + FIRST_STAMP);
     }
 
     @Test
@@ -255,7 +258,7 @@ class LevelStoryTest {
         var client = plainAt(2).say("WITHRECEIPT AT eventual GET k", "RECEIPT");
         String receipt =
                 "table=default level=eventual version=1-2 stale-at-most-ms=3001 answered-by=n2 acknowledged-by=[]"
-                        + " session=" + client.say("SESSION").lastHeard();
+                        + " session=" + client.say("SESSION").lastHeard() + FIRST_STAMP;
         assertThat(client.heard()).hasSize(3).startsWith("[v, " + receipt + "]", receipt);
     }
 

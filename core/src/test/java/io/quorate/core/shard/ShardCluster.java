@@ -132,8 +132,11 @@ final class ShardCluster {
     }
 
     private Assignment assignment(long epoch, long id) {
-        var replicas = LongStream.rangeClosed(1, 3).mapToObj(NodeId::new).toList();
-        return new Assignment(epoch, node(id).self, replicas, List.of());
+        return new Assignment(epoch, node(id).self, replicas(), List.of());
+    }
+
+    List<NodeId> replicas() {
+        return LongStream.rangeClosed(1, 3).mapToObj(NodeId::new).toList();
     }
 
     /// Makes a node the leader of one partition, and runs everything that follows.

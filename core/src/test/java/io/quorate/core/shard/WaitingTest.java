@@ -77,6 +77,11 @@ class WaitingTest {
                 }
                 yield waiting(cluster, leader, leader.connect().say("GET a"));
             }
+            case TRANSACTION -> {
+                var cluster = new ShardCluster(Rules.ALL, _ -> SpanningMap.with()).lead(1, 1);
+                ClusterNode other = cluster.node(2);
+                yield waiting(cluster, other, other.connectPlain().say("MSET a 1 b 1"));
+            }
             case ROOM -> {
                 Node node = Node.serving();
                 node.connect().say("SET a " + VALUE);

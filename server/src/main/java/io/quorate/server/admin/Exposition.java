@@ -46,6 +46,7 @@ public final class Exposition {
         exposition.rows();
         exposition.store();
         cluster.ifPresent(exposition::cluster);
+        if (cluster.isPresent()) exposition.transactions();
         return exposition.all.build();
     }
 
@@ -213,6 +214,35 @@ public final class Exposition {
                     store.backgroundErrorCount());
             gauge("quorate_store_waiting_reads", "Reads that wait for a reader thread.", store.waitingReadCount());
         });
+    }
+
+    private void transactions() {
+        var counts = node.shard().transactions().counts();
+        all.metricSnapshot(CounterSnapshot.builder()
+                .name("quorate_transactions")
+                .help("Requests over several partitions that this node has coordinated, by outcome.")
+                .dataPoint(point(counts.writeCount(), Labels.of("outcome", "written")))
+                .dataPoint(point(counts.readCount(), Labels.of("outcome", "read")))
+                .dataPoint(point(counts.refusedCount(), Labels.of("outcome", "refused")))
+                .dataPoint(point(counts.uncertainCount(), Labels.of("outcome", "uncertain")))
+                .build());
+        all.metricSnapshot(CounterSnapshot.builder()
+                .name("quorate_transaction_retries")
+                .help("Attempts that were repeated, by reason.")
+                .dataPoint(point(counts.conflictCount(), Labels.of("reason", "conflict")))
+                .dataPoint(point(counts.retryCount(), Labels.of("reason", "fault")))
+                .build());
+        var waits = node.shard().transactions().waits();
+        gauge("quorate_transactions_prepared", "Intents in the partitions that this node leads.", waits.intentCount());
+        gauge("quorate_transactions_in_doubt", "Intents that an operator has to settle.", waits.inDoubtCount());
+        gauge(
+                "quorate_transactions_waiting",
+                "Requests and transactions that wait for held keys.",
+                waits.waitingCount());
+        gauge(
+                "quorate_transactions_oldest_seconds",
+                "Age of the oldest intent.",
+                waits.oldestNanos() / NANOS_PER_SECOND);
     }
 
     private void cluster(ClusterFigures cluster) {

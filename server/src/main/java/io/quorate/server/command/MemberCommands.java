@@ -13,7 +13,7 @@ import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests.Outcome;
 import java.util.Optional;
 
-/// `NODE`: lists, adds, replaces and removes the nodes of the cluster, and rewinds their time.
+/// `NODE`: lists, adds, replaces and removes the nodes of the cluster, rewinds their time, and ends an upgrade.
 final class MemberCommands {
     private static final String ALONE =
             "ERR this node does not belong to a cluster: start it with --join, see docs/operate/operations.md";
@@ -50,6 +50,13 @@ final class MemberCommands {
                 .subcommand(named("rewind", 2, "Sets the time of data that are ahead of the clocks back to the clocks.")
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
                         .does(this::rewind))
+                .subcommand(named(
+                                "upgrade",
+                                3,
+                                "Ends an upgrade: turns on transactions over partitions, and refuses older releases.")
+                        .flags(ADMIN, NOSCRIPT, NO_MULTI)
+                        .syntax("FINISH")
+                        .does(this::finishUpgrade))
                 .subcommand(named("report", 2, "Returns this node's view of its cluster, in JSON.")
                         .complexity("O(N) where N is the number of partitions")
                         .does(_ -> Reply.bulk(cluster().report())))
@@ -102,6 +109,12 @@ final class MemberCommands {
         var reply = new Reply.Later();
         execution.effect(() -> cluster.rearrange(wish, outcome -> reply.complete(() -> replyTo(outcome))));
         return reply;
+    }
+
+    private Reply finishUpgrade(Execution execution) {
+        if (!execution.says(2, "FINISH")) throw new Refusal(Errors.SYNTAX);
+        if (host.membership().isEmpty()) return Reply.bulk("a single node has no upgrade to finish");
+        return rearrange(execution, new Rearrangement.FinishUpgrade());
     }
 
     private Reply rewind(Execution execution) {

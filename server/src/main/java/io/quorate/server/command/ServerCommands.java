@@ -24,6 +24,7 @@ import io.quorate.server.net.ClientConnection;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 
@@ -45,7 +46,7 @@ final class ServerCommands {
                         .tips("nondeterministic_output")
                         .since("2.6.0")
                         .summary("Returns the server time.")
-                        .does(_ -> time()),
+                        .does(ServerCommands::time),
                 named("role")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST)
@@ -106,8 +107,9 @@ final class ServerCommands {
         return Command.named(name).group("server");
     }
 
-    private static Reply time() {
-        Instant now = Instant.now();
+    private static Reply time(Execution execution) {
+        long micros = execution.transaction().repeatable(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+        Instant now = Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
         return Reply.array(List.of(
                 Reply.bulk(Long.toString(now.getEpochSecond())), Reply.bulk(Integer.toString(now.getNano() / 1_000))));
     }

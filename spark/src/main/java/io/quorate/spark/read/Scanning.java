@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lettuce.core.cluster.SlotHash;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.ReadPlan;
 import io.quorate.client.Selection;
 import io.quorate.client.Split;
 import io.quorate.spark.store.Keys;
@@ -81,7 +82,7 @@ final class Scanning implements SupportsReportStatistics, Batch {
     public synchronized Statistics estimateStatistics() {
         if (size == null) {
             try (Lease lease = Lease.of(query.options())) {
-                List<Split> splits = pieces(lease.client(), Size.SPLITS).stream()
+                List<Split> splits = pieces(lease.client(), Size.SPLITS, false).stream()
                         .flatMap(piece -> piece.splits().stream())
                         .toList();
                 size = Size.of(lease.client(), query, splits);
@@ -94,11 +95,11 @@ final class Scanning implements SupportsReportStatistics, Batch {
     public InputPartition[] planInputPartitions() {
         try (Lease lease = Lease.of(query.options())) {
             int cores = SparkSession.active().sparkContext().defaultParallelism();
-            return pieces(lease.client(), cores).toArray(InputPartition[]::new);
+            return pieces(lease.client(), cores, query.options().isSnapshot()).toArray(InputPartition[]::new);
         }
     }
 
-    private List<Piece> pieces(QuorateClient client, int splitCountMin) {
+    private List<Piece> pieces(QuorateClient client, int splitCountMin, boolean isSnapshot) {
         Selection selection = Source.await(client, query.options());
         Keys keys = query.options().keys();
         Optional<Condition> start = onKey(Condition.Test.STARTS_WITH).filter(any -> keys.isPrefix());
@@ -108,7 +109,10 @@ final class Scanning implements SupportsReportStatistics, Batch {
         }
         Optional<Condition> lookup = onKey(Condition.Test.IN);
         var pieces = new ArrayList<Piece>();
-        for (Split split : client.plan(selection, splitCountMin).splits()) {
+        ReadPlan plan = isSnapshot
+                ? Snapshots.plan(client, query.options(), selection, splitCountMin)
+                : client.plan(selection, splitCountMin);
+        for (Split split : plan.splits()) {
             List<Split> parts = lookup.isPresent() ? narrow(split, lookup.get()) : List.of(split);
             if (!parts.isEmpty()) pieces.add(new Piece(parts));
         }

@@ -37,7 +37,8 @@ public record Options(
         List<String> numberColumns,
         @Nullable Duration ttl,
         @Nullable String ttlColumn,
-        boolean ignoresCase)
+        boolean ignoresCase,
+        boolean isSnapshot)
         implements Serializable {
     private static final List<String> NAMES = List.of(
             "address",
@@ -60,9 +61,10 @@ public record Options(
             "text-columns",
             "number-columns",
             "ttl",
-            "ttl-column");
+            "ttl-column",
+            "snapshot");
     private static final List<String> OF_READS =
-            List.of("complete-up-to", "complete-timeout", "sample-rows", "text-columns", "number-columns");
+            List.of("complete-up-to", "complete-timeout", "sample-rows", "text-columns", "number-columns", "snapshot");
     /// A long has room for so many days in nanoseconds.
     private static final long TIMEOUT_DAYS_MAX = 100_000;
 
@@ -103,7 +105,8 @@ public record Options(
                 columns("number-columns", given),
                 ttl == null ? null : duration("ttl", ttl.matches("\\d+") ? ttl + "s" : ttl),
                 given.get("ttl-column"),
-                !SQLConf.get().caseSensitiveAnalysis());
+                !SQLConf.get().caseSensitiveAnalysis(),
+                flag("snapshot", given.getOrDefault("snapshot", "false")));
         check(
                 options.completeTimeout.toDays() < TIMEOUT_DAYS_MAX,
                 "complete-timeout: must be below " + TIMEOUT_DAYS_MAX + "d");
@@ -214,12 +217,19 @@ public record Options(
         check((certificate == null) == (key == null), "options 'tls-cert-file' and 'tls-key-file' need each other");
         boolean hasFiles = authority != null || certificate != null;
         String tls = given.getOrDefault("tls", Boolean.toString(hasFiles)).toLowerCase(Locale.ROOT);
-        check(List.of("true", "yes", "false", "no").contains(tls), "tls: '" + tls + "' (must be true or false)");
-        boolean usesTls = tls.equals("true") || tls.equals("yes");
+        boolean usesTls = flag("tls", tls);
         check(usesTls || !hasFiles, "tls=" + tls + " contradicts the options with certificates");
         ClientSettings secure = settings.withTls(usesTls);
         if (authority != null) secure = secure.withAuthority(Path.of(authority));
         return certificate == null || key == null ? secure : secure.withCertificate(Path.of(certificate), Path.of(key));
+    }
+
+    private static boolean flag(String option, String text) {
+        String word = text.toLowerCase(Locale.ROOT);
+        check(
+                List.of("true", "yes", "false", "no").contains(word),
+                option + ": '" + word + "' (must be true or false)");
+        return word.equals("true") || word.equals("yes");
     }
 
     private static Keys keys(@Nullable String table, @Nullable String pattern) {

@@ -2,6 +2,8 @@ package io.quorate.bench.clients;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.KV;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.PutOption;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +19,12 @@ final class EtcdClient implements Client {
     private final List<KV> stores;
     private final AtomicInteger turn = new AtomicInteger();
 
+    private final boolean writesPairs;
+
     /// @param members addresses as `host:port`
-    EtcdClient(List<String> members) {
+    /// @param writesPairs whether a write is a `Txn` that also puts a second key. It reads and compares nothing
+    EtcdClient(List<String> members, boolean writesPairs) {
+        this.writesPairs = writesPairs;
         channels = channels(members);
         stores = channels.stream().map(io.etcd.jetcd.Client::getKVClient).toList();
     }
@@ -44,7 +50,12 @@ final class EtcdClient implements Client {
 
     @Override
     public CompletionStage<?> write(String key, byte[] value) {
-        return next().put(bytes(key), ByteSequence.from(value));
+        if (!writesPairs) return next().put(bytes(key), ByteSequence.from(value));
+        return next().txn().Then(balance(key), balance("other-" + key)).commit();
+    }
+
+    private static Op balance(String key) {
+        return Op.put(bytes(key), bytes("100"), PutOption.DEFAULT);
     }
 
     @Override

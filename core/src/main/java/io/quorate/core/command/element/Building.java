@@ -102,7 +102,7 @@ public final class Building implements Continuation {
 
     private Reply goOn(Execution execution) {
         Transaction transaction = execution.transaction();
-        boolean isInPieces = execution.isAlone() && !limits.areForOneTurn();
+        boolean isInPieces = execution.mayContinue() && !limits.areForOneTurn();
         int countMax = isInPieces ? limits.rowsPerTurnMax() : Integer.MAX_VALUE;
         Making.Progress progress = rest.next(transaction, countMax);
         // Large elements are returned in portions, whatever count is asked for.

@@ -169,8 +169,9 @@ public final class Keys {
                 if (made != null) last.put(destination, made);
                 return overwrites ? Reply.OK : Reply.ONE;
             };
-            // A collection's elements stay in place if both keys have the same slot; otherwise they are copied.
-            if (source.slot() == destination.slot()) return end.put(transaction, head);
+            // A collection's elements stay in place if both keys have the same slot and partition; otherwise they are
+            // copied.
+            if (transaction.sharesRows(source, destination)) return end.put(transaction, head);
             return copy(execution, limits, this, head, destination, end);
         }
     }

@@ -6,6 +6,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Outage;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.diagnostics.DiscardSurvey;
 import io.quorate.core.node.diagnostics.FigureSurvey;
@@ -16,6 +17,7 @@ import io.quorate.core.table.Definition;
 import io.quorate.core.table.Measured;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
+import io.quorate.core.table.TableFigures;
 import io.quorate.core.table.TableName;
 import io.quorate.core.table.TableSetting;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -180,7 +183,11 @@ public final class TableRequests implements TableCatalog {
                 .map(member -> member.description().zone())
                 .distinct()
                 .count();
-        return new TableSetting(true, Math.max(1, members.size()), Math.max(1, (int) zones));
+        return new TableSetting(
+                true,
+                Math.max(1, members.size()),
+                Math.max(1, (int) zones),
+                metadata.get().level() >= FeatureLevel.TRANSACTIONS);
     }
 
     @Override
@@ -230,6 +237,11 @@ public final class TableRequests implements TableCatalog {
     /// Sets the search for keys that precedes a raise of the feature level.
     public void probeWith(KeyProbe keys) {
         probe = keys;
+    }
+
+    /// Adds a source of this node's figures, which gets the name of a table.
+    public void measureWith(BiConsumer<String, TableFigures> source) {
+        figures.measureWith(source);
     }
 
     /// True if a definition raises the cluster for good, and may then be refused for keys in its way.

@@ -38,6 +38,7 @@ public final class FigureSurvey {
     private final Predicate<NodeId> isAlive;
     private final BiConsumer<NodeId, ControlMessage> messenger;
     private final PeerCalls<ControlMessage.FiguresTold> calls;
+    private BiConsumer<String, TableFigures> further = (_, _) -> {};
 
     public FigureSurvey(
             ProcessId self,
@@ -76,6 +77,11 @@ public final class FigureSurvey {
 
     // ---- Answering ----
 
+    /// Sets a source of figures beside the partitions.
+    public void measureWith(BiConsumer<String, TableFigures> source) {
+        further = source;
+    }
+
     public void asked(NodeId from, ControlMessage.FiguresAsked question) {
         var figures = new TableFigures();
         metadata.get()
@@ -84,6 +90,7 @@ public final class FigureSurvey {
                 .map(TableEntry::table)
                 .flatMap(this::placementOf)
                 .ifPresent(placement -> measure(placement, question.table(), figures));
+        further.accept(question.table(), figures);
         messenger.accept(from, new ControlMessage.FiguresTold(question.start(), question.number(), figures));
     }
 

@@ -10,6 +10,7 @@ import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.PartitionObserver;
+import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
@@ -19,6 +20,7 @@ import io.quorate.core.shard.request.Ticket;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class BlockingRequests implements PartitionObserver {
     private static final Reply UNBLOCKED = Reply.error("UNBLOCKED client unblocked via CLIENT UNBLOCK");
 
+    private static final long POLL_NANOS = 1_000_000_000;
+    /// Keeps polls below a thousand a second.
+    private static final long POLL_NANOS_A_ROW = 1_000_000;
+
     private final ShardContext shard;
     private final ShardEnv env;
     private final Scheduler scheduler;
@@ -42,12 +48,16 @@ public final class BlockingRequests implements PartitionObserver {
     private long timerDueNanos = Long.MAX_VALUE;
     /// Numbers the timers: only the newest runs.
     private long timerNumber;
+    /// When the next [#poll] is due.
+    private long pollNanos;
 
     public BlockingRequests(ShardContext shard, Forwarding forwarding) {
         this.shard = shard;
         env = shard.env();
+        pollNanos = env.monotonicNanos();
         scheduler = shard.scheduler();
-        keyWaits = new KeyWaits(forwarding.leaders()::epochOf);
+        keyWaits = new KeyWaits(
+                partition -> partition < 0 ? 0 : forwarding.leaders().epochOf(partition));
         remote = new RemoteWaiters(shard, this, keyWaits, checks);
         forwarded = new ForwardedWaits(shard, this, forwarding);
     }
@@ -107,7 +117,8 @@ public final class BlockingRequests implements PartitionObserver {
         if (blocked.arguments().length > 0) request.goOnWith(blocked.arguments());
     }
 
-    Verdict.Wait awaitData(Request request) {
+    /// Has a request wait for the data that its last run has lacked.
+    public Verdict.Wait awaitData(Request request) {
         return new Verdict.Wait(WaitReason.DATA, () -> {
             BlockingState state = BlockingState.of(request);
             KeyWaits.Wait wait = keyWaits.await(request, Objects.requireNonNull(state.blocked), env.monotonicNanos());
@@ -182,7 +193,23 @@ public final class BlockingRequests implements PartitionObserver {
         checks.overdue().forEach(remote::checked);
         keyWaits.mayHaveData(keyWaits.outdated(shard.partitions().version())).forEach(this::runAgain);
         keyWaits.mayHaveData(remote.backInReach()).forEach(this::runAgain);
+        poll();
         serveKeys();
+    }
+
+    /// Learns that a row has changed on another node, for which requests over several partitions may wait.
+    public void changed(RowKey row) {
+        keyWaits.mayHaveData(row);
+        serveKeys();
+    }
+
+    /// Looks for the data of requests over several partitions: the news of a change may be lost with a leader.
+    private void poll() {
+        long now = env.monotonicNanos();
+        if (now - pollNanos < 0) return;
+        List<RowKey> rows = keyWaits.rowsIn(Target.SEVERAL);
+        pollNanos = now + POLL_NANOS + rows.size() * POLL_NANOS_A_ROW;
+        rows.forEach(keyWaits::mayHaveData);
     }
 
     // ---- The end of a wait ----

@@ -380,6 +380,28 @@ public final class KeyWaits {
         wrote(lines.getOrDefault(lock, List.of()), LockRow.RELEASED);
     }
 
+    /// Makes the lines of a row ready, which another node may have written.
+    void mayHaveData(RowKey row) {
+        for (Line line : lines.getOrDefault(row, List.of())) wrote(List.of(line), line.type);
+    }
+
+    /// Learns that a key of another node does not exist now: the rest of its line need not run.
+    public void foundEmpty(RowKey head) {
+        for (Line line : lines.getOrDefault(head, List.of()))
+            if (line.type != Reply.Blocked.ANY_CHANGE) line.hasData = false;
+    }
+
+    /// The rows for which the requests of a partition wait, each once.
+    List<RowKey> rowsIn(int partition) {
+        Group group = groups.get(partition);
+        if (group == null) return List.of();
+        return group.waits.values().stream()
+                .flatMap(wait -> wait.lines.stream())
+                .map(line -> line.head)
+                .distinct()
+                .toList();
+    }
+
     /// Number of requests that wait for a lock.
     public int count(RowKey lock) {
         List<Line> all = lines.get(lock);

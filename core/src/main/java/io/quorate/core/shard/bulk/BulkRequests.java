@@ -54,7 +54,9 @@ public record BulkRequests(Partitions partitions, Pace pace) {
             if (isPage) return any;
             throw new Refusal("ERR a partition without a leader has no position");
         }
-        boolean hasApplied = any.partition().log().settledOffset() >= token.position();
+        boolean hasApplied = token.hasCut()
+                ? SnapshotReads.hasView(any.partition(), token)
+                : any.partition().log().settledOffset() >= token.position();
         boolean mayBeStale = page != null && (token.isEventual() || hasApplied && !page.isEnd());
         // The leader's reply waits for a majority, whatever the tables ask for, so that a position is committed.
         Ack ack = token.isEventual() ? any.demand().ack() : Ack.MAJORITY;

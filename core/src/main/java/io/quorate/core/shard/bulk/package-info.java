@@ -1,6 +1,6 @@
 /// The routing and the pace of bulk reads: [BulkRequests].
 ///
-/// May use `bulk`, `command`, `control`, `shard.partition`, `shard.request`, `table`.
+/// May use `bulk`, `command`, `control`, `rule`, `shard.env`, `shard.partition`, `shard.request`, `store`, `table`.
 @NullMarked
 package io.quorate.core.shard.bulk;
 

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.forwarding;
 
+import io.quorate.core.command.Databases;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.partition.HashSlot;
@@ -21,8 +22,12 @@ import io.quorate.core.shard.session.LevelCommands;
 import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.shard.session.SessionCommands;
 import io.quorate.core.shard.session.SessionState;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Forwards requests whose partitions another node leads, or tells their clients which node leads.
@@ -31,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// does, either.
 public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     private static final Tag<ForwardingState> STATE = new Tag<>();
+    private static final Tag<Runnable> WHEN_SPANNING = new Tag<>();
+    private static final Reply NO_LEADER = Reply.error("TRYAGAIN no leader has answered yet: nothing was done");
     public static final Reply NOT_YET =
             Reply.error("TRYAGAIN nobody has carried out a request before this one: nothing was done");
     private static final Reply BEHIND_ANOTHER =
@@ -152,10 +159,12 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         Route.Watch watch = request.isExec() && multi.watchesElsewhere() ? Route.Watch.REQUIRED : Route.Watch.NONE;
         if (TransactionCommands.isWatch(request.command())) {
             watch = Route.Watch.BEGINS;
-            multi.watchElsewhere(MultiState.keysOf(request), route::unwatch);
+            multi.watchElsewhere(request, route::unwatch);
         }
         List<byte[][]> requests =
                 request.isExec() ? multi.handOver(wordsOf(request)) : List.<byte[][]>of(wordsOf(request));
+        if (watch == Route.Watch.BEGINS && shard.partitions().hasTransactions())
+            requests = List.of(multi.naming(request), requests.getFirst());
         int before = connection.database();
         int behind = request.isExec() ? multi.databaseAfter(before) : before;
         connection.select(behind);
@@ -173,6 +182,49 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                     shard.gate().deliver(connection);
                 }));
         return new Verdict.Answer(held);
+    }
+
+    /// Has the leaders of several partitions each watch their keys of a `WATCH`.
+    public Verdict watchApart(Request request) {
+        Connection connection = request.connection();
+        Route route = Objects.requireNonNull(open(connection));
+        SortedMap<Integer, List<byte[]>> parts = new TreeMap<>();
+        for (byte[] key : MultiState.keysOf(request)) {
+            parts.computeIfAbsent(
+                            shard.partitions().targetOf(key).number(),
+                            _ -> new ArrayList<>(List.of(request.arguments()[0])))
+                    .add(key);
+        }
+        MultiState multi = MultiState.of(connection);
+        multi.watchElsewhere(request, route::unwatch);
+        PendingReply held = PendingReply.waiting(Reply.OK, false).withoutReceipt();
+        List<Reply> replies = new ArrayList<>();
+        parts.forEach((partition, words) -> {
+            List<byte[][]> requests = List.of(
+                    multi.naming(request), Databases.in(request.options().database(), words.toArray(byte[][]::new)));
+            route.ask(new Route.Asked(
+                    connection.client().user(), partition, requests, false, Route.Watch.BEGINS, NO_LEADER, answered -> {
+                        replies.add(answered.reply());
+                        if (replies.size() < parts.size()) return;
+                        held.replaceWith(replies.stream()
+                                .filter(each -> each instanceof Reply.Error)
+                                .findFirst()
+                                .orElse(Reply.OK));
+                        shard.gate().deliver(connection);
+                    }));
+        });
+        return new Verdict.Answer(held);
+    }
+
+    /// Sets what to do if a request turns out to be a transaction over several partitions, here or at its leader.
+    public static void whenSpanning(Request request, Runnable task) {
+        request.state(WHEN_SPANNING, () -> task);
+    }
+
+    /// Learns that a request is a transaction over several partitions.
+    public static void spans(Request request) {
+        Runnable task = request.find(WHEN_SPANNING);
+        if (task != null) task.run();
     }
 
     /// The words for another node: with the prefixes, and the database, level and session of the connection.
@@ -198,6 +250,12 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         held.replaceWith(answered.reply());
         if (receipt != null) held.got(receipt, Receipts.isWanted(request));
         state.wrote(target.number(), receipt, target.demand().isSynced());
+        if (receipt != null && !receipt.parts().isEmpty()) {
+            spans(request);
+            receipt.parts()
+                    .forEach((partition, part) ->
+                            state.saw(partition, part, !part.acknowledgedBy().isEmpty()));
+        }
         ClientSession session = state.session();
         if (session == null || !hasRun) return;
         // A leader that knows newer tables may have acknowledged on other terms.

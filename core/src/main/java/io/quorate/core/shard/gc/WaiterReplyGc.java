@@ -81,7 +81,7 @@ public final class WaiterReplyGc implements SweepPlan {
             boolean isOutcome = change instanceof WriteSet.Change.Put put
                     && put.key().space() == RowKey.STATE_SPACE
                     && put.key().compareTo(WaiterReplies.FROM) >= 0
-                    && !KeptRows.isKept(put.key());
+                    && put.key().compareTo(KeptRows.FROM) < 0;
             if (isOutcome) dueMillis = HybridTime.millis(writeSet.time()) + KEPT_MILLIS;
         }
     }

@@ -18,6 +18,8 @@ import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RequestOptions;
+import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.RowKey;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -30,8 +32,7 @@ public record FencedPrefix(Rules rules) implements Prefix {
                 .flags(Command.Flag.MOVABLEKEYS, Command.Flag.PREFIX)
                 .keys(KeyRange.one(1, KeyRange.Use.RW, KeyRange.Use.ACCESS, KeyRange.Use.VARIABLE_FLAGS))
                 .complexity("That of the command")
-                .summary("Runs a command only if the token is the newest one of the lock, which has to lie in"
-                        + " the partition of the command's keys.")
+                .summary("Runs a command only if the token is the newest one of the lock.")
                 .syntax("name token command [arg [arg ...]]")
                 .does(this);
     }
@@ -44,6 +45,11 @@ public record FencedPrefix(Rules rules) implements Prefix {
     @Override
     public List<byte[]> keys(byte[][] words) {
         return List.of(words[1]);
+    }
+
+    @Override
+    public List<RowKey> rows(byte[][] words, int database) {
+        return List.of(KeptRows.lock(database, words[1]));
     }
 
     @Override

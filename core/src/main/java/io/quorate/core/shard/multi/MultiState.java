@@ -12,8 +12,10 @@ import io.quorate.core.shard.request.RequestOptions;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.wire.ByteSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,8 +30,20 @@ public final class MultiState {
     /// Commands queued since `MULTI`; null outside a transaction.
     @Nullable
     CommandQueue queue;
-    /// Keys that this node watches, each with whether it existed then.
-    final Map<RowKey, Boolean> watched = new TreeMap<>();
+    /// A watch of this node.
+    ///
+    /// @param existed whether the key existed when the watch began
+    /// @param token names the `WATCH` that has begun it
+    record Watch(boolean existed, long token) {}
+
+    /// Keys that this node watches.
+    final Map<RowKey, Watch> watched = new TreeMap<>();
+    /// All watched keys, here or elsewhere, each with the token of its first `WATCH`.
+    private final Map<RowKey, Long> tokens = new TreeMap<>();
+    /// The token of the first of these commands; 0 if nothing is watched.
+    long firstToken;
+    /// The token that another node has named for its next `WATCH`; 0 if there is none.
+    long nextToken;
     /// True if one of these keys has changed.
     boolean isWatchBroken;
     /// Keys that another node watches for this connection.
@@ -158,13 +172,41 @@ public final class MultiState {
     /// Learns that another node watches keys for this connection.
     ///
     /// @param unwatch has that node forget all of them
-    public void watchElsewhere(List<byte[]> keys, Runnable unwatch) {
-        watchedElsewhere.addAll(keys);
+    public void watchElsewhere(Request watch, Runnable unwatch) {
+        for (Key key : watch.invocation().keys()) {
+            watchedElsewhere.add(key.bytes());
+            watches(key.head(), watch.seed());
+        }
         unwatchElsewhere = unwatch;
+    }
+
+    /// The request that goes before a forwarded `WATCH`, and gives it its token.
+    public byte[][] naming(Request watch) {
+        var sink = new ByteSink(2 * Long.BYTES);
+        sink.putLong(firstToken);
+        sink.putLong(watch.seed());
+        return new byte[][] {TransactionCommands.NAMING.getBytes(StandardCharsets.US_ASCII), sink.toByteArray()};
+    }
+
+    void watches(RowKey head, long token) {
+        if (firstToken == 0) firstToken = token;
+        tokens.putIfAbsent(head, token);
+    }
+
+    /// All watched keys, each with the token under which its leader knows the watch.
+    public Map<RowKey, Long> tokens() {
+        return Collections.unmodifiableMap(tokens);
+    }
+
+    /// Learns that a leader has found a watched key changed, or does not know the watch.
+    public void breakWatch() {
+        isWatchBroken = true;
     }
 
     void unwatch() {
         watched.clear();
+        tokens.clear();
+        firstToken = 0;
         isWatchBroken = false;
         if (watchedElsewhere.isEmpty()) return;
         watchedElsewhere.clear();

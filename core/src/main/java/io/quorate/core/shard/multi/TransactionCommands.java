@@ -19,8 +19,11 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Shortcut;
+import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.wire.ByteSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 public record TransactionCommands(
         Watches watches, BiFunction<Execution, Invocation, @Nullable String> denials, Rules rules) {
     private static final String GROUP = "transactions";
+    /// The command by which a node names its client's next `WATCH`: see [MultiState#naming].
+    static final String NAMING = "watchas";
 
     /// True for `WATCH`, which begins to watch keys.
     public static boolean isWatch(Command command) {
@@ -84,7 +89,8 @@ public record TransactionCommands(
                         .since("2.2.0")
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                         .summary("Forgets about watched keys of a transaction.")
-                        .does(this::unwatch));
+                        .does(this::unwatch),
+                Command.named(NAMING).arity(2).internal().does(new Shortcut(this::name)));
     }
 
     private static Command.Declaration named(String name) {
@@ -154,7 +160,7 @@ public record TransactionCommands(
                 execution.transaction().seeAll();
             return true;
         }
-        for (RowKey head : state.watched.keySet()) {
+        for (RowKey head : state.tokens().keySet()) {
             Key key = Key.ofHead(head);
             if (execution.transaction().isPastDeadline(key)) return true;
         }
@@ -190,13 +196,27 @@ public record TransactionCommands(
     private Reply watch(Execution execution) {
         Connection connection = (Connection) execution.caller();
         if (MultiState.of(connection).queue != null) throw new Refusal("ERR WATCH inside MULTI is not allowed");
+        MultiState state = MultiState.of(connection);
+        long token = state.nextToken != 0 ? state.nextToken : execution.random();
+        execution.effect(() -> state.nextToken = 0);
         for (int i = 1; i < execution.count(); i++) {
             Key key = execution.key(i);
             // A key past its deadline is deleted now, so that its deletion does not break the watch later.
             boolean exists = execution.transaction().exists(key);
-            execution.effect(() -> watches.watch(MultiState.of(connection), key.head(), exists));
+            execution.effect(() -> watches.watch(state, key.head(), exists, token));
         }
         return Reply.OK;
+    }
+
+    /// Takes the token of another node's next `WATCH`. Watches that its client has given up since end now.
+    private Verdict name(Request request) {
+        MultiState state = MultiState.of(request.connection());
+        var tokens = new ByteSource(request.arguments()[1]);
+        long first = tokens.getLong();
+        if (state.firstToken != first) watches.unwatch(state);
+        state.firstToken = first;
+        state.nextToken = tokens.getLong();
+        return Verdict.answer(Reply.OK);
     }
 
     private Reply unwatch(Execution execution) {

@@ -7,6 +7,7 @@ import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -23,9 +24,19 @@ public final class Watches implements PartitionObserver {
     }
 
     /// @param exists whether the key exists: a missing key does not change when all keys are deleted
-    void watch(MultiState state, RowKey head, boolean exists) {
-        if (state.watched.putIfAbsent(head, exists) != null) return;
+    void watch(MultiState state, RowKey head, boolean exists, long token) {
+        state.watches(head, token);
+        if (state.watched.putIfAbsent(head, new MultiState.Watch(exists, token)) != null) return;
         watchers.computeIfAbsent(head, _ -> new LinkedHashSet<>()).add(state);
+    }
+
+    /// True if this node has watched a key since the `WATCH` with a token, and no key of that client has changed.
+    public boolean isIntact(RowKey head, long token) {
+        for (MultiState state : watchers.getOrDefault(head, Collections.emptySet())) {
+            MultiState.Watch watch = state.watched.get(head);
+            if (watch != null && watch.token() == token) return !state.isWatchBroken;
+        }
+        return false;
     }
 
     void unwatch(MultiState state) {
@@ -64,7 +75,8 @@ public final class Watches implements PartitionObserver {
 
     private static void breakWhereItExisted(RowKey head, Set<MultiState> states) {
         for (MultiState state : states) {
-            if (Boolean.TRUE.equals(state.watched.get(head))) state.isWatchBroken = true;
+            MultiState.Watch watch = state.watched.get(head);
+            if (watch != null && watch.existed()) state.isWatchBroken = true;
         }
     }
 

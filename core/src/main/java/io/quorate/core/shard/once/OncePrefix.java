@@ -21,6 +21,8 @@ import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Table;
 import java.util.List;
@@ -58,6 +60,11 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
     }
 
     @Override
+    public List<RowKey> rows(byte[][] words, int database) {
+        return List.of(KeptRows.once(words[1]));
+    }
+
+    @Override
     public boolean recordsReplies() {
         return true;
     }
@@ -70,7 +77,7 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
     @Override
     public Target route(Request request, Target target) {
         if (!MultiState.mayWrite(request)) throw OnceToken.uncovered("it writes nothing");
-        if (target.number() < 0) throw OnceToken.uncovered("it names no key");
+        if (target.number() < 0 && !target.spans()) throw OnceToken.uncovered("it names no key");
         for (byte[] key : MultiState.keysOf(request)) {
             Table table = shard.partitions().tableOf(key);
             if (table.quorum().isPresent()) throw OnceToken.uncovered("table '" + table.name() + "' has no leaders");

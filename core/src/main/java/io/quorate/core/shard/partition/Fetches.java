@@ -11,6 +11,8 @@ import io.quorate.core.store.Scan;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,8 @@ public final class Fetches {
         /// Null before the first fetch, and when the rows must be fetched again.
         private @Nullable Fetched fetched;
 
+        private @Nullable Set<RowKey> awaited;
+
         private int fetchesUnderWay;
         /// Time when the first fetch for the rows in [#fetched] began.
         private long fetchingSinceNanos;
@@ -52,6 +56,14 @@ public final class Fetches {
         /// The rows that were fetched, or [Fetched#NOTHING].
         public Fetched rows() {
             return fetched == null ? Fetched.NOTHING : fetched;
+        }
+
+        /// Adds rows to those for which the request has waited because they were held. It waits for all of them
+        /// each time, or it might never find them free together.
+        Set<RowKey> awaited(List<RowKey> more) {
+            if (awaited == null) awaited = new LinkedHashSet<>();
+            awaited.addAll(more);
+            return awaited;
         }
 
         public boolean hasFailed() {

@@ -145,7 +145,7 @@ public final class KeySearch {
             isOccupied = isAtLocks() ? takeLocks(page, transaction) : takeKeys(page, transaction);
         } catch (NotResidentException missing) {
             isUnderWay = true;
-            partition.fetches().fetch(reader, missing, error -> {
+            partition.fetch(reader, missing, error -> {
                 if (error == null) {
                     attempt(scan, reader, backpressure);
                 } else {

@@ -10,10 +10,12 @@ import io.quorate.core.shard.gc.KeptRowGc;
 import io.quorate.core.shard.gc.KnownCounts;
 import io.quorate.core.shard.gc.SweepPlan;
 import io.quorate.core.shard.gc.WaiterReplyGc;
+import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Rows;
@@ -24,6 +26,7 @@ import io.quorate.core.time.HybridClock;
 import io.quorate.core.time.HybridTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class Partition {
     /// Orders partitions by number.
     public static final Comparator<Partition> BY_NUMBER = Comparator.comparingInt(Partition::number);
+
+    private static final String HELD = "TRYAGAIN a transaction over several partitions holds the keys: nothing was"
+            + " done (TRANSACTIONS tells what it waits for)";
 
     private final int number;
     private final SlotRange slots;
@@ -47,12 +53,17 @@ public final class Partition {
     private final Rules rules;
     private final KeyEvents keyEvents;
     private final HybridClock clock = new HybridClock();
+    private final LockTable locks = new LockTable();
+    private final CutViews cuts;
     private final KnownCounts counts = new KnownCounts();
     private final KeptRowGc kept = new KeptRowGc();
     /// Background deletion of expired keys and of the elements of deleted collections.
     private final List<SweepPlan> sweepPlans;
     /// Records that the store does not contain yet.
     private final ApplyQueue unapplied;
+    /// Highest time of a record.
+    private long writtenTime;
+
     /// Offset up to which the store has flushed this partition.
     private long flushedOffset;
 
@@ -69,6 +80,7 @@ public final class Partition {
         keyEvents = parts.keyEvents();
         rows = new Rows(parts.store(), number, parts.memory(), rules);
         fetches = new Fetches(env, parts.store(), number, rows);
+        cuts = new CutViews(env, parts.store(), number, rules, feed::apply);
         sweepPlans = log.hasKeys()
                 ? List.of(
                         counts,
@@ -104,6 +116,16 @@ public final class Partition {
         return fetches;
     }
 
+    /// The locks of transactions over several partitions; none unless this node leads.
+    public LockTable locks() {
+        return locks;
+    }
+
+    /// This copy's views of recent cuts.
+    public CutViews cuts() {
+        return cuts;
+    }
+
     /// The numbers of keys in the databases above 0, once a leader knows them.
     public KnownCounts counts() {
         return counts;
@@ -123,6 +145,11 @@ public final class Partition {
         return isAny(each -> each.keeps(number));
     }
 
+    /// True while a request that runs in pieces keeps a key for itself.
+    public boolean isProtected(Key key) {
+        return held.test(key);
+    }
+
     private boolean isAny(Predicate<PartitionObserver> test) {
         for (PartitionObserver each : observers) if (test.test(each)) return true;
         return false;
@@ -138,6 +165,16 @@ public final class Partition {
     /// Begins a run of a request on the newest state, with the rows that were fetched for it. The time of the
     /// run is later than that of every earlier run and of every record in the log.
     public Transaction begin(Fetched fetched) {
+        return begin(fetched, LockTable.Access.WRITE);
+    }
+
+    /// As above, for a run that fewer holds stop.
+    public Transaction begin(Fetched fetched, LockTable.Access access) {
+        return beginHolding(fetched).behind(rules.hold(Rule.REQUEST_AWAITS_HOLDS) ? locks.gate(access) : null);
+    }
+
+    /// As above, for a transaction that holds the rows that it uses.
+    public Transaction beginHolding(Fetched fetched) {
         long wallMillis = checkedMillis();
         long time = rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
         return new Transaction(rows, fetched, time, rules).noting(keyEvents).sparing(held);
@@ -151,6 +188,23 @@ public final class Partition {
         return Transaction.reading(rows, fetched, time, offset, rules);
     }
 
+    /// Waits for the rows that a run has missed: until they are not held any more, or else until they are read.
+    ///
+    /// @param then as of [Fetches#fetch]
+    public void fetch(Fetches.Reader reader, NotResidentException missing, Consumer<@Nullable String> then) {
+        if (!isHeld(missing)) {
+            fetches.fetch(reader, missing, then);
+            return;
+        }
+        locks.await(reader.awaited(missing.rows()), env.monotonicNanos(), isFree -> then.accept(isFree ? null : HELD));
+    }
+
+    /// True if a transaction holds one of the rows that a run has missed.
+    public boolean isHeld(NotResidentException missing) {
+        for (RowKey row : missing.rows()) if (locks.isHeld(row, true)) return true;
+        return false;
+    }
+
     /// The node's time; 0 while it is unchecked, so that the partition's time stands still.
     private long checkedMillis() {
         return env.isClockChecked() ? env.wallMillis() : 0;
@@ -158,9 +212,15 @@ public final class Partition {
 
     /// Advances the clock to a time found in the log.
     public void witness(long time) {
+        writtenTime = Math.max(writtenTime, time);
         if (!rules.hold(Rule.TIME_ABOVE_LOG)) return;
         if (HybridTime.era(time) > HybridTime.era(clock.latest())) sweepPlans.forEach(SweepPlan::rewound);
         clock.witness(time);
+    }
+
+    /// Highest hybrid time found in the log.
+    public long writtenTime() {
+        return writtenTime;
     }
 
     /// Highest hybrid time found in the log or handed out since.
@@ -216,7 +276,9 @@ public final class Partition {
     public void becomeNewest(long offset, WriteSet writeSet) {
         int repeatedCount = rows.write(offset, writeSet);
         feed.add(this, writeSet, repeatedCount);
-        if (concernsSweeps(writeSet)) for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
+        if (!concernsSweeps(writeSet)) return;
+        for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
+        cuts.wrote(offset, writeSet);
     }
 
     /// False for most writes, which change only heads and elements.
@@ -231,6 +293,7 @@ public final class Partition {
     /// Drops everything above an offset, because this node no longer leads.
     public void cutAfter(long offset) {
         feed.cutAfter(this, offset);
+        cuts.cutAfter(offset);
         rows.cutAfter(offset);
         sweepPlans.forEach(SweepPlan::lookAnew);
     }
@@ -248,6 +311,7 @@ public final class Partition {
     public void become(OrderedStore.Applied applied) {
         rows.become(applied);
         fetches.abandon();
+        cuts.cutAfter(0);
         sweepPlans.forEach(SweepPlan::lookAnew);
         unapplied.goOnFrom(applied);
         flushedOffset = applied.lsn();

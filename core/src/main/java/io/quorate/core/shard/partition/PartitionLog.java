@@ -1,9 +1,12 @@
 package io.quorate.core.shard.partition;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Demand;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The log under a partition: makes write sets durable, and decides when replies may leave.
@@ -80,6 +83,22 @@ public interface PartitionLog {
     ///
     /// @return the offset of the write set
     long append(WriteSet writeSet, Demand demand);
+
+    /// Waits as the reply to a request would, for work of a leader that has no request. A majority confirms the reign
+    /// if nothing was written.
+    ///
+    /// @param seen newest offset that the work has seen; 0 if none
+    /// @param done offset of what the work has written; 0 if nothing
+    /// @param then receives null if the reign has ended, or the wait took too long; never from inside a call
+    default void acknowledge(Demand demand, long seen, long done, Consumer<@Nullable Acknowledged> then) {
+        throw new IllegalStateException("this log has no replicas");
+    }
+
+    /// The end of such a wait.
+    ///
+    /// @param position the newest record that the work has seen or written
+    /// @param holders the replicas that have what it has written; none if it has written nothing
+    record Acknowledged(Position position, List<NodeId> holders) {}
 
     /// Starts to write what was appended, without waiting for the end of the turn.
     void startWrite();

@@ -24,6 +24,12 @@ public interface PartitionObserver {
     /// Learns that other nodes may have written any key in some slots.
     default void missedWrites(SlotRange slots) {}
 
+    /// Learns that this node serves a partition from now on, before any request runs. Called inside the replica.
+    default void leads(Partition partition) {}
+
+    /// Learns that this node's reign over a partition has ended. Called inside the replica.
+    default void deposed(Partition partition) {}
+
     /// True if a key must not be deleted now, even if it has expired.
     default boolean protects(Key key) {
         return false;

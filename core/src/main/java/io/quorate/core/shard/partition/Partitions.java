@@ -43,9 +43,41 @@ public interface Partitions {
         return true;
     }
 
-    /// True if a key lies in a partition. A script may use no other keys.
+    /// True if a key lies in a partition; for [Target#SEVERAL], always.
     default boolean isIn(int partition, byte[] key) {
         return true;
+    }
+
+    /// True if all keys that `SORT` forms from a pattern lie in a partition.
+    default boolean isIn(int partition, Command.Pattern pattern) {
+        return true;
+    }
+
+    /// True if a request may have keys of several partitions. Does not ask for that level.
+    default boolean hasTransactions() {
+        return false;
+    }
+
+    /// True if one partition has all keys of all tables.
+    default boolean isUndivided() {
+        return true;
+    }
+
+    /// The number of a partition's replicas.
+    default int replicaCount(int partition) {
+        return 1;
+    }
+
+    /// The target of a request that writes one key.
+    ///
+    /// @throws Refusal as [#tableOf]
+    default Target targetOf(byte[] key) {
+        throw new IllegalStateException("a single node has one partition");
+    }
+
+    /// The target of a request over several partitions, on the terms of another.
+    default Target several(Target terms) {
+        throw new IllegalStateException("a single node has one partition");
     }
 
     /// True if a partition has the keys of all slots.

@@ -195,7 +195,7 @@ public final class StoreFeed {
             ApplyQueue queue = partition.unapplied();
             long taken = queue.takenOffset();
             PartitionLog log = partition.log();
-            queue.moveTo(batch, partition.number(), log.settledOffset(), log::outline);
+            queue.moveTo(batch, partition.number(), partition.cuts().limit(log.settledOffset()), log::outline);
             if (queue.takenOffset() > taken) {
                 applying.put(partition, queue.takenOffset());
                 partition.rows().applying();
@@ -236,6 +236,7 @@ public final class StoreFeed {
                 return;
             }
             partition.rows().applied(offset);
+            partition.cuts().applied(offset);
             unflushed.add(partition);
         });
         applying.clear();

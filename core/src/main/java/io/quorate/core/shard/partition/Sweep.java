@@ -71,7 +71,7 @@ public final class Sweep {
             page = transaction.scan(step);
             plan.carryOut(page, transaction);
         } catch (NotResidentException missing) {
-            partition.fetches().fetch(reader, missing, error -> {
+            partition.fetch(reader, missing, error -> {
                 if (error == null) {
                     attempt(step, reader);
                 } else {

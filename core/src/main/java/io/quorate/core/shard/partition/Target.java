@@ -21,7 +21,15 @@ public record Target(
         long version,
         String tables,
         boolean isCausal) {
+    /// The number in the target of a transaction over several partitions.
+    public static final int SEVERAL = -3;
+
     private static final String COMMA = ",";
+
+    /// True if the request is a transaction over several partitions.
+    public boolean spans() {
+        return number == SEVERAL;
+    }
 
     /// Adds a name to a list of tables, unless the list contains it.
     public static String withTable(String tables, String name) {
@@ -50,6 +58,20 @@ public record Target(
     /// The same target for a read whose leader a majority has to confirm, whatever the tables ask for.
     public Target confirmed() {
         return with(new Demand(Ack.MAJORITY, demand.isSynced(), true, demand.mayLease()), mayWrite, mayBeStale);
+    }
+
+    /// The same target with the tables and the demand of another one, too.
+    public Target and(Target other) {
+        if (tables.equals(other.tables)) return this;
+        return new Target(
+                partition,
+                number,
+                demand.and(other.demand),
+                mayWrite,
+                mayBeStale,
+                version,
+                withTable(tables, other.tables),
+                isCausal);
     }
 
     /// The same partition on other terms.

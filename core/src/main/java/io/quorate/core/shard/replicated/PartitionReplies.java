@@ -3,11 +3,13 @@ package io.quorate.core.shard.replicated;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.HeldReplies;
+import io.quorate.core.log.HeldReply;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.PartitionLog.Acknowledged;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
@@ -19,10 +21,14 @@ import io.quorate.core.shard.session.ClientSession;
 import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
 import io.quorate.core.table.ReadLevel;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Replies of a replicated partition, with their receipts. A leader's replies wait until the other replicas have
 /// confirmed what they are based on.
@@ -58,12 +64,25 @@ final class PartitionReplies {
     private final Replica replica;
     private final AppliedState state;
     private final LeaderStats figures;
-    private final HeldReplies<PendingReply> held;
+    private final HeldReplies<HeldReply> held;
     private int heldCount;
     /// Time of the last check for replies that have waited too long.
     private long gaveUpNanos;
-    /// Connections with released replies that are not delivered yet.
-    private final ArrayDeque<Connection> ready = new ArrayDeque<>();
+    /// Deliveries of released replies that are still to be made.
+    private final ArrayDeque<Runnable> ready = new ArrayDeque<>();
+
+    /// Work without a request that waits as a reply does: see [PartitionLog#acknowledge].
+    private static final class HeldWork extends HeldReply {
+        final long version;
+        final long sinceNanos;
+        final Consumer<@Nullable Acknowledged> then;
+
+        HeldWork(long version, long sinceNanos, Consumer<@Nullable Acknowledged> then) {
+            this.version = version;
+            this.sinceNanos = sinceNanos;
+            this.then = then;
+        }
+    }
 
     /// @param partition the partition's number
     PartitionReplies(
@@ -83,7 +102,7 @@ final class PartitionReplies {
     }
 
     /// The replies that wait for other replicas.
-    HeldReplies<PendingReply> held() {
+    HeldReplies<HeldReply> held() {
         return held;
     }
 
@@ -114,6 +133,13 @@ final class PartitionReplies {
         heldCount++;
     }
 
+    /// See [PartitionLog#acknowledge].
+    void hold(Demand demand, long seen, long done, Consumer<@Nullable Acknowledged> then) {
+        long version = done > 0 ? done : Math.max(seen, replica.log().committed());
+        held.hold(new HeldWork(version, env.monotonicNanos(), then), demand, seen, done, false);
+        heldCount++;
+    }
+
     /// Answers a request that was run on the committed state, at once.
     void answerShown(Request request, Reply reply) {
         long shown = request.shownOffset() == Long.MAX_VALUE ? state.offset() : request.shownOffset();
@@ -133,7 +159,9 @@ final class PartitionReplies {
                 new Position(replica.log().history().epochAt(seen), seen),
                 isLinearizable ? OptionalLong.of(0) : ageMillis(),
                 replica.node(),
-                acknowledgedBy);
+                acknowledgedBy,
+                request.stamp(),
+                Collections.emptyMap());
         ClientSession session = SessionState.of(request.connection()).session();
         if (session != null) {
             boolean isCommitted = seen <= replica.log().committed();
@@ -149,8 +177,20 @@ final class PartitionReplies {
 
     // ---- The end of the wait ----
 
-    private void release(PendingReply reply) {
+    private void release(HeldReply any) {
         heldCount--;
+        if (any instanceof HeldWork work) release(work);
+        else release((PendingReply) any);
+    }
+
+    private void release(HeldWork work) {
+        Reign reign = replica.reign();
+        List<NodeId> holders = work.done() == 0 || reign == null ? List.of() : reign.holders(work.done(), true);
+        var position = new Position(replica.log().history().epochAt(work.version), work.version);
+        soon(() -> work.then.accept(new Acknowledged(position, holders)));
+    }
+
+    private void release(PendingReply reply) {
         Reign reign = replica.reign();
         Target target = reply.request().target();
         boolean isSynced = target.demand().isSynced();
@@ -181,20 +221,29 @@ final class PartitionReplies {
         long now = env.monotonicNanos();
         if (heldCount == 0 || now - gaveUpNanos < GIVE_UP_INTERVAL_NANOS) return;
         gaveUpNanos = now;
-        for (PendingReply reply : held.drop(each -> now - each.sinceNanos() >= PATIENCE_NANOS)) {
+        for (HeldReply reply : held.drop(each -> now - sinceNanos(each) >= PATIENCE_NANOS)) {
             heldCount--;
             giveUp(reply, UNHEARD, NO_QUORUM);
         }
     }
 
+    private static long sinceNanos(HeldReply any) {
+        return any instanceof HeldWork work ? work.sinceNanos : ((PendingReply) any).sinceNanos();
+    }
+
     /// Gives up all replies, because the reign is over.
     void deposed() {
-        for (PendingReply reply : held.drop()) giveUp(reply, UNCERTAIN, UNCONFIRMED);
+        for (HeldReply reply : held.drop()) giveUp(reply, UNCERTAIN, UNCONFIRMED);
         heldCount = 0;
     }
 
     /// Answers a write with its uncertain outcome, or refuses a request that has written nothing.
-    private void giveUp(PendingReply reply, Reply uncertain, Reply refusal) {
+    private void giveUp(HeldReply any, Reply uncertain, Reply refusal) {
+        if (any instanceof HeldWork work) {
+            soon(() -> work.then.accept(null));
+            return;
+        }
+        var reply = (PendingReply) any;
         if (reply.reply() instanceof Reply.Later later) {
             env.schedule(0, () -> later.complete(refusal)); // the connection's next requests wait for it
             if (uncertain instanceof Reply.Error(String text)) uncertain = Reply.error(text + FUNCTIONS_UNCHANGED);
@@ -207,12 +256,16 @@ final class PartitionReplies {
     /// Delivers replies after the current step of the replica, because a client may send its next request from
     /// inside the delivery.
     private void deliverSoon(Connection connection) {
+        soon(() -> gate.deliver(connection));
+    }
+
+    private void soon(Runnable delivery) {
         if (ready.isEmpty()) env.schedule(0, this::deliver);
-        ready.add(connection);
+        ready.add(delivery);
     }
 
     private void deliver() {
-        for (int count = ready.size(); count > 0; count--) gate.deliver(ready.remove());
+        for (int count = ready.size(); count > 0; count--) ready.remove().run();
         if (!ready.isEmpty()) env.schedule(0, this::deliver);
     }
 }

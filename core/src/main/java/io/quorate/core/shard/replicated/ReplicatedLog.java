@@ -12,6 +12,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.PartitionLog.Acknowledged;
 import io.quorate.core.shard.request.AcknowledgingLog;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.session.CausalRequests;
@@ -20,6 +21,7 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A partition's replicated log, as the shard uses it: takes writes and answers requests while this node leads.
@@ -109,6 +111,12 @@ final class ReplicatedLog implements AcknowledgingLog {
         if (reign == null) throw new IllegalStateException("L1: a write where this node does not lead");
         touch.run();
         return reign.append(writeSet.toByteArray(), demand.isEarly(), demand.isSynced());
+    }
+
+    @Override
+    public void acknowledge(Demand demand, long seen, long done, Consumer<@Nullable Acknowledged> then) {
+        replies.hold(demand, seen, done, then);
+        touch.run();
     }
 
     @Override

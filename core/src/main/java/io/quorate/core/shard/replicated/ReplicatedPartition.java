@@ -307,6 +307,7 @@ public final class ReplicatedPartition implements HostedReplica {
             // everything.
             if (!reign.inherited().equals(servedEnd)) partition.missedWrites();
             hasServed = true;
+            for (PartitionObserver each : observers) each.leads(partition);
             if (!reign.inherited().equals(Position.START)) figures.serving(epoch);
             surroundings.serving(partition.number(), reign.assignment());
         }
@@ -316,6 +317,7 @@ public final class ReplicatedPartition implements HostedReplica {
             if (hasServed) servedEnd = replica.log().end();
             hasServed = false;
             duties.deposed();
+            for (PartitionObserver each : observers) each.deposed(partition);
             partition.cutAfter(state.offset());
             replies.deposed();
             interim.deposed(env.monotonicNanos());

@@ -110,7 +110,50 @@ final class SlotPartitions implements Partitions {
 
     @Override
     public boolean isIn(int partition, byte[] key) {
+        if (partition == Target.SEVERAL) return true;
         return partition >= 0 && map.partitionOf(map.tableOf(key), HashSlot.of(key)) == partition;
+    }
+
+    @Override
+    public boolean isIn(int partition, Command.Pattern pattern) {
+        if (partition < 0) return partition == Target.SEVERAL;
+        boolean hasSlot = isWhole(partition) || pattern.slot() >= 0 && isIn(partition, pattern.bytes());
+        return hasSlot && map.elsewhere(pattern.bytes(), partition).isEmpty();
+    }
+
+    @Override
+    public boolean hasTransactions() {
+        return map.hasTransactions();
+    }
+
+    @Override
+    public boolean isUndivided() {
+        return map.partitions().size() == 1;
+    }
+
+    @Override
+    public int replicaCount(int partition) {
+        return map.replicasOf(partition).size();
+    }
+
+    @Override
+    public Target targetOf(byte[] key) {
+        Table table = map.tableOf(key);
+        int number = map.partitionOf(table, HashSlot.of(key));
+        return new Target(get(number), number, demandOf(table), true, false, map.version(), table.name());
+    }
+
+    @Override
+    public Target several(Target terms) {
+        return new Target(
+                nowhere,
+                Target.SEVERAL,
+                terms.demand(),
+                terms.mayWrite(),
+                false,
+                terms.version(),
+                terms.tables(),
+                terms.isCausal());
     }
 
     @Override

@@ -29,13 +29,17 @@ import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
+import io.quorate.core.txn.TxnLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the partition of a request in a cluster. All its keys lie in one partition and, unless that has all slots, in
-/// one slot, as in Redis Cluster.
+/// Finds the partition of a request in a cluster. Keys of several partitions make it a transaction over these. On the
+/// direct port, and until a cluster has transactions, all keys must lie in one slot, or in a partition with all slots.
 record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetResolver {
+    /// For keys that lie together by the tables which the forwarding node knows.
+    private static final String OTHER_TABLES = "TRYAGAIN the keys have moved to another table: nothing was done";
+
     @Override
     public Target targetOf(Request request) {
         partitions.takeTimes();
@@ -60,7 +64,10 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         if (isExec) refuseAllKeysOfSome(request);
         int slot = HashSlot.of(keys.getFirst());
         Table first = map.tableOf(keys.getFirst());
-        List<Command.Pattern> patterns = command.patternsOf(request.arguments());
+        boolean maySpan = connection.kind() == Connection.Kind.PLAIN && map.hasTransactions();
+        boolean spans =
+                maySpan && first.quorum().isEmpty() && formsKeysElsewhere(request, map.partitionOf(first, slot));
+        List<Command.Pattern> patterns = spans ? List.of() : command.patternsOf(request.arguments());
         if (!patterns.isEmpty()) keys = withPatterns(keys, patterns, map.partitionOf(first, slot), slot);
         if (first.quorum().isPresent()) return leaderless(request, first, keys, mayWrite);
         Count count = request.options().find(LevelCommands.COUNT);
@@ -78,11 +85,17 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             Table table = map.tableOf(key);
             int own = HashSlot.of(key);
             // Another node sends the parts of split commands, with keys from several slots of one partition.
-            boolean mayDiffer = connection.kind() == Connection.Kind.REMOTE
+            boolean mayDiffer = maySpan
+                    || connection.kind() == Connection.Kind.REMOTE
                     || first.placement().isWhole()
                     || table.placement().isWhole();
             if (own != slot && !mayDiffer) throw crossSlot(connection);
-            if (map.partitionOf(table, own) != number) throw acrossClasses(first, table);
+            if (map.partitionOf(table, own) != number) {
+                if (connection.isNode() && map.hasTransactions()) throw new Refusal(OTHER_TABLES);
+                if (!maySpan) throw acrossClasses(first, table);
+                if (table.quorum().isPresent()) throw new Refusal(TxnLimits.leaderless(table.name()));
+                spans = true;
+            }
             refuseWhatItCannotGive(table, level);
             boolean isOfSession = level.isEmpty() && table.read() == ReadLevel.CAUSAL;
             // A node that sends no session with its request knows other options of the table.
@@ -106,8 +119,22 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             partitions.require(Feature.SESSIONS);
             mayBeStale &= !command.is(Command.Flag.BLOCKING); // only the leader learns of new data at once
         }
-        Partition partition = partitions.get(number);
-        return new Target(partition, number, demand, mayWrite, mayBeStale, map.version(), tables, isCausal);
+        var target = new Target(
+                partitions.get(number), number, demand, mayWrite, mayBeStale, map.version(), tables, isCausal);
+        return spans ? partitions.several(target) : target;
+    }
+
+    /// True if a `SORT` of a request may form keys of other partitions.
+    private boolean formsKeysElsewhere(Request request, int number) {
+        if (!request.isExec()) return formsKeysElsewhere(request.command(), request.arguments(), number);
+        return MultiState.partsOf(request).stream()
+                .anyMatch(part -> formsKeysElsewhere(part.command(), part.arguments(), number));
+    }
+
+    private boolean formsKeysElsewhere(Command command, byte[][] arguments, int number) {
+        for (Command.Pattern pattern : command.patternsOf(arguments))
+            if (!partitions.isIn(number, pattern)) return true;
+        return false;
     }
 
     private Target leaderless(Request request, Table table, List<byte[]> keys, boolean mayWrite) {
@@ -132,6 +159,8 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         for (byte[] key : keys) {
             Table its = map.tableOf(key);
             int own = HashSlot.of(key);
+            if (own != slot && connection.kind() == Connection.Kind.PLAIN && map.hasTransactions())
+                throw new Refusal(TxnLimits.leaderless(table.name()));
             if (own != slot && connection.kind() != Connection.Kind.REMOTE) throw crossSlot(connection);
             if (map.partitionOf(its, own) != number) throw acrossClasses(table, its);
             tables = Target.withTable(tables, its.name());
@@ -199,16 +228,10 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                 + (placement.isWhole() ? " partition=one" : "");
     }
 
-    private static boolean isAboutAllKeys(Command command) {
-        return command.keys().isEmpty()
-                && (command.is(Command.Flag.WRITE) || command.is(Command.Flag.READONLY))
-                && !command.docs().group().equals("scripting"); // FUNCTION LOAD writes no key
-    }
-
     /// The target of a command that names no key. In a transaction it may be about all keys if these lie in one
     /// partition.
     private Target targetWithoutKeys(Command command) {
-        if (isAboutAllKeys(command)) {
+        if (command.isAboutAllKeys()) {
             refuseAllKeysOfSome(command);
             return partitions.targetIn(map.partitions().getFirst().partition(), command);
         }
@@ -226,7 +249,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         refuseAllKeysOfSome(request);
         boolean usesKeys = MultiState.partsOf(request).stream()
                 .map(Invocation::command)
-                .anyMatch(queued -> isAboutAllKeys(queued) || !queued.keys().isEmpty());
+                .anyMatch(queued -> queued.isAboutAllKeys() || !queued.keys().isEmpty());
         Optional<Integer> whole = usesKeys ? wholeDefault() : Optional.empty();
         if (whole.isEmpty()) return partitions.nowhere();
         Target target = partitions.targetIn(whole.get(), request.command());
@@ -235,7 +258,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
 
     private void refuseAllKeysOfSome(Request exec) {
         for (Invocation part : MultiState.partsOf(exec)) {
-            if (isAboutAllKeys(part.command())) refuseAllKeysOfSome(part.command());
+            if (part.command().isAboutAllKeys()) refuseAllKeysOfSome(part.command());
         }
     }
 

@@ -5,11 +5,13 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeySearch;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.Fetched;
+import io.quorate.core.store.RowGate;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
@@ -42,6 +44,8 @@ final class TableDuties {
     private final Partition partition;
     /// The tasks under way, by the version of the table's change.
     private final Map<Long, Duty> duties = new TreeMap<>();
+    /// [LockTable#mark()] when each task was first seen.
+    private final Map<Long, Long> marks = new TreeMap<>();
     /// Version of the map without a task for this partition; -1 if there may be one.
     private long idleVersion = -1;
 
@@ -78,11 +82,20 @@ final class TableDuties {
         Set<Long> versions = new TreeSet<>();
         for (TableEntry entry : underWay) versions.add(entry.version());
         duties.keySet().retainAll(versions);
+        marks.keySet().retainAll(versions);
         for (TableEntry entry : underWay) {
             Duty duty = duties.get(entry.version());
-            if (duty == null) begin(entry, backpressure);
-            else goOn(duty, committed, backpressure);
+            if (duty != null) goOn(duty, committed, backpressure);
+            else if (isDrained(entry)) begin(entry, backpressure);
         }
+    }
+
+    /// True once all transactions are over that may hold keys of the table, or have their decision here. A cut may
+    /// pause the partition, too.
+    private boolean isDrained(TableEntry entry) {
+        LockTable locks = partition.locks();
+        long mark = marks.merge(entry.version(), locks.mark(), (first, now) -> first < 0 ? now : first);
+        return (!entry.phase().isClosing() || locks.isPast(mark)) && !locks.isHeld(RowGate.ANY_WRITE, true);
     }
 
     private void begin(TableEntry entry, Backpressure backpressure) {
@@ -123,5 +136,6 @@ final class TableDuties {
     void deposed() {
         duties.values().forEach(duty -> duty.search.giveUp());
         duties.clear();
+        marks.clear();
     }
 }

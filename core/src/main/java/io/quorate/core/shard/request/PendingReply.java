@@ -16,6 +16,7 @@ public final class PendingReply extends HeldReply {
     private @Nullable Supplier<Reply> maker;
     private boolean isReleased;
     private boolean isNotDone;
+    private boolean isPause;
     /// The request's receipt; null if the request was refused or names no key.
     private @Nullable Receipt receipt;
 
@@ -47,6 +48,17 @@ public final class PendingReply extends HeldReply {
     /// @param wrote whether its command may have written, so that after a failure its outcome is uncertain
     public static PendingReply waiting(Reply reply, boolean wrote) {
         return new PendingReply(reply, wrote, false);
+    }
+
+    /// No reply: only holds back those behind it, until [#release()].
+    public static PendingReply pause() {
+        PendingReply held = waiting(Reply.NULL, false);
+        held.isPause = true;
+        return held;
+    }
+
+    boolean isPause() {
+        return isPause;
     }
 
     /// A reply that is made when those before it have left.

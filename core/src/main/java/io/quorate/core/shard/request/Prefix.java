@@ -6,6 +6,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.store.RowKey;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -35,8 +36,13 @@ public interface Prefix extends Command.Body {
     /// @throws Refusal if the words are invalid
     Attachments parse(byte[][] words);
 
-    /// The prefix's own keys. They need the user's rights, and must lie in the partition of the command.
+    /// The prefix's own keys. They need the user's rights, and count among the keys of the request.
     default List<byte[]> keys(byte[][] words) {
+        return List.of();
+    }
+
+    /// The rows that [#run] reads. A transaction over several partitions holds them from its start.
+    default List<RowKey> rows(byte[][] words, int database) {
         return List.of();
     }
 

@@ -10,10 +10,13 @@ import io.quorate.core.table.ReadLevel;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The guarantees that a request actually got, whatever its table or its client asked for.
@@ -25,21 +28,56 @@ import java.util.function.Function;
 ///     reply is included; empty if unknown
 /// @param answeredBy the node that carried it out
 /// @param acknowledgedBy the nodes that had its write when its reply left; empty if it wrote nothing
+/// @param stamp the hybrid time of its write; for a read, a time at or above that of all it has seen; 0 if unknown
+/// @param parts for a transaction over several partitions, the receipt of each; else empty
 public record Receipt(
         String table,
         ReadLevel level,
         Position version,
         OptionalLong staleMillis,
         NodeId answeredBy,
-        List<NodeId> acknowledgedBy) {
+        List<NodeId> acknowledgedBy,
+        long stamp,
+        Map<Integer, Receipt> parts) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     public Receipt {
         acknowledgedBy = List.copyOf(acknowledgedBy);
     }
 
-    /// Encodes the receipt at the end of a sink, for another node.
+    /// The receipt of a request within one partition.
+    public Receipt(
+            String table,
+            ReadLevel level,
+            Position version,
+            OptionalLong staleMillis,
+            NodeId answeredBy,
+            List<NodeId> acknowledgedBy) {
+        this(table, level, version, staleMillis, answeredBy, acknowledgedBy, 0, Collections.emptyMap());
+    }
+
+    /// The same receipt for a transaction over several partitions.
+    public Receipt over(Map<Integer, Receipt> all) {
+        return new Receipt(table, level, version, staleMillis, answeredBy, acknowledgedBy, stamp, all);
+    }
+
+    /// The same receipt with a stamp.
+    public Receipt at(long time) {
+        return new Receipt(table, level, version, staleMillis, answeredBy, acknowledgedBy, time, parts);
+    }
+
+    /// Encodes the receipt, for another node. It must be the last part of its message.
     public void encode(ByteSink sink) {
+        encodeOwn(sink);
+        if (stamp == 0 && parts.isEmpty()) return;
+        sink.putLong(stamp);
+        parts.forEach((partition, part) -> {
+            sink.putInt(partition);
+            part.encodeOwn(sink);
+        });
+    }
+
+    private void encodeOwn(ByteSink sink) {
         sink.putText(table);
         sink.putText(level.name());
         sink.putVarint(version.epoch());
@@ -54,6 +92,16 @@ public record Receipt(
     ///
     /// @throws MalformedException if the bytes are not a receipt
     public static Receipt decode(ByteSource source) {
+        Receipt own = decodeOwn(source);
+        if (source.remaining() == 0) return own;
+        own = own.at(source.getLong());
+        if (source.remaining() == 0) return own;
+        Map<Integer, Receipt> parts = new TreeMap<>();
+        while (source.remaining() > 0) parts.put(source.getInt(), decodeOwn(source));
+        return own.over(parts);
+    }
+
+    private static Receipt decodeOwn(ByteSource source) {
         String table = source.getText();
         ReadLevel level = source.getOneOf(ReadLevel.values());
         var version = new Position(source.getVarint(), source.getVarint());
@@ -89,6 +137,7 @@ public record Receipt(
                 Reply.array(holders),
                 Reply.bulk("session"),
                 session));
+        if (stamp != 0) pairs.addAll(List.of(Reply.bulk("stamp"), Reply.integer(stamp)));
         state.ifPresent(its -> pairs.addAll(stateOf(its)));
         return new Reply.Pairs(pairs);
     }

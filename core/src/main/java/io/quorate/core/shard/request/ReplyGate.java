@@ -70,6 +70,7 @@ public final class ReplyGate {
     }
 
     private void tell(Connection connection, PendingReply held) {
+        if (held.isPause()) return;
         Reply reply = leaving.apply(connection, held.isReleased() ? held : failureOf(held));
         if (held.isNotDone()) connection.client().notDone(reply);
         else connection.client().reply(reply);

@@ -6,7 +6,9 @@ import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.store.Fetched;
+import io.quorate.core.store.NotResidentException;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ public final class Request {
     private final long epoch;
     private final boolean isExec;
     private Fetches.@Nullable Reader reader;
+    private @Nullable RowSource source;
     private byte[][] arguments;
     private @Nullable Ticket ticket;
     private @Nullable Target target;
@@ -31,6 +34,7 @@ public final class Request {
     private long shownOffset = PartitionLog.NEWEST;
     private long seed;
     private long spentNanos;
+    private long stamp;
     private boolean needsLeader;
     private boolean mayBeDone;
     private boolean isUnasked;
@@ -165,7 +169,28 @@ public final class Request {
 
     /// The rows that were fetched for the request.
     public Fetched fetched() {
+        if (source != null) return source.fetched();
         return reader == null ? Fetched.NOTHING : reader.rows();
+    }
+
+    /// Waits for the rows that a run has missed: see [RowSource#fetch].
+    public void fetch(NotResidentException missing, Consumer<@Nullable String> then) {
+        if (source != null) source.fetch(missing, then);
+        else target().partition().fetch(reader(), missing, then);
+    }
+
+    /// The source of the request's rows; null if that is its partition.
+    public @Nullable RowSource source() {
+        return source;
+    }
+
+    public void readFrom(RowSource its) {
+        source = its;
+    }
+
+    /// A number that changes when the state under a run is replaced.
+    public long stateVersion() {
+        return source != null ? source.version() : log().epoch();
     }
 
     /// Gives up these rows.
@@ -189,6 +214,15 @@ public final class Request {
 
     public void spend(long nanos) {
         spentNanos += nanos;
+    }
+
+    /// See [Receipt#stamp()].
+    public long stamp() {
+        return stamp;
+    }
+
+    public void stamp(long time) {
+        stamp = time;
     }
 
     /// True while the request waits, and while it runs again after a wait.

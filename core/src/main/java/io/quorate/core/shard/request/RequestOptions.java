@@ -3,6 +3,7 @@ package io.quorate.core.shard.request;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
 import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,6 +50,14 @@ public record RequestOptions(int database, List<Given> prefixes) {
         List<byte[]> all = new ArrayList<>(keys);
         for (Given given : prefixes) all.addAll(given.prefix().keys(given.words()));
         return all;
+    }
+
+    /// The rows that the prefixes read.
+    public List<RowKey> rows() {
+        if (prefixes.isEmpty()) return List.of();
+        return prefixes.stream()
+                .flatMap(given -> given.prefix().rows(given.words(), database).stream())
+                .toList();
     }
 
     /// A request as another node gets it: behind its database and the prefixes that are forwarded.

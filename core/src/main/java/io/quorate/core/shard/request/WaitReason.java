@@ -29,7 +29,9 @@ public enum WaitReason {
     /// A reply that the command completes later, or the end of a pause before routing.
     REPLY(true),
     /// The replies of several partitions, each to its part of the request.
-    PARTS(true);
+    PARTS(true),
+    /// A step of a transaction over several partitions.
+    TRANSACTION(true);
 
     /// False if the request gives up its fetched rows, which keep newer writes in memory.
     final boolean keepsRows;

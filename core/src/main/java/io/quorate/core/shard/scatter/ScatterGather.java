@@ -34,6 +34,8 @@ import io.quorate.core.shard.session.SessionCommands;
 import io.quorate.core.shard.session.SessionMark;
 import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.table.ReadLevel;
+import io.quorate.core.table.Table;
+import io.quorate.core.txn.TxnLimits;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -112,7 +114,42 @@ public final class ScatterGather {
     /// @throws Refusal if the request is malformed
     public Verdict plan(Request request) {
         Command command = request.command();
-        if (command.apart().isEmpty() || request.options().has(prefix -> !prefix.maySplit())) return CONTINUE;
+        if (command.apart().isEmpty() || isAtomic(request)) return CONTINUE;
+        return split(request);
+    }
+
+    /// Carries out a request partition by partition that has turned out too large for a transaction, if its command
+    /// allows that.
+    public Verdict divide(Request request) {
+        try {
+            return request.command().apart().isEmpty() || split(request).goesOn() ? CONTINUE : execute(request);
+        } catch (Refusal refused) {
+            return new Verdict.Refuse(refused.reply());
+        }
+    }
+
+    /// True if a command that may be divided is a transaction instead: all its tables have leaders, it has not too many
+    /// keys, and it writes or is linearizable.
+    private boolean isAtomic(Request request) {
+        Command command = request.command();
+        int keyCount = command.keys().isEmpty() ? 0 : request.arguments().length - 1;
+        if (keyCount < 2
+                || keyCount > TxnLimits.KEYS_MAX
+                || request.connection().kind() != Connection.Kind.PLAIN
+                || !partitions.hasTransactions()) return false;
+        if (request.options().find(LevelCommands.COUNT) != null) return false;
+        Optional<ReadLevel> level = SessionState.levelOf(request);
+        for (int place = 1; place < request.arguments().length; place++) {
+            Table table = partitions.tableOf(request.arguments()[place]);
+            if (table.quorum().isPresent()) return false;
+            if (!command.mayWrite() && level.orElse(table.read()) != ReadLevel.LINEARIZABLE) return false;
+        }
+        return true;
+    }
+
+    private Verdict split(Request request) {
+        Command command = request.command();
+        if (request.options().has(prefix -> !prefix.maySplit())) return CONTINUE;
         Course plan = shard.errors().<@Nullable Course>guard(command, () -> planOf(request));
         if (plan == null) return CONTINUE;
         boolean isCausal = causal.isCausalSplit(request);

@@ -153,7 +153,7 @@ public final class LongScript implements PartitionObserver {
     /// Prepares a run, which starts once its request waits for it.
     public Verdict prepare(Request its, Execution execution, Supplier<Reply> body) {
         long version = shard.partitions().version();
-        var next = new Attempt(execution, body, env.monotonicNanos(), its.log().epoch(), version, its.fetched());
+        var next = new Attempt(execution, body, env.monotonicNanos(), its.stateVersion(), version, its.fetched());
         attempt = next;
         return new Verdict.Wait(WaitReason.ASIDE, () -> start(its, next));
     }
@@ -182,7 +182,7 @@ public final class LongScript implements PartitionObserver {
         if (now.fetched.equals(Fetched.NOTHING)) return false; // no place for rows before the first fetch
         boolean hasWaited = now.work.await(done -> {
             now.isFetching = true;
-            its.target().partition().fetches().fetch(its.reader(), missing, _ -> {
+            its.fetch(missing, _ -> {
                 now.isFetching = false;
                 done.run();
                 if (now.afterFetch != null) now.afterFetch.run();
@@ -216,7 +216,7 @@ public final class LongScript implements PartitionObserver {
     /// True if all rows that a run has found are still the newest.
     private boolean isOfThisState(Attempt its) {
         if (request == null || shard.lifecycle().hasStopped()) return false;
-        return its.epoch == request.log().epoch()
+        return its.epoch == request.stateVersion()
                 && its.version == shard.partitions().version();
     }
 

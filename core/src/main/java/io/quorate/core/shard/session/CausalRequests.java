@@ -6,6 +6,7 @@ import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.feature.Feature;
+import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.PartitionLog;
@@ -17,6 +18,8 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Decides when and where a request at level `causal` may run: on a copy that has all positions of its session.
@@ -96,7 +99,7 @@ public record CausalRequests(ShardContext shard) {
     /// Pauses a causal request for earlier requests, or for this node's copy.
     public Verdict awaitSession(Request request) {
         Target target = request.target();
-        ClientSession session = target.isCausal() ? sessionOf(request) : null;
+        ClientSession session = target.isCausal() && !target.spans() ? sessionOf(request) : null;
         if (session == null) return CONTINUE;
         boolean isHeldUp = SessionState.of(request.connection()).away().holdUp(target) || session.isForgetting();
         if (isHeldUp && !awaitEarlier(request).goesOn()) return TAKEN;
@@ -128,6 +131,23 @@ public record CausalRequests(ShardContext shard) {
         else if (after == null) state.needs = SessionMark.NONE;
         else state.needs = SessionToken.decode(after).getFirst().marks().getOrDefault(partition, SessionMark.NONE);
         return state.needs;
+    }
+
+    /// Visits the positions that a causal request over several partitions needs in one of them.
+    ///
+    /// @param visitor takes each position, and false if a failover may have cut it off
+    public static void forEachPosition(Request request, int partition, BiConsumer<Position, Boolean> visitor) {
+        ClientSession session = sessionOf(request);
+        if (session == null) return; // the partition that another node has asked was checked before
+        for (SessionMark.Point point : session.needs(partition).points())
+            visitor.accept(point.position(), point.isCommitted());
+    }
+
+    /// The reply to such a request if the log of a partition has lost one of these positions.
+    public static Reply lost(Request request, int partition) {
+        ClientSession session = Objects.requireNonNull(sessionOf(request));
+        session.foundLost(partition, session.needs(partition));
+        return ClientSession.CUT_OFF;
     }
 
     /// The positions that a request was checked against; null unless it is causal.

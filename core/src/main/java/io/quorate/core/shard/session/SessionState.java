@@ -132,6 +132,15 @@ public final class SessionState {
         if (got != null && !isNode) writes.note(partition, got, isSynced);
     }
 
+    /// Takes note of one partition of a transaction over several, unless another node has sent that.
+    ///
+    /// @param isCommitted false if a failover may cut the position off
+    public void saw(int partition, Receipt got, boolean isCommitted) {
+        if (isNode || session == null) return;
+        writes.note(partition, got, true);
+        session.saw(partition, got, isCommitted, null);
+    }
+
     /// Forgets the level, the session and the last receipt.
     public void reset() {
         if (session != null) session.reset();

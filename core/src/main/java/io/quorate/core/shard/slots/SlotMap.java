@@ -111,6 +111,11 @@ public interface SlotMap {
         return true;
     }
 
+    /// True if the cluster is raised to [FeatureLevel#TRANSACTIONS]. Does not ask for that level.
+    default boolean hasTransactions() {
+        return false;
+    }
+
     /// True if a key's table is not `default`, and the cluster is raised to [FeatureLevel#ARRIVALS]. Does not ask for
     /// that level, so ordinary writes leave the way back to the previous release open.
     default boolean keepsArrivals(byte[] key) {

@@ -83,6 +83,11 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
+    public boolean hasTransactions() {
+        return newest.get().level() >= FeatureLevel.TRANSACTIONS;
+    }
+
+    @Override
     public boolean keepsArrivals(byte[] key) {
         refresh();
         return known.level() >= FeatureLevel.ARRIVALS && byPrefix.find(key) != null;

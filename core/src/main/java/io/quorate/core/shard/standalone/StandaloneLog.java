@@ -20,6 +20,7 @@ import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.ReadLevel;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,14 @@ final class StandaloneLog implements AcknowledgingLog {
             List<NodeId> acknowledgedBy = done > 0 ? ALONE : List.of();
             // There is one copy, and it is always up to date.
             var receipt = new Receipt(
-                    target.tables(), ReadLevel.LINEARIZABLE, version, OptionalLong.of(0), SELF, acknowledgedBy);
+                    target.tables(),
+                    ReadLevel.LINEARIZABLE,
+                    version,
+                    OptionalLong.of(0),
+                    SELF,
+                    acknowledgedBy,
+                    request.stamp(),
+                    Collections.emptyMap());
             held.got(receipt, Receipts.isWanted(request));
         }
         if (done > 0) samples.carriedOut(target, done, env.monotonicNanos());

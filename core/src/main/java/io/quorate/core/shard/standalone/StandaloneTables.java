@@ -15,6 +15,7 @@ import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.slots.ByPrefix;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
@@ -44,8 +45,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The tables of a single node. Their definitions are a row beside the data, and move with the data.
@@ -86,7 +87,7 @@ public final class StandaloneTables implements TableCatalog {
     /// The division of `default` that the node asks for when it forms a cluster. Here one partition has all keys.
     private final Division division;
 
-    private final BooleanSupplier marksFormat;
+    private final Predicate<RowForm> marksFormat;
 
     private @Nullable PartitionContext parts;
     private @Nullable Partition partition;
@@ -112,12 +113,12 @@ public final class StandaloneTables implements TableCatalog {
 
     /// @param division see the option `partition`
     public StandaloneTables(Division division) {
-        this(division, () -> true);
+        this(division, _ -> true);
     }
 
-    /// @param marksFormat marks the data folder, and is false if that fails: older programs cannot read the option
-    /// `once`
-    public StandaloneTables(Division division, BooleanSupplier marksFormat) {
+    /// @param marksFormat marks the data folder, and is false if that fails: older programs cannot read the options
+    ///     `once` and `commit-wait`
+    public StandaloneTables(Division division, Predicate<RowForm> marksFormat) {
         this.division = division;
         this.marksFormat = marksFormat;
     }
@@ -155,8 +156,12 @@ public final class StandaloneTables implements TableCatalog {
         return new Table(name, Ack.MAJORITY, ReadLevel.LINEARIZABLE, LeaderProof.CONFIRMED, durability, placement);
     }
 
-    private static Table withOnce(Table table, Table other) {
-        return TableOptions.altered(table, List.of("once=" + other.once().word()));
+    private static Table withTimes(Table table, Table other) {
+        return TableOptions.altered(
+                table,
+                List.of(
+                        "once=" + other.once().word(),
+                        "commit-wait=" + other.commitWait().word()));
     }
 
     /// Measured writes, by table.
@@ -202,7 +207,7 @@ public final class StandaloneTables implements TableCatalog {
     }
 
     private void take(SortedMap<String, Table> tables) {
-        if (ofCluster != null && ofCluster.quorum().isEmpty()) own = withOnce(own, ofCluster);
+        if (ofCluster != null && ofCluster.quorum().isEmpty()) own = withTimes(own, ofCluster);
         byName = tables;
         sinceOffsets.keySet().retainAll(tables.keySet());
         for (String name : tables.keySet())
@@ -393,14 +398,15 @@ public final class StandaloneTables implements TableCatalog {
             case Definition.Altered(Table table) -> table.levelNeeded();
             case Definition.Dropped _ -> FeatureLevel.FIRST;
         };
-        if (level < FeatureLevel.KEPT_ROWS || marksFormat.getAsBoolean()) return Optional.empty();
+        RowForm form = level < FeatureLevel.TRANSACTIONS ? RowForm.KEPT : RowForm.COMMIT_WAIT;
+        if (level < FeatureLevel.KEPT_ROWS || marksFormat.test(form)) return Optional.empty();
         return Optional.of("the file FORMAT cannot be written: the node's log says more");
     }
 
     private Optional<String> refusalOfDefault(Table table) {
-        if (table.quorum().isEmpty() && table.equals(withOnce(own, table))) return Optional.empty();
+        if (table.quorum().isEmpty() && table.equals(withTimes(own, table))) return Optional.empty();
         return Optional.of("the durability of table default is that of the node: see its configuration (a single node"
-                + " can alter only the option once of this table)");
+                + " can alter only the options once and commit-wait of this table)");
     }
 
     private Optional<String> refusal(Definition definition) {
@@ -479,7 +485,7 @@ public final class StandaloneTables implements TableCatalog {
         if (ofCluster != null) {
             kept.put(
                     TableName.DEFAULT,
-                    altered != null && ofCluster.quorum().isEmpty() ? withOnce(ofCluster, altered) : ofCluster);
+                    altered != null && ofCluster.quorum().isEmpty() ? withTimes(ofCluster, altered) : ofCluster);
         }
         transaction.putRow(ROW, encode(kept));
         WriteSet writeSet = transaction.writeSet();

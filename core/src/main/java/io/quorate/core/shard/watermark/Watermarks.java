@@ -171,7 +171,7 @@ public final class Watermarks {
 
     private long closeIn(Execution execution) {
         if (rules.hold(Rule.WATERMARK_IS_COMMITTED)) execution.transaction().recordTime();
-        return execution.nowMillis() - 1; // the next write may come in this millisecond
+        return execution.transaction().closedMillis();
     }
 
     /// The site of a table, which must lie in a partition. A partition that the table has left goes on with other

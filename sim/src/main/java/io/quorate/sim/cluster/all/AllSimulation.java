@@ -30,6 +30,10 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.once.OnceClients;
 import io.quorate.sim.cluster.session.SessionWorkload;
 import io.quorate.sim.cluster.tables.TableWorkload;
+import io.quorate.sim.cluster.transactions.AppendWorkload;
+import io.quorate.sim.cluster.transactions.BankWorkload;
+import io.quorate.sim.cluster.transactions.CommitFaults;
+import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.cluster.watermark.WatermarkClients;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
@@ -130,7 +134,11 @@ public final class AllSimulation {
         if (draw.getAsBoolean()) cluster.with(new SessionWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new OnceClients(run));
         if (draw.getAsBoolean()) cluster.with(new LeaderlessWorkload(run));
-        if (draw.getAsBoolean()) cluster.with(new ExportWorkload(run));
+        boolean hasExports = draw.getAsBoolean();
+        if (hasExports) cluster.with(new ExportWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new AppendWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new BankWorkload(run, !hasExports));
+        if (draw.getAsBoolean()) cluster.with(new MoveWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new PublishWorkload(run));
         if (hasWatermarks) cluster.with(new WatermarkClients(run));
         if (hasTables) cluster.with(new TableWorkload(run));
@@ -146,6 +154,7 @@ public final class AllSimulation {
         // Faults beside those of the Nemesis. A lost folder would end the tables with one or two copies.
         if (chance.oneIn(2)) cluster.with(new MembershipChanges(run, cluster, rules, !hasTables && !hasWatermarks));
         if (chance.oneIn(3)) cluster.with(new StoreFaults(run));
+        if (chance.oneIn(4)) cluster.with(new CommitFaults(run));
         if (!areClocksRight && chance.oneIn(2)) cluster.with(new ClockFaults(run));
         if (!chance.oneIn(4)) cluster.with(() -> run.runUntil(HEAD_START_NANOS));
         return cluster;

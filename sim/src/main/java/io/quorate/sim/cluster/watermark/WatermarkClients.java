@@ -2,12 +2,14 @@ package io.quorate.sim.cluster.watermark;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.TableEntry;
 import io.quorate.core.log.Entry;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeClient;
@@ -115,7 +117,7 @@ public final class WatermarkClients implements ClusterWorkload {
             ask(
                     client,
                     TABLE,
-                    reply -> isCreated = reply.equals(Reply.OK) || says(reply, "already"),
+                    reply -> isCreated = reply.equals(Reply.OK) || says(reply, "already") && isOpen(),
                     "TABLE",
                     "CREATE",
                     TABLE);
@@ -127,6 +129,16 @@ public final class WatermarkClients implements ClusterWorkload {
                 TABLE,
                 _ -> {},
                 Stream.concat(Stream.of("TABLE", "ALTER", TABLE), options).toArray(String[]::new));
+    }
+
+    /// A table that is still being created is refused after all if a client writes one of its keys meanwhile.
+    private boolean isOpen() {
+        return new ControlPlaneView<>(run.fleet())
+                .newest()
+                .tables()
+                .find(TABLE)
+                .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
+                .isPresent();
     }
 
     private static boolean says(Reply reply, String words) {

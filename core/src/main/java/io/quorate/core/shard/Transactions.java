@@ -1,0 +1,108 @@
+package io.quorate.core.shard;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.coordinator.Attempts;
+import io.quorate.core.shard.coordinator.Cuts;
+import io.quorate.core.shard.coordinator.ScriptOrder;
+import io.quorate.core.shard.coordinator.SpanningRequests;
+import io.quorate.core.shard.coordinator.TransactionCounts;
+import io.quorate.core.shard.multi.Watches;
+import io.quorate.core.shard.participant.Participants;
+import io.quorate.core.shard.participant.TransactionListing;
+import io.quorate.core.shard.partition.CutViews;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.scatter.ScatterGather;
+import io.quorate.core.shard.stamp.CommitWait;
+import io.quorate.core.store.RowForm;
+import io.quorate.core.txn.TxnMessage;
+import io.quorate.core.txn.TxnNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Connects the two sides of transactions over several partitions on one node, and gives the rest of the node its
+/// access to them.
+public final class Transactions {
+    final Participants participants;
+    final SpanningRequests requests;
+    final ScriptOrder scripts;
+    private final TxnNetwork network;
+    private final Cuts cuts;
+    private final ShardContext shard;
+
+    /// @param forms prepares the data folder for a form of rows
+    Transactions(
+            ShardContext shard,
+            PartitionContext storage,
+            Watches watches,
+            BlockingRequests blocking,
+            ScatterGather scatter,
+            CommitWait commitWait,
+            Predicate<RowForm> forms) {
+        this.shard = shard;
+        network = new TxnNetwork(shard.env());
+        var attempts = new Attempts(shard, network, storage.memory().readBytesMax());
+        participants = new Participants(
+                new Participants.Surroundings(
+                        shard.env(),
+                        shard.rules(),
+                        shard.partitions(),
+                        storage.backpressure(),
+                        watches,
+                        commitWait,
+                        forms,
+                        blocking::serveKeys),
+                network);
+        requests = new SpanningRequests(shard, storage, attempts, blocking, commitWait, scatter::divide);
+        scripts = new ScriptOrder(shard);
+        cuts = new Cuts(attempts);
+        network.deliverTo((from, message) -> {
+            if (!shard.lifecycle().isServing()) return;
+            switch (message) {
+                case TxnMessage.ToLeader step -> participants.receive(step);
+                case TxnMessage.Answer answer -> attempts.receive(from, answer);
+                case TxnMessage.Changed changed -> blocking.changed(changed.row());
+            }
+        });
+    }
+
+    /// The network, which a cluster's node joins to the others.
+    public TxnNetwork network() {
+        return network;
+    }
+
+    List<Command> commands() {
+        List<Command> all = new ArrayList<>(new TransactionListing(shard, participants).commands());
+        all.add(cuts.command());
+        return all;
+    }
+
+    public Cuts cuts() {
+        return cuts;
+    }
+
+    /// Takes a cut of a single node.
+    public void cutAlone(long cut) {
+        for (Partition only : shard.partitions().all()) only.cuts().markAlone(cut, only.rows());
+    }
+
+    /// The views of this node's copy of a partition; null if there is no copy.
+    public @Nullable CutViews viewsOf(int partition) {
+        for (Partition each : shard.partitions().all()) if (each.number() == partition) return each.cuts();
+        return null;
+    }
+
+    /// The waits in the partitions that this node leads.
+    public Participants.Waits waits() {
+        return participants.waits();
+    }
+
+    /// The transactions that this node has coordinated.
+    public TransactionCounts counts() {
+        return requests.counts();
+    }
+}

@@ -1,0 +1,458 @@
+package io.quorate.core.shard.coordinator;
+
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.hold.Hold;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
+import io.quorate.core.txn.Needs;
+import io.quorate.core.txn.Share;
+import io.quorate.core.txn.TxnId;
+import io.quorate.core.txn.TxnLimits;
+import io.quorate.core.txn.TxnMessage;
+import io.quorate.core.txn.TxnMessage.Header;
+import io.quorate.core.txn.TxnMessage.Why;
+import io.quorate.core.txn.TxnNetwork;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// One attempt at a transaction or a cut: its rounds of messages. A round ends when all its partitions have answered.
+/// The first refusal ends the attempt.
+final class Attempt {
+    /// Time after which a question is repeated, or a hold renewed.
+    private static final long AGAIN_NANOS = 200_000_000;
+    /// Time that a question gets for each byte that it carries or may fetch: a quarter of the speed of 1 Gbit/s.
+    private static final long NANOS_A_BYTE = 32;
+
+    /// Bytes that the partitions of a round may send together, and each at least, without announcing them.
+    private static final long ROUND_BYTES = 256 << 10;
+    private static final long ANSWER_BYTES = 8 << 10;
+
+    private enum Phase {
+        /// Nothing can commit any more if the attempt is given up now.
+        OPEN,
+        /// The home is asked to decide.
+        DECIDING,
+        /// The decision is committed.
+        FINISHING,
+        OVER
+    }
+
+    static final Failure CROWDED = new Failure(
+            Why.CROWDED,
+            -1,
+            "TRYAGAIN other large requests over several partitions take this node's memory: nothing was done");
+
+    private final Attempts attempts;
+    private final TxnNetwork network;
+    private final Rules rules;
+    private final TxnId id;
+    private final Hold.Kind kind;
+    private final int patienceMillis;
+    private final Consumer<Failure> onFailure;
+    private final SortedMap<Integer, Part> parts = new TreeMap<>();
+
+    private Phase phase = Phase.OPEN;
+    private long step;
+    private int missing;
+    private long roundNanos;
+    private long againNanos;
+    private BiConsumer<Part, TxnMessage.Shown> onShown = (_, _) -> {};
+    private Runnable onRoundEnd = () -> {};
+    private boolean isCommitted;
+
+    /// Bytes that were read, or are announced.
+    private long readBytes;
+
+    Attempt(Attempts attempts, TxnId id, Hold.Kind kind, int patienceMillis, Consumer<Failure> onFailure) {
+        this.attempts = attempts;
+        this.id = id;
+        this.kind = kind;
+        this.patienceMillis = patienceMillis;
+        this.onFailure = onFailure;
+        network = attempts.network;
+        rules = attempts.shard.rules();
+    }
+
+    TxnId id() {
+        return id;
+    }
+
+    Hold.Kind kind() {
+        return kind;
+    }
+
+    Collection<Part> parts() {
+        return parts.values();
+    }
+
+    /// True if the attempt may commit although its client leaves, or this node stops.
+    boolean mayCommit() {
+        return phase == Phase.DECIDING || isCommitted;
+    }
+
+    /// True once the decision is known to be committed.
+    boolean isCommitted() {
+        return isCommitted;
+    }
+
+    // ---- Holds ----
+
+    /// Holds and reads rows. Partitions are asked at once and without waiting, except for contended ones: there the
+    /// attempt queues, as long as it holds nothing in that or a higher partition. So no two attempts wait for each
+    /// other.
+    ///
+    /// @param wanted by partition; emptied
+    /// @param shown takes the data of each partition
+    void read(
+            SortedMap<Integer, Needs> wanted,
+            IntPredicate isContended,
+            BiConsumer<Needs, TxnMessage.Shown> shown,
+            Runnable then) {
+        if (wanted.isEmpty()) {
+            then.run();
+            return;
+        }
+        beginRound(0, () -> read(wanted, isContended, shown, then));
+        onShown =
+                (part, answer) -> shown.accept(((TxnMessage.Read) Objects.requireNonNull(part.asked)).needs(), answer);
+        // A pause may wait everywhere, because nobody queues behind it.
+        boolean waitsAnywhere = kind == Hold.Kind.PAUSE || !rules.hold(Rule.HOLDS_ARE_ORDERED);
+        long bytesMax = Math.max(ANSWER_BYTES, ROUND_BYTES / wanted.size());
+        while (!wanted.isEmpty()) {
+            int number = wanted.firstKey();
+            boolean queues =
+                    !waitsAnywhere && isContended.test(number) && (parts.isEmpty() || number > parts.lastKey());
+            if (queues && missing > 0) return;
+            Part part = partOf(number);
+            if (part == null) return;
+            ask(
+                    part,
+                    new TxnMessage.Read(
+                            header(part),
+                            part.grant,
+                            kind,
+                            queues || waitsAnywhere,
+                            patienceMillis,
+                            bytesMax,
+                            Objects.requireNonNull(wanted.remove(number))));
+            if (queues) return;
+        }
+    }
+
+    /// @return null if the partition has no leader: the attempt fails
+    private @Nullable Part partOf(int number) {
+        Part known = parts.get(number);
+        if (known != null) return known;
+        TxnNetwork.Leader leader = network.leaderOf(number);
+        if (leader == null) {
+            abort();
+            var failure = new Failure(
+                    Why.LATER, number, "CLUSTERDOWN no leader of " + nameOf(number) + " is known: nothing was done");
+            attempts.shard.env().schedule(0, () -> onFailure.accept(failure));
+            return null;
+        }
+        var part = new Part(number, leader);
+        parts.put(number, part);
+        return part;
+    }
+
+    /// Frees all holds of a run that waits for data.
+    ///
+    /// @param awaited the rows of each partition whose next change this node is told
+    void releaseFor(Map<Integer, List<RowKey>> awaited, Demand demand) {
+        for (Part part : parts.values()) {
+            network.send(
+                    part.leader.node(),
+                    new TxnMessage.Release(
+                            Header.of(id, part.number),
+                            part.grant,
+                            demand,
+                            awaited.getOrDefault(part.number, List.of())));
+        }
+        end();
+    }
+
+    /// Gives the attempt up, unless it may commit.
+    void abort() {
+        if (phase != Phase.OPEN) return;
+        for (Part part : parts.values()) {
+            if (part.isReleased) continue;
+            var abort = new TxnMessage.Abort(Header.of(id, part.number));
+            network.send(part.leader.node(), abort);
+            if (!isLedAsBefore(part)) network.send(abort); // the successor may have inherited an intent
+        }
+        end();
+    }
+
+    // ---- The commit ----
+
+    /// Commits the run. Partitions without a share confirm their holds, which they may give up now that all are taken.
+    ///
+    /// @param shares by partition
+    /// @param demand that of the tables
+    void commit(SortedMap<Integer, Share> shares, Demand demand, Runnable then) {
+        Part home = shares.isEmpty() ? null : homeOf(shares.keySet());
+        Runnable next = home == null ? () -> succeed(then) : () -> decide(home, shares, demand.ack(), then);
+        long bytes = shares.values().stream()
+                .mapToLong(share -> share.writes().bytes())
+                .sum();
+        if (!attempts.admits(id, readBytes + bytes)) {
+            abort();
+            attempts.shard.env().schedule(0, () -> onFailure.accept(CROWDED));
+            return;
+        }
+        beginRound(bytes, next);
+        var confirming = new Demand(Ack.MAJORITY, demand.isSynced(), true, demand.mayLease());
+        for (Part part : parts.values()) {
+            Share share = shares.get(part.number);
+            if (share == null) release(part, confirming);
+            else if (home != null && part.number != home.number)
+                ask(part, new TxnMessage.Prepare(header(part), part.grant, home.number, home.grant.epoch(), share));
+        }
+        endRoundIfEmpty();
+    }
+
+    private void release(Part part, Demand demand) {
+        if (rules.hold(Rule.READ_IS_CONFIRMED))
+            ask(part, new TxnMessage.Release(header(part), part.grant, demand, List.of()));
+        else network.send(part.leader.node(), new TxnMessage.Abort(Header.of(id, part.number)));
+    }
+
+    /// The partition with most replicas, since the others are blocked while it has no majority; best one that is led
+    /// here.
+    private Part homeOf(Set<Integer> written) {
+        Part best = null;
+        int bestRank = -1;
+        for (int number : written) {
+            Part part = Objects.requireNonNull(parts.get(number));
+            boolean isHere = part.leader.node().equals(id.node());
+            int rank = 2 * attempts.shard.partitions().replicaCount(number) + (isHere ? 1 : 0);
+            if (rank > bestRank) best = part;
+            bestRank = Math.max(bestRank, rank);
+        }
+        return Objects.requireNonNull(best);
+    }
+
+    private void decide(Part home, SortedMap<Integer, Share> shares, Ack ack, Runnable then) {
+        phase = Phase.DECIDING;
+        Share own = Objects.requireNonNull(shares.get(home.number));
+        List<Integer> others = new ArrayList<>(shares.keySet());
+        others.remove(Integer.valueOf(home.number));
+        beginRound(own.writes().bytes(), () -> finish(home, others, ack, then));
+        ask(home, new TxnMessage.Decide(header(home), home.grant, ack, others, own));
+    }
+
+    private void finish(Part home, List<Integer> others, Ack ack, Runnable then) {
+        phase = Phase.FINISHING;
+        isCommitted = true;
+        boolean repliesEarly = !rules.hold(Rule.REPLY_AFTER_FINISH);
+        beginRound(0, () -> {
+            network.send(new TxnMessage.Forget(Header.of(id, home.number)));
+            succeed(repliesEarly ? () -> {} : then);
+        });
+        for (int number : others) {
+            Part part = Objects.requireNonNull(parts.get(number));
+            ask(part, new TxnMessage.Finish(header(part), home.number, ack));
+        }
+        endRoundIfEmpty();
+        if (repliesEarly) attempts.shard.env().schedule(0, then);
+    }
+
+    /// Has all partitions of a cut append its marker.
+    void mark(long cut, Runnable then) {
+        beginRound(0, () -> succeed(then));
+        for (Part part : parts.values()) ask(part, new TxnMessage.Mark(header(part), part.grant, cut));
+        endRoundIfEmpty();
+    }
+
+    private void succeed(Runnable then) {
+        end();
+        then.run();
+    }
+
+    private void end() {
+        phase = Phase.OVER;
+        attempts.ended(id);
+    }
+
+    // ---- Rounds ----
+
+    private void beginRound(long bytes, Runnable then) {
+        step++;
+        missing = 0;
+        roundNanos = attempts.shard.env().monotonicNanos();
+        againNanos = AGAIN_NANOS + bytes * NANOS_A_BYTE;
+        onRoundEnd = then;
+    }
+
+    private void endRoundIfEmpty() {
+        if (missing > 0) return;
+        attempts.shard.env().schedule(0, () -> {
+            if (phase != Phase.OVER) onRoundEnd.run();
+        });
+    }
+
+    private Header header(Part part) {
+        return new Header(id, part.number, step);
+    }
+
+    private void ask(Part part, TxnMessage.ToLeader question) {
+        missing++;
+        part.asked = question;
+        part.sentNanos = roundNanos;
+        part.sentEpoch = part.leader.epoch();
+        network.send(part.leader.node(), question);
+    }
+
+    void receive(NodeId from, TxnMessage.Answer answer) {
+        Part part = parts.get(answer.header().partition());
+        if (part == null || part.asked == null || answer.header().step() != step) return;
+        switch (answer) {
+            case TxnMessage.Refused refused -> {
+                refused(part, refused);
+                return;
+            }
+            case TxnMessage.Sized sized -> {
+                makeRoom(part, (TxnMessage.Read) part.asked, sized.bytes());
+                return;
+            }
+            case TxnMessage.Shown shown -> {
+                if (!count(part, shown.bytes())) return;
+                part.announcedBytes = 0;
+                part.grant = shown.grant();
+                onShown.accept(part, shown);
+            }
+            case TxnMessage.Done done -> {
+                part.done = done;
+                part.answeredBy = from;
+                part.isReleased = !(part.asked instanceof TxnMessage.Prepare);
+            }
+        }
+        part.asked = null;
+        if (--missing == 0) onRoundEnd.run();
+    }
+
+    /// Asks again for an answer that was too large, if there is room for it.
+    private void makeRoom(Part part, TxnMessage.Read asked, long bytes) {
+        if (bytes <= asked.bytesMax() || !count(part, bytes)) return;
+        againNanos += bytes * NANOS_A_BYTE;
+        TxnMessage.Read again = asked.allowing(bytes);
+        part.asked = again;
+        send(part, again, attempts.shard.env().monotonicNanos());
+    }
+
+    /// Counts the bytes of a partition's answer, or fails the attempt.
+    private boolean count(Part part, long bytes) {
+        readBytes += bytes - part.announcedBytes;
+        part.announcedBytes = bytes;
+        if (readBytes > attempts.bytesMax)
+            fail(new Failure(Why.TOO_LARGE, part.number, "may read at most " + attempts.bytesMax + " bytes"));
+        else if (!attempts.admits(id, readBytes)) fail(CROWDED);
+        return phase != Phase.OVER;
+    }
+
+    private void refused(Part part, TxnMessage.Refused refused) {
+        if (phase == Phase.DECIDING && refused.why() == Why.UNKNOWN) {
+            part.asked = new TxnMessage.Ask(refused.header(), 0, part.grant.epoch());
+        } else if (phase == Phase.DECIDING && refused.why() == Why.UNDECIDED) {
+            failUncertain(part, "the leader of " + nameOf(part.number) + " has changed");
+        } else {
+            phase = Phase.OPEN;
+            fail(new Failure(refused.why(), part.number, refused.error()));
+        }
+    }
+
+    private void fail(Failure failure) {
+        abort();
+        onFailure.accept(failure);
+    }
+
+    private void failUncertain(Part part, String why) {
+        end();
+        String outcome = isCommitted
+                ? "the transaction is committed, but not applied everywhere yet: "
+                : "the transaction may or may not be applied: ";
+        boolean isRepeated = !isCommitted && !rules.hold(Rule.DECIDED_IS_UNCERTAIN);
+        onFailure.accept(new Failure(isRepeated ? Why.LATER : Why.UNKNOWN, part.number, "UNCERTAIN " + outcome + why));
+    }
+
+    // ---- Silence ----
+
+    /// Repeats questions, renews holds, and gives up partitions that stay silent.
+    void tick(long nowNanos) {
+        for (Part part : parts.values()) {
+            if (phase == Phase.OVER) return;
+            if (part.asked != null) awaitAnswer(part, part.asked, nowNanos);
+            else if (!part.isReleased && kind != Hold.Kind.PAUSE && nowNanos - part.sentNanos >= AGAIN_NANOS)
+                send(part, new TxnMessage.Renew(Header.of(id, part.number)), nowNanos);
+        }
+    }
+
+    private void awaitAnswer(Part part, TxnMessage.ToLeader asked, long nowNanos) {
+        long patienceNanos = kind == Hold.Kind.PAUSE && asked instanceof TxnMessage.Read
+                ? patienceMillis * 500_000L
+                : TxnLimits.PATIENCE_NANOS + againNanos;
+        boolean isOverdue = nowNanos - roundNanos > patienceNanos;
+        boolean isDue = nowNanos - part.sentNanos >= againNanos;
+        if (phase != Phase.OPEN) {
+            if (isOverdue) failUncertain(part, "no leader of " + nameOf(part.number) + " answers");
+            else askSuccessor(part, asked, isDue, nowNanos);
+        } else if (!isLedAsBefore(part)) {
+            fail(new Failure(
+                    Why.LATER,
+                    part.number,
+                    "TRYAGAIN the leader of " + nameOf(part.number) + " has changed: nothing was done"));
+        } else if (isOverdue) {
+            fail(new Failure(
+                    Why.LATER,
+                    part.number,
+                    "TRYAGAIN " + nameOf(part.number) + " is silent, or other transactions hold the keys:"
+                            + " nothing was done (TRANSACTIONS tells what they wait for)",
+                    nowNanos - roundNanos));
+        } else if (isDue) {
+            send(part, asked, nowNanos);
+        }
+    }
+
+    /// Repeats a decision or a finish. Only the first leader can decide, but its successor knows if it has.
+    private void askSuccessor(Part part, TxnMessage.ToLeader asked, boolean isDue, long nowNanos) {
+        TxnNetwork.Leader now = network.leaderOf(part.number);
+        if (now == null || !isDue && now.epoch() == part.sentEpoch) return;
+        boolean isForFirst = asked instanceof TxnMessage.Decide;
+        if (isForFirst && !isDue) return; // a deposed leader may still refuse, which is a certain outcome
+        part.sentNanos = nowNanos;
+        part.sentEpoch = now.epoch();
+        network.send(
+                now.node(),
+                isForFirst && !now.equals(part.leader)
+                        ? new TxnMessage.Ask(asked.header(), 0, part.grant.epoch())
+                        : asked);
+    }
+
+    private void send(Part part, TxnMessage.ToLeader message, long nowNanos) {
+        part.sentNanos = nowNanos;
+        network.send(part.leader.node(), message);
+    }
+
+    private boolean isLedAsBefore(Part part) {
+        return part.leader.equals(network.leaderOf(part.number));
+    }
+
+    private static String nameOf(int partition) {
+        return "partition " + PartitionId.of(partition);
+    }
+}

@@ -1,0 +1,91 @@
+package io.quorate.core.shard.coordinator;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.shard.hold.Hold;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.txn.TxnId;
+import io.quorate.core.txn.TxnLimits;
+import io.quorate.core.txn.TxnMessage;
+import io.quorate.core.txn.TxnNetwork;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// The attempts that this node coordinates, and their timer.
+public final class Attempts {
+    /// Interval of the checks while attempts are under way: a few within the shortest failover.
+    private static final long TICK_NANOS = 25_000_000;
+
+    /// Bytes of an attempt that are not counted: about the buffers of its connection.
+    private static final long SMALL_BYTES = 128 << 10;
+
+    final ShardContext shard;
+    final TxnNetwork network;
+    /// By number.
+    private final Map<Long, Attempt> open = new LinkedHashMap<>();
+
+    /// Most bytes that one attempt reads, and that all large ones but the first have together.
+    final long bytesMax;
+
+    /// The bytes of each large attempt, in the order in which they became large.
+    private final Map<Long, Long> large = new LinkedHashMap<>();
+
+    private long lastNumber;
+    private boolean isTicking;
+
+    public Attempts(ShardContext shard, TxnNetwork network, long readBytesMax) {
+        bytesMax = Math.min(readBytesMax, TxnLimits.BYTES_MAX);
+        this.shard = shard;
+        this.network = network;
+    }
+
+    /// @param patienceMillis see [TxnMessage.Read]
+    /// @param onFailure runs once if the attempt fails; never from inside a call
+    Attempt begin(Hold.Kind kind, int patienceMillis, Consumer<Failure> onFailure) {
+        ProcessId self = network.self();
+        var attempt =
+                new Attempt(this, new TxnId(self.node(), self.start(), ++lastNumber), kind, patienceMillis, onFailure);
+        open.put(lastNumber, attempt);
+        if (!isTicking) shard.env().schedule(TICK_NANOS, this::tick);
+        isTicking = true;
+        return attempt;
+    }
+
+    void ended(TxnId id) {
+        open.remove(id.number());
+        large.remove(id.number());
+    }
+
+    /// True if an attempt may have so many bytes in memory. The first large one always may, so that some get through.
+    boolean admits(TxnId id, long bytes) {
+        if (bytes <= SMALL_BYTES) return true;
+        large.put(id.number(), bytes);
+        return large.keySet().iterator().next() == id.number()
+                || large.values().stream().skip(1).mapToLong(Long::longValue).sum() <= bytesMax;
+    }
+
+    /// True if no attempt is large.
+    boolean hasRoom() {
+        return large.isEmpty();
+    }
+
+    /// Counts an attempt as large before it has read anything.
+    void expectLarge(TxnId id) {
+        large.put(id.number(), SMALL_BYTES);
+    }
+
+    /// Takes the answer of a partition's leader.
+    public void receive(NodeId from, TxnMessage.Answer answer) {
+        Attempt attempt = open.get(answer.header().id().number());
+        if (attempt != null && attempt.id().equals(answer.header().id())) attempt.receive(from, answer);
+    }
+
+    private void tick() {
+        long now = shard.env().monotonicNanos();
+        for (Attempt attempt : List.copyOf(open.values())) attempt.tick(now);
+        isTicking = !open.isEmpty();
+        if (isTicking) shard.env().schedule(TICK_NANOS, this::tick);
+    }
+}

@@ -1,0 +1,310 @@
+package io.quorate.core.shard.coordinator;
+
+import io.quorate.core.command.Refusal;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.store.DatabaseCounts;
+import io.quorate.core.store.Fetched;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.Page;
+import io.quorate.core.store.RowForm;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.store.Span;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.txn.Generations;
+import io.quorate.core.txn.Needs;
+import io.quorate.core.txn.Share;
+import io.quorate.core.txn.TxnId;
+import io.quorate.core.txn.TxnLimits;
+import io.quorate.core.txn.TxnMessage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The rows that one attempt has read from its partitions, as those of a single partition.
+///
+/// Two partitions may have given out the same generation. So the run sees stand-ins, which also name the partition of
+/// an element, and are replaced again in its writes.
+final class RemoteRows implements Span {
+    /// An attempt's stand-ins are its number with this many bits behind it. The upper half is for new collections.
+    private static final int GENERATION_BITS = 24;
+
+    /// Most readings of the clock that are kept. A script with more waits for the clock.
+    private static final int READINGS_MAX = 1_024;
+
+    private record Generation(int partition, long real) {}
+
+    /// A row that is held, or is about to be.
+    private static final class Held {
+        final int partition;
+        /// The head before the run; null if the key does not exist, or the row is no head.
+        @Nullable
+        Head head;
+
+        Held(int partition) {
+            this.partition = partition;
+        }
+    }
+
+    /// The writes of one partition, while they are gathered.
+    private static final class Gathered {
+        final List<WriteSet.Change> changes = new ArrayList<>();
+        long keyCountChange;
+        long expiringCountChange;
+        DatabaseCounts counts = DatabaseCounts.NONE;
+        int newCount;
+    }
+
+    private final Partitions partitions;
+    private final long base;
+    private final Fetched fetched = new Fetched(0, TxnLimits.BYTES_MAX);
+    private final Map<RowKey, Held> held = new LinkedHashMap<>();
+    private final Map<Generation, Long> standIns = new LinkedHashMap<>();
+    private final List<Generation> generations = new ArrayList<>();
+
+    private final List<Long> readings = new ArrayList<>(0);
+    private Target terms;
+    /// The partition of the request's first key, which keeps its token of `ONCE`; negative if it has no key.
+    private int first = -1;
+    private long time;
+
+    /// @param terms those of the keys that the request names
+    RemoteRows(Partitions partitions, TxnId id, Target terms) {
+        this.partitions = partitions;
+        this.terms = terms;
+        base = id.number() << GENERATION_BITS;
+        fetched.add(DatabaseCounts.ROW, OrderedStore.ABSENT); // each partition gets a difference instead
+    }
+
+    Fetched fetched() {
+        return fetched;
+    }
+
+    /// The highest of the partitions' first hold times.
+    long time() {
+        return time;
+    }
+
+    /// The tables of all held keys, and the strictest of their demands.
+    Target terms() {
+        return terms;
+    }
+
+    @Override
+    public long firstNewGeneration() {
+        return base + (1L << GENERATION_BITS - 1);
+    }
+
+    @Override
+    public boolean isTogether(Key one, Key other) {
+        Held its = held.get(one.head());
+        Held others = held.get(other.head());
+        return its != null && others != null && its.partition == others.partition;
+    }
+
+    /// The partition of a held row.
+    int partitionOf(RowKey row) {
+        return Objects.requireNonNull(held.get(row)).partition;
+    }
+
+    /// True if a held row does not exist.
+    boolean isAbsent(RowKey row) {
+        return row.kind() == RowKey.HEAD_SPACE && Objects.requireNonNull(held.get(row)).head == null;
+    }
+
+    /// True if a held key has a value of a type.
+    boolean hasType(RowKey row, int type) {
+        Head head = Objects.requireNonNull(held.get(row)).head;
+        return head != null && head.type() == type;
+    }
+
+    @Override
+    public long reading(int number, long micros) {
+        if (number < readings.size()) return readings.get(number);
+        if (number < READINGS_MAX) readings.add(micros);
+        return micros;
+    }
+
+    // ---- Reads ----
+
+    /// Sets the key whose partition keeps the token.
+    void keepTokenWith(byte[] key) {
+        first = place(key);
+    }
+
+    /// Adds a head, a kept row or an element to the needs of its partition.
+    ///
+    /// @throws Refusal if its table is not served now or has no leaders, or if there are too many keys
+    void need(RowKey row, boolean isWhole, SortedMap<Integer, Needs> into) {
+        if (Generations.isInKey(row)) {
+            Generation its = generationOf(row);
+            needsOf(its.partition(), into).rows().add(Key.inGeneration(row, its.real()));
+            return;
+        }
+        Held known = held.get(row);
+        if (known == null) {
+            if (held.size() == TxnLimits.KEYS_MAX) throw new Refusal(TxnLimits.tooManyKeys());
+            known = new Held(
+                    KeptRows.isOnce(row)
+                            ? first
+                            : place(
+                                    KeptRows.isLock(row)
+                                            ? KeptRows.nameOfLock(row.bytes())
+                                            : Key.bytesOfHead(row.bytes())));
+            held.put(row, known);
+        }
+        Needs needs = needsOf(known.partition, into);
+        (isWhole ? needs.rows() : needs.prefixes()).add(row);
+    }
+
+    /// Adds a range of elements to the needs of its partition.
+    void need(Scan scan, SortedMap<Integer, Needs> into) {
+        Generation its = generationOf(scan.from());
+        needsOf(its.partition(), into).scans().add(shifted(scan, its.real() - Key.generationOf(scan.from())));
+    }
+
+    private static Needs needsOf(int partition, SortedMap<Integer, Needs> all) {
+        return all.computeIfAbsent(partition, _ -> Needs.none());
+    }
+
+    private int place(byte[] key) {
+        Target its = partitions.targetOf(key);
+        if (PartitionId.of(its.number()).isLeaderless()) throw new Refusal(TxnLimits.leaderless(its.tables()));
+        terms = terms.and(its);
+        return its.number();
+    }
+
+    private Generation generationOf(RowKey row) {
+        return generations.get((int) (Key.generationOf(row) - base - 1));
+    }
+
+    private long standIn(int partition, long real) {
+        return standIns.computeIfAbsent(new Generation(partition, real), generation -> {
+            generations.add(generation);
+            return base + generations.size();
+        });
+    }
+
+    /// The end of a range may be the start of the next generation, so both ends move by the same difference.
+    private static Scan shifted(Scan scan, long by) {
+        return new Scan(shifted(scan.from(), by), shifted(scan.to(), by), scan.rowCountMax(), scan.filter());
+    }
+
+    private static RowKey shifted(RowKey row, long by) {
+        return Key.inGeneration(row, Key.generationOf(row) + by);
+    }
+
+    /// Takes the data of one partition.
+    void take(Needs needs, TxnMessage.Shown shown) {
+        int partition = shown.header().partition();
+        time = Math.max(time, shown.time());
+        Iterator<Page.@Nullable Row> rows = shown.rows().iterator();
+        for (RowKey row : needs.prefixes()) take(partition, row, rows.next());
+        for (RowKey row : needs.rows()) take(partition, row, rows.next());
+        for (int i = 0; i < needs.scans().size(); i++) {
+            Scan scan = needs.scans().get(i);
+            Page page = shown.pages().get(i);
+            long by = standIn(partition, Key.generationOf(scan.from())) - Key.generationOf(scan.from());
+            List<Page.Row> moved = page.rows().stream()
+                    .map(row -> new Page.Row(shifted(row.key(), by), row.value(), row.length()))
+                    .toList();
+            fetched.add(shifted(scan, by), new Page(moved, page.next().map(next -> shifted(next, by))));
+        }
+    }
+
+    private void take(int partition, RowKey row, Page.@Nullable Row found) {
+        if (found == null || row.kind() != RowKey.HEAD_SPACE) {
+            RowKey seen =
+                    Generations.isInKey(row) ? Key.inGeneration(row, standIn(partition, Key.generationOf(row))) : row;
+            fetched.add(seen, found == null ? OrderedStore.ABSENT : found.value());
+            return;
+        }
+        byte[] value = Generations.inHead(found.value(), real -> standIn(partition, real));
+        Objects.requireNonNull(held.get(row)).head = Head.decode(value, found.length());
+        if (value.length == found.length()) fetched.add(row, value);
+        else
+            fetched.add(
+                    Scan.prefixOf(row), new Page(List.of(new Page.Row(row, value, found.length())), Optional.empty()));
+    }
+
+    // ---- Writes ----
+
+    /// The writes of a run, by partition. Elements of a collection that the run has both made and deleted are left out.
+    SortedMap<Integer, Share> shares(Transaction transaction) {
+        SortedMap<Integer, Share> shares = new TreeMap<>();
+        if (transaction.isReadOnly()) return shares;
+        List<WriteSet.Change> changes = transaction.writeSet().changes();
+        SortedMap<Integer, Gathered> gathered = new TreeMap<>();
+        Map<Long, Generation> made = new TreeMap<>();
+        for (WriteSet.Change change : changes) {
+            var row = (WriteSet.Change.OfRow) change;
+            if (row.key().kind() == RowKey.HEAD_SPACE) count(row, gathered, made);
+        }
+        LongFunction<@Nullable Generation> real = standIn ->
+                standIn >= firstNewGeneration() ? made.get(standIn) : generations.get((int) (standIn - base - 1));
+        for (WriteSet.Change change : changes) {
+            var row = (WriteSet.Change.OfRow) change;
+            int partition = partitionOf(row.key(), real);
+            if (partition < 0) continue;
+            gathered.computeIfAbsent(partition, _ -> new Gathered())
+                    .changes
+                    .add(Generations.map(
+                            row,
+                            standIn ->
+                                    Objects.requireNonNull(real.apply(standIn)).real()));
+        }
+        // A record without changes makes the reply wait for the replicas.
+        if (changes.isEmpty() && first >= 0) gathered.put(first, new Gathered());
+        List<RowForm> forms = transaction.hasForms()
+                ? Arrays.stream(RowForm.values()).filter(transaction::has).toList()
+                : List.of();
+        gathered.forEach((partition, its) -> shares.put(
+                partition,
+                new Share(
+                        new WriteSet(0, its.keyCountChange, its.expiringCountChange, its.changes),
+                        its.newCount,
+                        its.counts,
+                        forms)));
+        return shares;
+    }
+
+    /// Counts the change of a head for its partition, which also gets the head's generation if that is new.
+    private void count(
+            WriteSet.Change.OfRow change, SortedMap<Integer, Gathered> gathered, Map<Long, Generation> made) {
+        Held its = Objects.requireNonNull(held.get(change.key()));
+        Gathered share = gathered.computeIfAbsent(its.partition, _ -> new Gathered());
+        Head head = change instanceof WriteSet.Change.Put put ? Head.decode(put.value()) : null;
+        share.keyCountChange += (head != null ? 1 : 0) - (its.head != null ? 1 : 0);
+        share.expiringCountChange +=
+                (head != null && head.expires() ? 1 : 0) - (its.head != null && its.head.expires() ? 1 : 0);
+        share.counts = share.counts.plus(change.key().database(), its.head, head);
+        if (head != null && head.generation() >= firstNewGeneration())
+            made.put(head.generation(), new Generation(its.partition, ++share.newCount));
+    }
+
+    /// @return negative for a row that is written nowhere
+    private int partitionOf(RowKey row, LongFunction<@Nullable Generation> real) {
+        if (Generations.isInKey(row)) {
+            Generation its = real.apply(Key.generationOf(row));
+            return its == null ? -1 : its.partition();
+        }
+        if (row.equals(DatabaseCounts.ROW)) return -1;
+        return partitionOf(
+                row.kind() == RowKey.DEADLINE_SPACE ? Key.ofDeadline(row).head() : row);
+    }
+}

@@ -1,0 +1,383 @@
+package io.quorate.core.shard.coordinator;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.shard.hold.Hold;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Invocation;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.RowSource;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.store.Fetched;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.time.HybridTime;
+import io.quorate.core.txn.Generations;
+import io.quorate.core.txn.Needs;
+import io.quorate.core.txn.Share;
+import io.quorate.core.txn.TxnLimits;
+import io.quorate.core.txn.TxnMessage;
+import io.quorate.core.txn.TxnMessage.Why;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A request over several partitions, through all its attempts. Its runs read the rows of the present attempt.
+final class SpanningRequest implements RowSource {
+    /// Silence of this node after which a hold ends. It doubles when one has: a large request keeps the node busy.
+    private static final int PATIENCE_MILLIS = 700;
+
+    private static final int PATIENCE_MILLIS_MAX = 5_600;
+    /// The pause after an attempt that has found no leader, or a busy one. It doubles.
+    private static final long PAUSE_NANOS = 2_000_000;
+
+    private static final long PAUSE_NANOS_MAX = 50_000_000;
+
+    private final SpanningRequests owner;
+    private final ShardContext shard;
+    private final Request request;
+    /// The rows that each attempt holds from its start, each with whether it is needed whole.
+    private final Map<RowKey, Boolean> known = new LinkedHashMap<>();
+    /// The partitions in which an attempt has met another one.
+    private final Set<Integer> contended = new TreeSet<>();
+
+    private @Nullable Attempt attempt;
+    private @Nullable RemoteRows rows;
+    private Collection<Part> parts = List.of();
+    /// Takes the end of the step that is under way; null if none is.
+    private @Nullable Runnable next;
+    /// Changes whenever a run that has begun must not go on.
+    private long version;
+
+    /// The wait of the last run; null unless the request has waited for data.
+    private Reply.@Nullable Blocked blocked;
+
+    /// True once an attempt has found no room. Later ones wait for it here, because they make the leaders read much.
+    private boolean isLarge;
+
+    private boolean mayWrite;
+    private int conflictCount;
+    private int patienceMillis = PATIENCE_MILLIS;
+    private long pauseNanos;
+    /// When the request is given up; 0 before the first failure.
+    private long untilNanos;
+    private final long beganNanos;
+
+    /// The end of the request, once it is known.
+    private @Nullable Supplier<Verdict> ending;
+
+    SpanningRequest(SpanningRequests owner, ShardContext shard, Request request) {
+        this.owner = owner;
+        this.shard = shard;
+        this.request = request;
+        mayWrite = MultiState.mayWrite(request);
+        beganNanos = shard.env().monotonicNanos();
+        for (Invocation part : MultiState.partsOf(request)) {
+            for (Key key : part.keys()) know(key.head(), part.command().readsValues());
+            for (RowKey row : part.options().rows()) know(row, true);
+        }
+        if (!request.isExec()) return;
+        for (RowKey row : request.options().rows()) know(row, true);
+        for (RowKey head : MultiState.of(request.connection()).tokens().keySet()) know(head, false);
+    }
+
+    private void know(RowKey row, boolean isWhole) {
+        known.merge(row, isWhole, Boolean::logicalOr);
+    }
+
+    Request request() {
+        return request;
+    }
+
+    /// The last attempt; null if there is none, or it has failed.
+    @Nullable
+    Attempt attempt() {
+        return attempt;
+    }
+
+    /// The partitions of the attempt that has committed.
+    Collection<Part> parts() {
+        return parts;
+    }
+
+    Target terms() {
+        return Objects.requireNonNull(rows).terms();
+    }
+
+    /// Lets the request run if its keys are held; else ends it, or has it wait.
+    Verdict proceed() {
+        if (next != null) return new Verdict.Wait(WaitReason.TRANSACTION);
+        Supplier<Verdict> end = ending;
+        ending = null;
+        if (end != null) return end.get();
+        if (attempt != null) return CONTINUE;
+        return await(() -> {
+            Connection connection = request.connection();
+            if (connection.heldCount() > 0 && shard.rules().hold(Rule.TRANSACTION_KEEPS_ORDER))
+                connection.whenAnswered(() -> shard.env().schedule(0, this::goOn));
+            else if (pauseNanos > 0)
+                shard.env()
+                        .schedule(pauseNanos / 2 + Math.floorMod(shard.env().random(), pauseNanos), this::beginAttempt);
+            else beginAttempt();
+        });
+    }
+
+    private Verdict await(Runnable step) {
+        return new Verdict.Wait(WaitReason.TRANSACTION, () -> {
+            next = () -> shard.scheduler().wake(request, null);
+            step.run();
+        });
+    }
+
+    private void goOn() {
+        Runnable due = next;
+        next = null;
+        if (due != null) due.run();
+    }
+
+    // ---- Holds ----
+
+    private void beginAttempt() {
+        if (next == null) return; // the client has left
+        if (isLarge && !owner.attempts().hasRoom()) {
+            failed(Attempt.CROWDED);
+            return;
+        }
+        Attempt begun =
+                owner.attempts().begin(mayWrite ? Hold.Kind.WRITE : Hold.Kind.READ, patienceMillis, this::failed);
+        var its = new RemoteRows(shard.partitions(), begun.id(), request.target());
+        if (isLarge) owner.attempts().expectLarge(begun.id());
+        attempt = begun;
+        rows = its;
+        read(wanted -> {
+            List<byte[]> keys = request.options().prefixes().isEmpty()
+                    ? List.of()
+                    : request.options().withKeys(MultiState.keysOf(request));
+            if (!keys.isEmpty()) its.keepTokenWith(keys.getFirst());
+            known.forEach((row, isWhole) -> its.need(row, isWhole, wanted));
+            if (!request.isExec()) return;
+            MultiState.of(request.connection())
+                    .tokens()
+                    .forEach((head, token) -> Objects.requireNonNull(wanted.get(its.partitionOf(head)))
+                            .watches()
+                            .add(new Needs.Watch(head, token)));
+        });
+    }
+
+    @Override
+    public void fetch(NotResidentException missing, Consumer<@Nullable String> then) {
+        RemoteRows its = Objects.requireNonNull(rows);
+        next = () -> then.accept(null);
+        read(wanted -> {
+            for (RowKey row : new LinkedHashSet<>(missing.rows())) need(its, row, true, wanted);
+            for (Scan scan : new LinkedHashSet<>(missing.scans())) {
+                if (scan.isPrefixOfOneRow()) need(its, scan.from(), false, wanted);
+                else its.need(scan, wanted);
+            }
+        });
+    }
+
+    private void need(RemoteRows its, RowKey row, boolean isWhole, SortedMap<Integer, Needs> wanted) {
+        if (!Generations.isInKey(row)) know(row, isWhole);
+        its.need(row, isWhole, wanted);
+    }
+
+    /// Reads what a plan asks for, and goes on afterwards.
+    private void read(Consumer<SortedMap<Integer, Needs>> plan) {
+        Attempt now = Objects.requireNonNull(attempt);
+        RemoteRows its = Objects.requireNonNull(rows);
+        SortedMap<Integer, Needs> wanted = new TreeMap<>();
+        try {
+            plan.accept(wanted);
+        } catch (Refusal refused) {
+            now.abort();
+            var failure = new Failure(
+                    Errors.isNothingDone(refused.reply()) ? Why.LATER : Why.FINAL,
+                    -1,
+                    String.valueOf(refused.getMessage()));
+            shard.env().schedule(0, () -> failed(failure));
+            return;
+        }
+        if (wanted.isEmpty()) {
+            shard.env().schedule(0, this::goOn);
+            return;
+        }
+        if (request.target().isCausal() || its.terms().isCausal()) {
+            wanted.forEach((partition, needs) -> CausalRequests.forEachPosition(
+                    request,
+                    partition,
+                    (position, isCommitted) -> needs.session().add(new Needs.Seen(position, isCommitted))));
+        }
+        now.read(wanted, partition -> conflictCount > 1 || contended.contains(partition), this::take, this::goOn);
+    }
+
+    private void take(Needs needs, TxnMessage.Shown shown) {
+        RemoteRows its = Objects.requireNonNull(rows);
+        long time = its.time();
+        its.take(needs, shown);
+        if (its.time() != time) version++;
+        if (shown.isWatchBroken() && shard.rules().hold(Rule.WATCH_IS_CHECKED_UNDER_HOLD))
+            MultiState.of(request.connection()).breakWatch();
+    }
+
+    @Override
+    public Transaction begin() {
+        RemoteRows its = Objects.requireNonNull(rows);
+        long time = its.time() != 0
+                ? its.time()
+                : HybridTime.inEra(shard.partitions().era(), shard.env().wallMillis());
+        return owner.begin(its.fetched(), time).over(its);
+    }
+
+    @Override
+    public Fetched fetched() {
+        return rows == null ? Fetched.NOTHING : rows.fetched();
+    }
+
+    @Override
+    public long version() {
+        return version;
+    }
+
+    /// Gives up the holds. The next run has another attempt.
+    void release() {
+        if (attempt != null) attempt.abort();
+        attempt = null;
+        version++;
+    }
+
+    /// Ends the request without a reply. A commit that may have begun goes on.
+    void leave() {
+        if (attempt != null && attempt.mayCommit()) return;
+        release();
+        next = null;
+    }
+
+    // ---- The end of a run ----
+
+    /// Frees the keys of a run that has found no data, and has their leaders tell this node of the next change.
+    ///
+    /// @param empty takes each key that does not exist
+    void block(Reply.Blocked wait, Consumer<RowKey> empty) {
+        blocked = wait;
+        RemoteRows its = Objects.requireNonNull(rows);
+        Map<Integer, List<RowKey>> awaited = new TreeMap<>();
+        for (byte[] bytes : wait.rows()) {
+            var row = new RowKey(bytes);
+            awaited.computeIfAbsent(its.partitionOf(row), _ -> new ArrayList<>())
+                    .add(row);
+            if (its.isAbsent(row)) empty.accept(row);
+        }
+        Objects.requireNonNull(attempt).releaseFor(awaited, its.terms().demand());
+        release();
+        startAfresh();
+    }
+
+    /// The reply of a run, or the former wait if only a key of another type has appeared. Redis wakes nobody for that.
+    Reply unlessWokenInVain(Reply reply) {
+        Reply.Blocked wait = blocked;
+        if (wait == null || wait.type() == Reply.Blocked.ANY_CHANGE || !reply.equals(Reply.error(Errors.WRONG_TYPE)))
+            return reply;
+        RemoteRows its = Objects.requireNonNull(rows);
+        return wait.rows().stream().anyMatch(row -> its.hasType(new RowKey(row), wait.type())) ? reply : wait;
+    }
+
+    /// Forgets the failures so far: the request waits for data, and gets its full patience again.
+    void startAfresh() {
+        untilNanos = 0;
+        pauseNanos = 0;
+    }
+
+    /// Commits a run.
+    ///
+    /// @param answer answers the request
+    Verdict commit(Execution execution, Supplier<Verdict> answer) {
+        Attempt now = Objects.requireNonNull(attempt);
+        RemoteRows its = Objects.requireNonNull(rows);
+        if (!mayWrite && !execution.transaction().isReadOnly()) { // a read has found expired keys
+            mayWrite = true;
+            release();
+            return proceed();
+        }
+        SortedMap<Integer, Share> shares = its.shares(execution.transaction());
+        String contradiction = shares.isEmpty() ? null : owner.commitWait().refusal(its.terms(), its.time());
+        if (contradiction != null) return new Verdict.Refuse(Reply.error(contradiction));
+        execution.beginCommit();
+        return new Verdict.Wait(WaitReason.TRANSACTION, () -> {
+            next = () -> {
+                // Messages and events of a committed run are due, whatever becomes of the reply.
+                boolean isUnanswered = request.connection().isClosed() || attempt == null;
+                if (now.isCommitted() && isUnanswered) execution.takeEffect();
+                shard.scheduler().wake(request, null);
+            };
+            Runnable commit = () -> now.commit(shares, its.terms().demand(), () -> {
+                owner.counts()
+                        .committed(
+                                its.terms(),
+                                known.keySet(),
+                                !shares.isEmpty(),
+                                shard.env().monotonicNanos() - beganNanos);
+                parts = now.parts();
+                ending = answer;
+                goOn();
+            });
+            // Readers wait only for the times of their own partition, so nobody may see the writes before.
+            if (shares.isEmpty()) commit.run();
+            else
+                owner.commitWait().whenPassed(its.terms(), its.time(), () -> {
+                    if (now.equals(attempt)) commit.run();
+                });
+        });
+    }
+
+    // ---- Failures ----
+
+    private void failed(Failure failure) {
+        if (next == null) return;
+        attempt = null;
+        version++;
+        long now = shard.env().monotonicNanos();
+        if (untilNanos == 0)
+            untilNanos = now + TxnLimits.PATIENCE_NANOS - Math.min(failure.waitedNanos(), TxnLimits.PATIENCE_NANOS);
+        if (failure.mayPass() && now - untilNanos < 0) retryAfter(failure);
+        else ending = () -> owner.giveUp(this, failure);
+        goOn();
+    }
+
+    private void retryAfter(Failure failure) {
+        owner.counts().retried(failure);
+        isLarge |= failure.why() == Why.CROWDED;
+        if (failure.why() == Why.CONFLICT) {
+            conflictCount++;
+            contended.add(failure.partition());
+            pauseNanos = 0;
+            return;
+        }
+        if (failure.why() == Why.BROKEN) patienceMillis = Math.min(2 * patienceMillis, PATIENCE_MILLIS_MAX);
+        pauseNanos = Math.clamp(2 * pauseNanos, PAUSE_NANOS, PAUSE_NANOS_MAX);
+    }
+}

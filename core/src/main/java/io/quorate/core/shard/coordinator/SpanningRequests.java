@@ -1,0 +1,242 @@
+package io.quorate.core.shard.coordinator;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.lock.LockCommands;
+import io.quorate.core.log.Position;
+import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.forwarding.Forwarding;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.PartitionLog;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Invocation;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Receipt;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.session.CausalRequests;
+import io.quorate.core.shard.session.Receipts;
+import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.stamp.CommitWait;
+import io.quorate.core.store.Fetched;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
+import io.quorate.core.store.RowMemory;
+import io.quorate.core.store.Rows;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
+import io.quorate.core.table.ReadLevel;
+import io.quorate.core.txn.TxnLimits;
+import io.quorate.core.txn.TxnMessage;
+import io.quorate.core.txn.TxnMessage.Why;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Attaches transactions over several partitions to the request path. Such a request runs like any other, on rows that
+/// its [SpanningRequest] has read under holds; only its commit differs.
+public final class SpanningRequests {
+    private static final String LOCKS = TxnLimits.APART
+            + "such a request cannot contain LOCK, RENEW or UNLOCK: nothing was done (send them alone, and put FENCED before EXEC)";
+
+    private final ShardContext shard;
+    private final Attempts attempts;
+    private final BlockingRequests blocking;
+    private final Function<Request, Verdict> divider;
+    private final CommitWait commitWait;
+    private final KeyEvents keyEvents;
+    private final Rows rows;
+    private final Predicate<Key> stamped;
+    private final TransactionCounts counts;
+    /// The request of each connection that has one under way.
+    private final Map<Connection, SpanningRequest> open = new LinkedHashMap<>();
+
+    /// @param divider carries a request out partition by partition; `CONTINUE` if its command is always atomic
+    public SpanningRequests(
+            ShardContext shard,
+            PartitionContext storage,
+            Attempts attempts,
+            BlockingRequests blocking,
+            CommitWait commitWait,
+            Function<Request, Verdict> divider) {
+        this.shard = shard;
+        this.attempts = attempts;
+        this.blocking = blocking;
+        this.divider = divider;
+        this.commitWait = commitWait;
+        keyEvents = storage.keyEvents();
+        RowMemory memory = storage.memory();
+        rows = Rows.remote(
+                Math.min(memory.readBytesMax(), TxnLimits.BYTES_MAX),
+                Math.min(memory.writeBytesMax(), TxnLimits.BYTES_MAX),
+                shard.rules());
+        stamped = key -> shard.partitions().keepsArrivals(key.bytes());
+        counts = new TransactionCounts(shard.partitions());
+    }
+
+    Attempts attempts() {
+        return attempts;
+    }
+
+    CommitWait commitWait() {
+        return commitWait;
+    }
+
+    public TransactionCounts counts() {
+        return counts;
+    }
+
+    Transaction begin(Fetched fetched, long time) {
+        return new Transaction(rows, fetched, time, shard.rules())
+                .noting(keyEvents)
+                .stamping(stamped);
+    }
+
+    private SpanningRequest of(Request request) {
+        return Objects.requireNonNull(open.get(request.connection()));
+    }
+
+    // ---- The stage execute ----
+
+    /// Lets a request run once its keys are held, or if it has only one partition.
+    public Verdict hold(Request request) {
+        if (!request.target().spans()) return CONTINUE;
+        if (request.source() == null) {
+            for (Invocation part : MultiState.partsOf(request)) {
+                if (LockCommands.changesLock(part.command())) return new Verdict.Refuse(Reply.error(LOCKS));
+                if (part.command().isAboutAllKeys()) {
+                    return new Verdict.Refuse(Reply.error(TxnLimits.refusal(
+                            "cannot contain '" + part.command().name() + "'")));
+                }
+            }
+            var its = new SpanningRequest(this, shard, request);
+            open.put(request.connection(), its);
+            request.readFrom(its);
+        }
+        return of(request).proceed();
+    }
+
+    /// Has a request start again over several partitions, because its script has reached beyond its own.
+    public void widen(Request request) {
+        Target own = request.target();
+        Demand demand = own.number() < 0 ? new Demand(Ack.LEADER, false, false, true) : own.demand();
+        request.releaseRows();
+        request.routeTo(shard.partitions().several(own.with(demand, MultiState.mayWrite(request), false)));
+        request.show(PartitionLog.NEWEST);
+        Forwarding.spans(request);
+    }
+
+    /// Gives up the holds of a request that waits for something else.
+    public void release(Request request) {
+        if (request.target().spans()) of(request).release();
+    }
+
+    /// Ends a request that reads or writes too much.
+    ///
+    /// @param bound as in "may read at most 5 bytes"
+    public Verdict tooLarge(Request request, String bound) {
+        of(request).release();
+        Verdict divided = divider.apply(request);
+        return divided.goesOn() ? new Verdict.Refuse(Reply.error(TxnLimits.refusal(bound))) : divided;
+    }
+
+    // ---- The stage commit ----
+
+    /// The reply that counts for a run.
+    public Reply replyOf(Request request, Reply reply) {
+        return of(request).unlessWokenInVain(reply);
+    }
+
+    /// Commits a run in its partitions, unless it waits for data.
+    ///
+    /// @param answer answers the request, or has it wait for data
+    public Verdict commit(Request request, Execution execution, Reply reply, Supplier<Verdict> answer) {
+        if (!(reply instanceof Reply.Blocked blocked)) return of(request).commit(execution, answer);
+        of(request).block(blocked, blocking.keyWaits()::foundEmpty);
+        return answer.get();
+    }
+
+    Verdict giveUp(SpanningRequest its, Failure failure) {
+        Request request = its.request();
+        if (failure.mayPass() && BlockingRequests.hasWaited(request) && !BlockingRequests.isLastRun(request)) {
+            its.startAfresh();
+            return blocking.awaitData(request);
+        }
+        if (failure.why() == Why.TOO_LARGE) return tooLarge(request, failure.error());
+        counts.givenUp(failure);
+        return new Verdict.Refuse(
+                failure.why() == Why.SESSION_LOST
+                        ? CausalRequests.lost(request, failure.partition())
+                        : Reply.error(failure.error()));
+    }
+
+    // ---- The stage reply ----
+
+    /// The reply to a committed run with its receipt. The session learns the position in each partition.
+    public PendingReply pending(Request request, Reply reply) {
+        var its = (SpanningRequest) Objects.requireNonNull(request.source());
+        Target terms = its.terms();
+        boolean isSafe = !terms.demand().isEarly();
+        SortedMap<Integer, Receipt> receipts = new TreeMap<>();
+        for (Part part : its.parts()) {
+            TxnMessage.Done done = part.done;
+            if (done != null)
+                receipts.put(part.number, receipt(terms, done.position(), part.answeredBy, done.holders()));
+        }
+        SessionState state = SessionState.of(request.connection());
+        receipts.forEach((partition, receipt) -> state.saw(
+                partition, receipt, isSafe || !receipt.acknowledgedBy().isEmpty()));
+        // Another node takes the main receipt for that of the partition which it has asked.
+        Receipt main = request.connection().isNode()
+                ? receipts.get(request.partition())
+                : receipts.values().stream()
+                        .max(Comparator.comparingInt(
+                                each -> each.acknowledgedBy().size()))
+                        .orElse(null);
+        if (main == null)
+            main = receipt(terms, Position.START, attempts.network.self().node(), List.of());
+        return PendingReply.released(reply).got(main.over(receipts).at(request.stamp()), Receipts.isWanted(request));
+    }
+
+    private static Receipt receipt(Target terms, Position position, NodeId leader, List<NodeId> holders) {
+        return new Receipt(terms.tables(), ReadLevel.LINEARIZABLE, position, OptionalLong.of(0), leader, holders);
+    }
+
+    /// Forgets the request of a connection, which has ended or whose client has left.
+    public void leave(Connection connection) {
+        SpanningRequest its = open.isEmpty() ? null : open.remove(connection);
+        if (its != null) its.leave();
+    }
+
+    /// Answers all requests, because the shard has stopped.
+    public void stopped() {
+        for (SpanningRequest its : List.copyOf(open.values())) {
+            Attempt last = its.attempt();
+            boolean mayCommit = last != null && last.mayCommit();
+            String outcome = mayCommit
+                    ? "UNCERTAIN the transaction may or may not be applied,"
+                    : "CLUSTERDOWN nothing was written,";
+            if (!its.request().isParked()) continue;
+            shard.scheduler()
+                    .finish(
+                            its.request(),
+                            PendingReply.released(Reply.error(outcome + " this node has stopped: "
+                                    + shard.lifecycle().whyStopped())));
+        }
+    }
+}

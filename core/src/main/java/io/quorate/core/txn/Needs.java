@@ -1,0 +1,67 @@
+package io.quorate.core.txn;
+
+import io.quorate.core.log.Position;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The data that a transaction asks of one partition. Heads and [KeptRows] among them are held first.
+///
+/// @param prefixes heads of which the prefix suffices
+/// @param rows rows that are needed whole
+/// @param scans ranges of elements, with the filter [Scan#ALL]
+/// @param watches watches that must be unbroken
+/// @param session positions that the log must not have lost
+public record Needs(
+        List<RowKey> prefixes, List<RowKey> rows, List<Scan> scans, List<Watch> watches, List<Seen> session) {
+    /// @param token names the `WATCH` that has begun it
+    public record Watch(RowKey head, long token) {}
+
+    /// @param isCommitted false if a failover may have cut the position off
+    public record Seen(Position position, boolean isCommitted) {}
+
+    /// Needs to which more can be added.
+    public static Needs none() {
+        return new Needs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+
+    /// The rows to hold.
+    public List<RowKey> held() {
+        List<RowKey> held = new ArrayList<>(prefixes);
+        for (RowKey row : rows) if (!Generations.isInKey(row)) held.add(row);
+        return held;
+    }
+
+    void encode(ByteSink sink) {
+        Lists.putRows(sink, prefixes);
+        Lists.putRows(sink, rows);
+        Lists.put(sink, scans, scan -> {
+            sink.putSized(scan.from().bytes());
+            sink.putSized(scan.to().bytes());
+            sink.putVarint(scan.rowCountMax());
+        });
+        Lists.put(sink, watches, watch -> {
+            sink.putSized(watch.head().bytes());
+            sink.putLong(watch.token());
+        });
+        Lists.put(sink, session, seen -> {
+            sink.putVarint(seen.position().epoch());
+            sink.putVarint(seen.position().offset());
+            sink.putByte(seen.isCommitted() ? 1 : 0);
+        });
+    }
+
+    static Needs decode(ByteSource source) {
+        return new Needs(
+                Lists.getRows(source),
+                Lists.getRows(source),
+                Lists.get(source, () -> new Scan(Lists.row(source), Lists.row(source), Lists.number(source), Scan.ALL)),
+                Lists.get(source, () -> new Watch(Lists.row(source), source.getLong())),
+                Lists.get(
+                        source,
+                        () -> new Seen(new Position(source.getVarint(), source.getVarint()), source.getByte() == 1)));
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.core.txn;
+
+import io.quorate.core.store.DatabaseCounts;
+import io.quorate.core.store.RowForm;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The writes of a transaction in one partition.
+///
+/// @param writes their time is unused
+/// @param newCount the generations 1 to this number stand for new ones, which the partition's leader gives out
+/// @param counts the difference to the partition's [DatabaseCounts]: other writes change them meanwhile
+/// @param forms the forms for which the data folder must be prepared
+public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<RowForm> forms) {
+    /// The same writes with real generations.
+    ///
+    /// @param first the first of [#newCount] unused generations
+    public Share withGenerations(long first) {
+        if (newCount == 0) return this;
+        List<WriteSet.Change> changes = new ArrayList<>(writes.changes().size());
+        for (WriteSet.Change change : writes.changes()) {
+            changes.add(
+                    Generations.map((WriteSet.Change.OfRow) change, its -> its <= newCount ? first + its - 1 : its));
+        }
+        return new Share(
+                new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes), 0, counts, forms);
+    }
+
+    void encode(ByteSink sink) {
+        writes.encode(sink);
+        sink.putVarint(newCount);
+        sink.putSized(counts.encode());
+        Lists.put(sink, forms, form -> sink.putText(form.name()));
+    }
+
+    static Share decode(ByteSource source) {
+        return new Share(
+                WriteSet.decode(source),
+                Lists.number(source),
+                DatabaseCounts.decode(source.getSized()),
+                Lists.get(source, () -> source.getOneOf(RowForm.values())));
+    }
+}
