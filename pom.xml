@@ -59,6 +59,7 @@
     <!-- Fields that picocli fills by injection. Its @Option fields are not among them: an option that is not
          given is null, so such a field needs an initial value or @Nullable. -->
     <nullaway.filled.fields>picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</nullaway.filled.fields>
+    <datasketches.version>9.1.0</datasketches.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
@@ -156,6 +157,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.datasketches</groupId>
+        <artifactId>datasketches-java</artifactId>
+        <version>${datasketches.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>

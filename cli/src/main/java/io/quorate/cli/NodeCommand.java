@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.InDoubt;
+import io.quorate.cli.status.MoveReport;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.cli.terminal.Consent;
 import java.io.IOException;
@@ -42,6 +43,9 @@ final class NodeCommand implements Runnable {
     static final class Cluster {
         private static final long LOOK_MILLIS = 500;
 
+        /// Looks without a finished move after which the progress is printed anyway.
+        private static final int LOOKS_A_LINE = 10;
+
         @CommandLine.Mixin
         private AskedNode node;
 
@@ -70,6 +74,7 @@ final class NodeCommand implements Runnable {
             }
             out.flush();
             if (isNotWaiting) return 0;
+            int lookCount = 0;
             for (long told = -1; ; TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS)) {
                 ClusterReport report;
                 try {
@@ -100,8 +105,10 @@ final class NodeCommand implements Runnable {
                         InDoubt.ask(asked).forEach(out::println);
                     return 0;
                 }
-                if (left != told && left > 0)
+                if (left > 0 && (left != told || ++lookCount % LOOKS_A_LINE == 0)) {
                     out.println(left + " of " + report.partitions().size() + " partitions are yet to move");
+                    MoveReport.ask(asked).forEach(out::println);
+                }
                 out.flush();
                 told = left;
             }

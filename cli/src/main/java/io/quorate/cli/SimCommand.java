@@ -8,6 +8,7 @@ import io.quorate.cli.seeds.FailoverTable;
 import io.quorate.cli.seeds.MutationTable;
 import io.quorate.cli.seeds.Profile;
 import io.quorate.cli.seeds.Replay;
+import io.quorate.cli.seeds.ScaleTable;
 import io.quorate.cli.seeds.Seed;
 import io.quorate.cli.seeds.Storm;
 import io.quorate.core.rule.Rule;
@@ -71,6 +72,11 @@ final class SimCommand implements Callable<Integer> {
                 names = "--cost",
                 description = "Count the messages, bytes and syncs of a write, a read and an idle minute in a cluster.")
         private boolean cost;
+
+        @Option(
+                names = "--scale",
+                description = "Run placement and the controller for 1,000 nodes and 16,384 partitions.")
+        private boolean scale;
 
         @Option(
                 names = "--explore",
@@ -159,6 +165,10 @@ final class SimCommand implements Callable<Integer> {
         }
         if (what.detector) {
             new DetectorTable(Progress.isTerminal(), out).run();
+            return 0;
+        }
+        if (what.scale) {
+            new ScaleTable(out).run();
             return 0;
         }
         if (what.cost) {

@@ -58,8 +58,8 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "hash|one",
-            description = "When the nodes form a cluster: one puts all keys into one partition, so that it behaves like"
-                    + " one Redis, with one node's speed for writes (default: hash).")
+            description = "When the nodes form a cluster: one puts all keys into one partition, so that no request"
+                    + " crosses partitions, with one node's speed for writes (default: hash).")
     private @Nullable String partition;
 
     @Option(

@@ -3,9 +3,11 @@ package io.quorate.cli;
 import io.quorate.cli.status.AdminPort;
 import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.cli.status.MoveReport;
 import io.quorate.cli.status.StatusReport;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -44,6 +46,8 @@ final class StatusCommand implements Callable<Integer> {
         var report = new StatusReport(ask());
         var out = spec.commandLine().getOut();
         out.println(report.members());
+        List<String> moves = MoveReport.ask(node.port());
+        if (!moves.isEmpty()) out.println("\nmoves:\n" + String.join("\n", moves));
         if (isOfPartitions) out.println("\n" + report.partitions());
         return 0;
     }

@@ -8,6 +8,7 @@ import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
 import io.quorate.sim.cluster.lock.LockSimulation;
 import io.quorate.sim.cluster.log.ClusterSimulation;
+import io.quorate.sim.cluster.moves.MoveSimulation;
 import io.quorate.sim.cluster.once.OnceSimulation;
 import io.quorate.sim.cluster.outage.OutageSimulation;
 import io.quorate.sim.cluster.quorum.QuorumSimulation;
@@ -36,6 +37,7 @@ enum Storm {
     ONCE,
     SESSION,
     TRANSACTIONS,
+    MOVES,
     CLOCKS,
     OUTAGE,
     ADMIN,
@@ -86,6 +88,7 @@ enum Storm {
             case ONCE -> OnceSimulation.run(seed);
             case SESSION -> SessionSimulation.run(seed);
             case TRANSACTIONS -> TransactionSimulation.run(seed);
+            case MOVES -> MoveSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
             case ADMIN -> AdminSimulation.run(seed);

@@ -8,6 +8,7 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
@@ -60,6 +61,9 @@ final class ClusterPorts {
     /// Division of the table `default`, if this node forms the cluster.
     private final Division division;
 
+    /// The partitions with which its tables by hash begin then.
+    private final Partitioning initial;
+
     private volatile @Nullable ClusterNode served;
     private @Nullable Gathering gathering;
     private @Nullable ScheduledFuture<?> ticks;
@@ -73,6 +77,7 @@ final class ClusterPorts {
             Standing standing,
             PeerBridge network,
             Division division,
+            Partitioning initial,
             Optional<PeerFaults> faults) {
         this.loop = loop;
         this.addresses = addresses;
@@ -81,6 +86,7 @@ final class ClusterPorts {
         this.standing = standing;
         this.network = network;
         this.division = division;
+        this.initial = initial;
         this.faults = faults;
     }
 
@@ -127,6 +133,7 @@ final class ClusterPorts {
                     standing,
                     network,
                     configuration.get(Keys.PARTITION),
+                    new Partitioning(Math.toIntExact(configuration.get(Keys.INITIAL_PARTITIONS))),
                     faults));
         } catch (UnusableStoreException unusable) {
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
@@ -185,12 +192,11 @@ final class ClusterPorts {
                 .tables()
                 .find(TableName.DEFAULT)
                 .filter(entry -> entry.table().placement().division() != division)
-                .ifPresent(_ -> NodeLog.warn(
-                        "partition.differs",
-                        "why",
-                        "this node was started with partition=one, but table default of its cluster has partition=hash:"
-                                + " the option counts when a cluster is formed (TABLE CREATE makes tables with"
-                                + " partition=one)"));
+                .ifPresent(
+                        _ -> NodeLog.warn(
+                                "partition.differs",
+                                "why",
+                                "this node was started with partition=one, but table default of its cluster has partition=hash: the option counts when a cluster is formed (TABLE ALTER default partition=one changes it)"));
     }
 
     PeerBridge network() {
@@ -217,7 +223,7 @@ final class ClusterPorts {
             return;
         }
         var its = new Gathering(
-                network, file, standing, newcomer, addresses.list(), division, tables, new Gathering.Owner() {
+                network, file, standing, newcomer, addresses.list(), division, initial, tables, new Gathering.Owner() {
                     @Override
                     public void gathered(Standing settled) {
                         stopGathering();

@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -268,6 +269,12 @@ public final class Node {
                         configuration.get(Keys.MAX_CLOCK_SKEW),
                         terms.observer()));
         users.follow(node.runtime().users());
+        Watch watching = Objects.requireNonNull(watch);
+        node.runtime()
+                .loads()
+                .follow(
+                        () -> hostConfiguration(configuration).get(Keys.MOVE_RATE),
+                        () -> watching.vitals().diskFreeBytes());
         ports.serve(node, settled);
         facts.alsoWarn(node::clockAlarm);
         return node;

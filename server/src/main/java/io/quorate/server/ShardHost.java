@@ -164,6 +164,7 @@ final class ShardHost implements Figures {
         engine = maker.make(
                 new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
         shard().rights().listen(denials);
+        shard().hotKeys().sketchWith(FrequentKeys::new);
         users.onChange(() -> Revocations.apply(clients, shard().rights()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
         shard().bulkPace().limitTo(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
@@ -283,7 +284,7 @@ final class ShardHost implements Figures {
                 case STREAM -> storage.changesStreams();
                 case ARRIVAL -> storage.stampsArrivals();
                 case KEPT -> storage.keepsRows();
-                case COMMIT_WAIT -> storage.needsNewestFormat();
+                case COMMIT_WAIT, SPREAD -> storage.needsNewestFormat();
                 case FIELD_TIMES -> true;
             };
             if (isPrepared) preparedForms.add(form);

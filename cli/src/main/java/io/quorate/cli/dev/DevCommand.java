@@ -42,8 +42,7 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "hash|one",
-            description =
-                    "one: all keys lie in one partition, so that the cluster behaves like one Redis (default: hash).")
+            description = "one: all keys lie in one partition, so that no request crosses partitions (default: hash).")
     private @Nullable String partition;
 
     @Option(

@@ -8,6 +8,7 @@ import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
 import io.quorate.sim.cluster.lock.LockSimulation;
 import io.quorate.sim.cluster.log.ClusterSimulation;
+import io.quorate.sim.cluster.moves.MoveSimulation;
 import io.quorate.sim.cluster.once.OnceSimulation;
 import io.quorate.sim.cluster.outage.OutageSimulation;
 import io.quorate.sim.cluster.quorum.QuorumSimulation;
@@ -84,6 +85,8 @@ public enum Profile {
             TransactionSimulation.UNIT_TESTED,
             TransactionSimulation::run,
             TransactionSimulation::runWithout),
+    /// A cluster whose partitions split and merge, and whose tables change their placement.
+    MOVES(MoveSimulation.RULES, MoveSimulation.RARE_EVENTS, Map.of(), MoveSimulation::run, MoveSimulation::runWithout),
     /// A cluster that loses nodes for good, so that tables lose their majority.
     OUTAGE(
             OutageSimulation.RULES,

@@ -88,7 +88,9 @@ public final class StatusReport {
         for (ClusterReport.Partition partition : said.partitions()) {
             table.add(
                     partition.name(),
-                    partition.firstSlot() + "-" + (partition.firstSlot() + partition.slotCount() - 1),
+                    partition.slotCount() == 0
+                            ? "none"
+                            : partition.firstSlot() + "-" + (partition.firstSlot() + partition.slotCount() - 1),
                     partition.epoch(),
                     partition.leader().orElse("none"),
                     String.join(" ", partition.replicas())

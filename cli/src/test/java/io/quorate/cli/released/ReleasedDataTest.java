@@ -93,6 +93,29 @@ class ReleasedDataTest {
     }
 
     @Test
+    void anUpgradedClusterSplitsItsPartitions() throws Exception {
+        Listing written = Released.unpack("format-6/cluster", folder);
+        try (var cluster = startCluster();
+                var client = new RespClient(cluster.port(0))) {
+            compare(cluster.port(0), written);
+            assertThat(client.ask("TABLE", "SPLIT", "default", "k")).asString().contains("upgrade finish");
+            assertThat(Lister.ask(client, "NODE", "UPGRADE", "FINISH"))
+                    .asString()
+                    .contains("is finished");
+            for (int i = 0; i < 16; i++)
+                assertThat(Lister.ask(client, "TABLE", "SPLIT", "default", "k" + i))
+                        .isEqualTo("OK");
+            assertThat((List<?>) Lister.ask(client, "TABLE", "PARTITIONS", "default"))
+                    .hasSize(80);
+            compareAndWrite(cluster.port(1), written);
+            for (int node = 0; node < NODES; node++) cluster.kill(node);
+            for (int node = 0; node < NODES; node++) cluster.launch(node);
+            for (int node = 0; node < NODES; node++) cluster.awaitReady(node);
+            compareAgain(cluster.port(NODES - 1), written);
+        }
+    }
+
+    @Test
     void tablesThatAreRefusedForTheirKeysDoNotRaiseAnUpgradedCluster() throws Exception {
         Released.unpack("format-3/cluster", folder);
         try (var cluster = startCluster();

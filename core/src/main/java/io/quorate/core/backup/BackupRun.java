@@ -3,10 +3,12 @@ package io.quorate.core.backup;
 import io.quorate.core.backup.BackupMessage.Subject;
 import io.quorate.core.backup.Section.Part;
 import io.quorate.core.command.Layout;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.host.RowPieces;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
@@ -74,6 +76,12 @@ final class BackupRun {
 
     private final SortedMap<String, Table> tables = new TreeMap<>();
     private final Generations generations = new Generations();
+
+    /// The map by which the partitions own their keys, if any has ever moved or may be about to.
+    private Optional<SlotMap> map = Optional.empty();
+
+    /// Of the partition that is being copied; null before its first row.
+    private @Nullable Strays strays;
     /// Names the present views.
     private long number;
 
@@ -141,6 +149,7 @@ final class BackupRun {
         progressNanos = env.monotonicNanos();
         hasBegunInOutage = cluster.outage().isPresent();
         tables.putAll(cluster.tables());
+        map = scope.map();
         sections = Section.of(scope.areas());
         for (Section section : sections) {
             for (Part part : section.parts()) {
@@ -406,6 +415,7 @@ final class BackupRun {
         Part part = heard(from, piece.subject());
         if (part == null || isWriting || !piece.view().equals(part.view)) return;
         if (!Arrays.equals(piece.chunk().after(), part.next)) return; // a duplicate
+        if (!part.hasBegun || strays == null) strays = new Strays(map, part.area.partition());
         part.hasBegun = true;
         List<WriteSet.Change> changes = new ArrayList<>(erasing);
         erasing = List.of();
@@ -413,11 +423,13 @@ final class BackupRun {
         if (homes == null) homes = new TableHomes(sections.get(current));
         for (WriteSet.Change.Put row : RowPieces.rows(piece.chunk())) {
             if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
-            if (TransactionRows.isOne(row.key())) continue;
+            if (TransactionRows.isOne(row.key()) || strays.has(row)) continue;
+            if (row.key().kind() == RowKey.ORDER_SPACE
+                    && !PartitionId.of(part.area.partition()).isLeaderless()) continue; // a restore makes it anew
             if (KeptRows.isKept(row.key())) part.keptTime = part.viewTime;
             changes.add(isAlone ? row : generations.of(row));
             if (row.key().kind() != RowKey.HEAD_SPACE) continue;
-            if (!isAlone && !homes.add(part, row.key())) {
+            if (!isAlone && map.filter(SlotMap::isRelocating).isEmpty() && !homes.add(part, row.key())) {
                 reopen();
                 return;
             }
@@ -487,6 +499,11 @@ final class BackupRun {
 
     /// Includes tables that were created or dropped during the backup: both may have keys in it.
     private void finish() {
+        // Without a cut, a span may have left one view and not have reached another.
+        if (byPartition.values().stream().allMatch(part -> part.cut == 0) && !cluster.isStill(map)) {
+            cutAnew("keys keep moving between partitions; try again afterwards");
+            return;
+        }
         tables.putAll(cluster.tables());
         List<WriteSet.Change> last = new ArrayList<>(erasing);
         last.add(StandaloneTables.row(tables));

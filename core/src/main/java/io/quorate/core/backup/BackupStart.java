@@ -3,7 +3,9 @@ package io.quorate.core.backup;
 import io.quorate.core.command.Layout;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.slots.SlotMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Finds the partitions of a backup, and takes a cut of them if the cluster can.
@@ -15,7 +17,8 @@ final class BackupStart {
     ///
     /// @param cut 0 if there is none
     /// @param inCut the partitions that have its marker
-    record Scope(List<Layout.Area> areas, long cut, List<Integer> inCut) {}
+    /// @param map says which keys each of them owns
+    record Scope(List<Layout.Area> areas, long cut, List<Integer> inCut, Optional<SlotMap> map) {}
 
     private final ShardEnv env;
     private final KnownCluster cluster;
@@ -57,7 +60,8 @@ final class BackupStart {
 
     private void cut() {
         List<Layout.Area> areas = cluster.partitions();
-        var withoutCut = new Scope(areas, 0, List.of());
+        Optional<SlotMap> map = cluster.fixedMap();
+        var withoutCut = new Scope(areas, 0, List.of(), map);
         if (!cluster.hasCuts()) {
             then.accept(withoutCut);
             return;
@@ -68,7 +72,7 @@ final class BackupStart {
                 .toList();
         cluster.cut(() -> inCut, taken -> {
             if (taken.cut() != 0)
-                whenKnown(env.monotonicNanos(), () -> takeIfWhole(new Scope(areas, taken.cut(), inCut)));
+                whenKnown(env.monotonicNanos(), () -> takeIfWhole(new Scope(areas, taken.cut(), inCut, map)));
             else if (mayHaveGaps && cluster.outage().isPresent()) then.accept(withoutCut);
             else if (isLate() || hasBegunInOutage && cluster.outage().isPresent())
                 failed.accept(whyNoCut(taken.error()));
@@ -76,9 +80,10 @@ final class BackupStart {
         });
     }
 
-    /// A partition that was made before the cut may have the cause of a write in another one.
+    /// A partition that was made before the cut may have the cause of a write in another one. And the markers of a
+    /// move's two partitions must lie on the same side of it.
     private void takeIfWhole(Scope scope) {
-        if (scope.areas().containsAll(cluster.partitions())) then.accept(scope);
+        if (scope.areas().containsAll(cluster.partitions()) && cluster.isStill(scope.map())) then.accept(scope);
         else if (isLate()) failed.accept("tables keep being created, moved or dropped; try again afterwards");
         else cut();
     }

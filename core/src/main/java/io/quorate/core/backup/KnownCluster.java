@@ -4,6 +4,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.partition.CutViews;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,16 @@ public interface KnownCluster {
 
     /// The partitions of all tables, those of `default` last.
     List<Layout.Area> partitions();
+
+    /// The map as it is now; empty if its spans never move.
+    default Optional<SlotMap> fixedMap() {
+        return Optional.empty();
+    }
+
+    /// True if no keys have moved since a map was [fixed][#fixedMap].
+    default boolean isStill(Optional<SlotMap> map) {
+        return map.map(SlotMap::spansIndex).equals(fixedMap().map(SlotMap::spansIndex));
+    }
 
     /// True if the cluster takes cuts.
     default boolean hasCuts() {

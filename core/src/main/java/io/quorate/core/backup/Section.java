@@ -9,7 +9,9 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -68,20 +70,22 @@ final class Section {
         this.slotCount = slotCount;
     }
 
-    /// All sections, in the order of their slots. They are as wide as the widest partition: if one has all slots, there
-    /// is one section.
+    /// All sections, in the order of their slots. Partitions whose slot groups overlap share one: if a partition has
+    /// all slots, there is one section.
     static List<Section> of(List<Layout.Area> areas) {
-        SortedMap<Integer, Section> byFirstSlot = new TreeMap<>();
-        int slotCount = Math.max(
-                SLOTS_MIN, areas.stream().mapToInt(Layout.Area::slotCount).max().orElse(SLOTS_MIN));
+        var isJoined = new boolean[Key.SLOT_GROUPS + 1];
+        for (Layout.Area area : areas)
+            Arrays.fill(isJoined, area.firstSlot() / SLOTS_MIN + 1, area.lastSlot() / SLOTS_MIN + 1, true);
+        SortedMap<Integer, Section> byFirstGroup = new TreeMap<>();
         for (Layout.Area area : areas) {
-            int firstSlot = area.firstSlot() / slotCount * slotCount;
-            byFirstSlot
-                    .computeIfAbsent(firstSlot, first -> new Section(first, slotCount))
-                    .parts
-                    .add(new Part(area));
+            int first = area.firstSlot() / SLOTS_MIN;
+            while (isJoined[first]) first--;
+            int end = first + 1;
+            while (isJoined[end]) end++;
+            byFirstGroup.putIfAbsent(first, new Section(first * SLOTS_MIN, (end - first) * SLOTS_MIN));
+            Objects.requireNonNull(byFirstGroup.get(first)).parts.add(new Part(area));
         }
-        return List.copyOf(byFirstSlot.values());
+        return List.copyOf(byFirstGroup.values());
     }
 
     List<Part> parts() {

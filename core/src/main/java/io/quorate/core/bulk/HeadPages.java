@@ -2,11 +2,15 @@ package io.quorate.core.bulk;
 
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.OrderIndex;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
@@ -18,24 +22,55 @@ public final class HeadPages {
     public static Reply read(Execution execution, KnownTables tables, Pace pace) {
         PageRequest request = PageRequest.of(execution.arguments());
         if (request.isEnd()) return PageWriter.confirmed();
-        RowKey end = Key.headsOfSlot(0, request.lastSlot() + 1);
-        RowKey from = request.from(Key.headsOfSlot(0, request.firstSlot()), end);
+        Rest rest = Rest.of(request, tables);
         var encoder = new HeadEncoder(new KeyMatcher(request, tables.tables()), request, pace.isThrottling());
         int keyCount = pace.keysOfPage(request.count());
         Transaction transaction = execution.transaction();
-        Page page = transaction.scan(new Scan(from, end, keyCount, encoder));
+        boolean isOrdered = request.token().isOrdered();
+        KeySpan keys = rest.keys();
+        Page page = new Page(List.of(), Optional.empty());
+        if (rest.row().compareTo(rest.endOfPage()) < 0) {
+            var heads = new Scan(rest.row(), rest.endOfPage(), keyCount, encoder);
+            page = isOrdered ? inOrder(transaction, request, keys, heads) : transaction.scan(heads);
+        }
         var writer = new PageWriter(request, bytesOf(page));
         LongPredicate isPast = transaction::isPast;
         Optional<RowKey> next = page.next();
+        boolean isBounded = !keys.equals(KeySpan.ALL);
         for (Page.Row row : page.rows()) {
             if (writer.isFull()) {
                 next = Optional.of(row.key());
                 break;
             }
-            HeadEncoder.copy(row, isPast, writer);
+            if (!isBounded || keys.contains(Key.bytesOfHead(row.key().bytes()))) HeadEncoder.copy(row, isPast, writer);
         }
+        Optional<RowKey> cursor = isOrdered
+                ? next.map(rest::atKey).or(rest::afterRange)
+                : rest.after(next, request.token().span());
         return writer.reply(
-                next, pace.afterPage(next.isPresent() ? keyCount : page.rows().size()));
+                cursor, pace.afterPage(next.isPresent() ? keyCount : page.rows().size()));
+    }
+
+    /// The page of a scan of heads, but of some keys only, and in their order. Its next row is the head of the next
+    /// key.
+    private static Page inOrder(Transaction transaction, PageRequest request, KeySpan keys, Scan heads) {
+        String table = request.token().selection().table();
+        KeySpan own = keys.within(table + ':', table + ';').orElse(null);
+        if (own == null) return new Page(List.of(), Optional.empty());
+        List<Key> found = OrderIndex.first(transaction, 0, own, false, heads.rowCountMax() + 1);
+        boolean hasMore = found.size() > heads.rowCountMax();
+        List<Key> wanted = found.stream()
+                .limit(heads.rowCountMax())
+                .filter(key ->
+                        key.head().compareTo(heads.from()) >= 0 && key.head().compareTo(heads.to()) < 0)
+                .toList();
+        transaction.require(wanted);
+        List<Page.Row> rows = new ArrayList<>();
+        for (Key key : wanted) {
+            Page.Row row = transaction.storedRow(key.head(), true);
+            if (row != null) heads.keep(row.key().bytes(), row.value(), rows);
+        }
+        return new Page(rows, hasMore ? Optional.of(found.getLast().head()) : Optional.empty());
     }
 
     /// About the size of a page's reply.

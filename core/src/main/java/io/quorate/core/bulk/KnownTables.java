@@ -3,10 +3,14 @@ package io.quorate.core.bulk;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Placement;
+import io.quorate.core.control.Placements;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /// The tables and partitions that a node knows, as far as bulk reads depend on them.
 ///
@@ -16,7 +20,30 @@ import java.util.List;
 /// @param origin the cluster's number; 0 on a single node
 /// @param index grows with each change of a table
 /// @param areas all partitions; that of a single node has the number 0
-public record KnownTables(long origin, long index, List<Entry> tables, List<Layout.Area> areas) {
+/// @param placements the spans of the partitions with leaders; empty on a single node
+public record KnownTables(
+        long origin, long index, List<Entry> tables, List<Layout.Area> areas, Optional<Placements> placements) {
+    /// The tables of a node whose partitions never split.
+    public KnownTables(long origin, long index, List<Entry> tables, List<Layout.Area> areas) {
+        this(origin, index, tables, areas, Optional.empty());
+    }
+
+    /// The keys of a partition, whichever tables it has.
+    KeySpan spanOf(Layout.Area area) {
+        return placements
+                .flatMap(all -> all.spanOf(PartitionId.of(area.partition())))
+                .orElseGet(() -> KeySpan.ofSlots(area.firstSlot(), area.lastSlot() + 1));
+    }
+
+    long spanVersion(int partition) {
+        return placements.map(all -> all.spanVersion(PartitionId.of(partition))).orElse(0L);
+    }
+
+    /// The placement of a partition; empty if it has no leader, or on a single node.
+    Optional<Placement> placementOf(int partition) {
+        return placements.map(all -> all.byId().get(PartitionId.of(partition).placement()));
+    }
+
     /// The placement of a table that no partition holds now.
     public static final int NOWHERE = -1;
 
@@ -76,8 +103,12 @@ public record KnownTables(long origin, long index, List<Entry> tables, List<Layo
     /// @throws Refusal if they are not, or if this node cannot tell yet
     public void check(Token token) {
         if (token.origin() != origin) throw new Refusal("WRONGCLUSTER the token was made by another cluster");
-        boolean isThere =
-                token.tableCount() > 0 && areas.stream().anyMatch(area -> area.partition() == token.partition());
+        boolean isThere = token.tableCount() > 0
+                && (placementOf(token.partition()).isPresent()
+                        || areas.stream().anyMatch(area -> area.partition() == token.partition()));
+        if (spanVersion(token.partition()) < token.spanVersion() && index < token.index()) {
+            throw new Refusal("TRYAGAIN this node does not know the partitions of the plan yet");
+        }
         if (isThere && unchangedCount(token.selection(), token.partition(), token.index()) == token.tableCount()) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.quorate.core.bulk;
 
+import io.quorate.core.command.Bounds;
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -7,6 +8,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Replication;
@@ -40,6 +42,9 @@ public final class Planning implements Course {
     /// The index of the tables that the plan is about.
     private final long index;
 
+    /// The keys between the bounds of the option `RANGE`; empty if there are none.
+    private Optional<KeySpan> bounds = Optional.of(KeySpan.ALL);
+
     /// Null while a cut is still to be taken.
     private Token.@Nullable Cut cut = Token.Cut.NONE;
 
@@ -63,6 +68,7 @@ public final class Planning implements Course {
             switch (words.option()) {
                 case "TABLE" -> table = existing(Errors.quoted(words.next()), known);
                 case "MATCH" -> pattern = words.next();
+                case "RANGE" -> bounds = Bounds.between(Bounds.checked(words.next()), Bounds.checked(words.next()));
                 case "EVENTUAL" -> eventual = true;
                 case "SNAPSHOT" -> cut = null;
                 case "ASOF" -> earlier = Token.decode(words.next());
@@ -78,7 +84,9 @@ public final class Planning implements Course {
         if (needsCuts()) refuseWithoutCut();
         int slot = selection.onlySlot();
         areas = known.areas().stream()
-                .filter(area -> (slot < 0 || area.has(slot)) && !tablesOf(area).isEmpty())
+                .filter(area -> (slot < 0 || area.has(slot))
+                        && !tablesOf(area).isEmpty()
+                        && spanOf(area).isPresent())
                 .toList();
     }
 
@@ -96,6 +104,10 @@ public final class Planning implements Course {
             if (entry.version() > index)
                 throw new Refusal(
                         "ERR table '" + entry.name() + "' was created or altered since the snapshot: take another one");
+        }
+        if (known.areas().stream()
+                .anyMatch(area -> !tablesOf(area).isEmpty() && known.spanVersion(area.partition()) > index)) {
+            throw new Refusal("ERR partitions have split or merged since the snapshot: take another one");
         }
         cut = earlier.cut();
     }
@@ -120,9 +132,22 @@ public final class Planning implements Course {
             throw new Refusal("TRYAGAIN table " + entry.name() + " is being created, moved or dropped");
         }
         for (KnownTables.Entry entry : tables) {
+            if (entry.table().spread().isSalted()) {
+                throw new Refusal(
+                        "ERR table '" + entry.name()
+                                + "' has salt, and bulk reads cannot join the parts of its keys: choose other keys, and read these with SCAN");
+            }
+            if (entry.table().quorum().isPresent() && !bounds.equals(Optional.of(KeySpan.ALL))) {
+                throw new Refusal("ERR table '" + entry.name() + "' has no leaders, and so no RANGE");
+            }
             if (entry.placement() != KnownTables.NOWHERE) continue;
             throw new Refusal("ERR table '" + entry.name() + "' has no leaders, and a single node cannot serve it");
         }
+    }
+
+    /// The keys of a partition that are to be read; empty if it has none.
+    private Optional<KeySpan> spanOf(Layout.Area area) {
+        return bounds.flatMap(its -> known.spanOf(area).within(its.from(), its.to()));
     }
 
     private List<KnownTables.Entry> tablesOf(Layout.Area area) {
@@ -189,6 +214,11 @@ public final class Planning implements Course {
 
     private Token token(Layout.Area area) {
         long tableCount = known.unchangedCount(selection, area.partition(), index);
+        KeySpan span = spanOf(area).orElseThrow();
+        boolean isOrdered = !needsCuts()
+                && !span.equals(known.spanOf(area))
+                && !selection.table().isEmpty()
+                && tables.getFirst().table().placement().isRanged();
         return new Token(
                 known.origin(),
                 index,
@@ -197,7 +227,10 @@ public final class Planning implements Course {
                 0,
                 isEventual,
                 selection,
-                Objects.requireNonNull(cut));
+                Objects.requireNonNull(cut),
+                span,
+                known.spanVersion(area.partition()),
+                isOrdered);
     }
 
     /// @param positions the replies of the partitions that were asked

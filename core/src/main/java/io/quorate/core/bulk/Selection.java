@@ -22,6 +22,7 @@ public record Selection(String table, byte[] pattern) {
             String option = words.option();
             if (option.equals("TABLE")) table = Errors.quoted(words.next());
             else if (option.equals("MATCH")) pattern = words.next();
+            else if (option.equals("RANGE")) words.next(2);
         }
         return new Reach(Reach.Need.READ, table, pattern);
     }

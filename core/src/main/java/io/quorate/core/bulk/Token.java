@@ -1,6 +1,7 @@
 package io.quorate.core.bulk;
 
 import io.quorate.core.command.Refusal;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -16,6 +17,9 @@ import java.util.Base64;
 /// @param position offset that a copy must have applied
 /// @param isEventual true if any copy may answer, however old, and no leader is asked
 /// @param cut the cut whose views are read; [Cut#NONE] for the newest state
+/// @param span the keys to read, wherever they move meanwhile
+/// @param spanVersion that of the partition when the plan was made
+/// @param isOrdered true if the keys are found by their order, because they are few of their partition
 public record Token(
         long origin,
         long index,
@@ -24,7 +28,10 @@ public record Token(
         long position,
         boolean isEventual,
         Selection selection,
-        Cut cut) {
+        Cut cut,
+        KeySpan span,
+        long spanVersion,
+        boolean isOrdered) {
     /// One moment of all partitions with leaders.
     ///
     /// @param time the hybrid time that decides what has expired
@@ -39,7 +46,8 @@ public record Token(
     private static final int USUAL_BYTES = 64;
 
     Token at(long offset) {
-        return new Token(origin, index, partition, tableCount, offset, isEventual, selection, cut);
+        return new Token(
+                origin, index, partition, tableCount, offset, isEventual, selection, cut, span, spanVersion, isOrdered);
     }
 
     byte[] encoded() {
@@ -57,6 +65,9 @@ public record Token(
             sink.putLong(cut.id());
             sink.putLong(cut.time());
         }
+        span.encode(sink);
+        sink.putVarint(spanVersion);
+        sink.putByte(isOrdered ? 1 : 0);
         String text = Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toByteArray());
         return (hasCut() ? (char) OF_CUT + text : text).getBytes(StandardCharsets.US_ASCII);
     }
@@ -80,7 +91,10 @@ public record Token(
                     source.getVarint(),
                     source.getByte() == 1,
                     new Selection(source.getText(), source.getSized()),
-                    hasCut ? new Cut(source.getLong(), source.getLong()) : Cut.NONE);
+                    hasCut ? new Cut(source.getLong(), source.getLong()) : Cut.NONE,
+                    source.remaining() > 0 ? KeySpan.decode(source) : KeySpan.ALL,
+                    source.remaining() > 0 ? source.getVarint() : 0,
+                    source.remaining() > 0 && source.getByte() == 1);
         } catch (IllegalArgumentException | MalformedException _) {
             throw malformed();
         }

@@ -31,8 +31,8 @@ public final class CommandNames {
         zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore zrank zrem zremrangebylex
         zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
         zunionstore
-        after asof at backup clocks consistency discarded fenced lateness lock locks lost once receipt renew resolve session
-        siblings transactions unlock watermark withreceipt
+        after asof at backup clocks consistency discarded fenced lateness lock locks lost once range receipt renew
+            resolve session siblings transactions unlock watermark withreceipt
         """;
 
     /// Containers, each followed by its subcommands and a semicolon.
@@ -55,9 +55,10 @@ public final class CommandNames {
         slowlog get help len reset;
         xgroup create createconsumer delconsumer destroy help setid;
         xinfo consumers groups help stream;
+            counter add help;
         bulk help pace plan position read;
         node add help remove replace report rewind upgrade;
-        table alter create describe drop explain help list
+        table alter create describe drop explain help hotkeys list moves partitions split
         """;
 
     private static final List<String> SORTED = sorted();

@@ -45,6 +45,13 @@ public interface Course {
         return Pace.ONE_ROUND;
     }
 
+    /// The plan that takes over after keys have moved. The replies of the last round are dropped.
+    ///
+    /// @param fresh the plan of the same command for the partitions as they are now
+    default Course goOnAs(Course fresh) {
+        return fresh;
+    }
+
     /// Takes the replies of a round and returns the next step.
     ///
     /// @param replies one for each part of the last round, in order; empty at the beginning

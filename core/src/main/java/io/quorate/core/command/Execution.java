@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 /// A run that needs data that is not in memory is dropped and repeated from the start, with the same arguments and the
 /// same random numbers. So a body that may need such data acts only through the transaction and [#effect(Runnable)].
 public final class Execution {
+    /// Runs commands in their place, for keys that are not stored as they are named.
+    public interface Interceptor {
+        Reply run(Command command, Execution execution);
+    }
+
+    private @Nullable Interceptor interceptor;
     private final byte[][] arguments;
     private final Transaction transaction;
     private final Caller caller;
@@ -75,6 +81,7 @@ public final class Execution {
         part.outer = this;
         part.partition = partition;
         part.partObserver = partObserver;
+        part.interceptor = interceptor;
         return part;
     }
 
@@ -104,7 +111,7 @@ public final class Execution {
         long began = partObserver.nowNanos();
         Reply reply;
         try {
-            reply = command.run(part);
+            reply = part.run(command);
             effect(part::takeEffect);
         } catch (Refusal refusal) {
             reply = refusal.reply();
@@ -387,5 +394,15 @@ public final class Execution {
         mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
         return mixed ^ mixed >>> 31;
+    }
+
+    /// Has this run and its parts go through an interceptor.
+    public void interceptWith(Interceptor its) {
+        interceptor = its;
+    }
+
+    /// Runs a command with these arguments.
+    public Reply run(Command command) {
+        return interceptor == null ? command.run(this) : interceptor.run(command, this);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
@@ -41,6 +42,7 @@ public final class Arrival {
     private final Newcomer newcomer;
     private final List<String> list;
     private final Partitioning partitioning;
+    private int initialCount;
     private final Division division;
     private final Optional<List<Table>> tables;
     private final RandomGenerator random;
@@ -74,10 +76,16 @@ public final class Arrival {
         this.newcomer = newcomer;
         this.list = List.copyOf(list);
         this.partitioning = partitioning;
+        initialCount = partitioning.count();
         this.division = division;
         this.tables = tables;
         this.random = random;
         this.env = env;
+    }
+
+    /// Sets the [Placements#initialCount] of the cluster, if this node forms it.
+    public void beginWith(Partitioning initial) {
+        initialCount = initial.count();
     }
 
     /// The node's current introduction.
@@ -113,8 +121,14 @@ public final class Arrival {
     }
 
     private void form(List<Newcomer> founders) {
+        if (initialCount != partitioning.count()
+                && founders.stream().anyMatch(founder -> founder.description().level() < FeatureLevel.MOVES)) {
+            refuse("initial-partitions needs this release on all nodes: upgrade them, or leave the setting out");
+            return;
+        }
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
-        settle(new Standing.Belonging(clusterId, Optional.of(formed(clusterId, founders)), List.of()));
+        settle(new Standing.Belonging(
+                clusterId, Optional.of(formed(clusterId, founders).beginningWith(initialCount)), List.of()));
     }
 
     private Change.Formed formed(long clusterId, List<Newcomer> founders) {

@@ -39,12 +39,30 @@ public sealed interface Change extends Versioned {
             List<Newcomer> founders,
             Table table,
             List<Table> others,
-            List<ReplicaSet> replicas)
+            List<ReplicaSet> replicas,
+            int initialCount)
             implements Change {
         public Formed {
             founders = List.copyOf(founders);
             others = List.copyOf(others);
             replicas = List.copyOf(replicas);
+        }
+
+        /// A cluster whose placements all begin with `partitionCount` partitions.
+        public Formed(
+                long clusterId,
+                int partitionCount,
+                List<Newcomer> founders,
+                Table table,
+                List<Table> others,
+                List<ReplicaSet> replicas) {
+            this(clusterId, partitionCount, founders, table, others, replicas, 0);
+        }
+
+        /// The same cluster with another [Placements#initialCount].
+        public Formed beginningWith(int count) {
+            return new Formed(
+                    clusterId, partitionCount, founders, table, others, replicas, count == partitionCount ? 0 : count);
         }
 
         /// True if a founder has users for the cluster, which then serves no client before it has some.
@@ -97,6 +115,41 @@ public sealed interface Change extends Versioned {
         @Override
         public int levelNeeded() {
             return table.levelNeeded();
+        }
+    }
+
+    /// Creates a table with the keys that `default` has under its prefix. Parameters as of [TableCreated].
+    record TableAdopted(Table table, long seen, long wish) implements OfMoves {}
+
+    /// A change that needs [FeatureLevel#MOVES].
+    sealed interface OfMoves extends Change {
+        @Override
+        default int levelNeeded() {
+            return FeatureLevel.MOVES;
+        }
+    }
+
+    /// Adds a partition without keys to a placement, for a split.
+    ///
+    /// @param partition has the number behind the last of its placement
+    /// @param pins see [Spans.Share#pins]
+    record PartitionAdded(PartitionId partition, ReplicaSet replicas, List<NodeId> pins) implements OfMoves {
+        public PartitionAdded {
+            pins = List.copyOf(pins);
+        }
+    }
+
+    /// The keys of a move belong to its target from now on. The source has stopped serving them, and the target has
+    /// committed all their rows.
+    record SpanMoved(Move move) implements OfMoves {}
+
+    /// Makes all moves of a partition impossible that have begun at a version of its span.
+    record MoveGivenUp(PartitionId partition, long version) implements OfMoves {}
+
+    /// Puts some nodes first in the preference list of a partition, to even out load or bytes.
+    record Pinned(PartitionId partition, List<NodeId> pins) implements OfMoves {
+        public Pinned {
+            pins = List.copyOf(pins);
         }
     }
 

@@ -41,6 +41,12 @@ public final class ChangeCodec {
     private static final int REBUILT = 30;
     private static final int TABLE_ABANDONED = 31;
     private static final int LIBRARY_PIECE = 33;
+    private static final int TABLE_ADOPTED = 34;
+    private static final int PARTITION_ADDED = 35;
+    private static final int SPAN_MOVED = 36;
+    private static final int MOVE_GIVEN_UP = 37;
+    private static final int PINNED = 38;
+    private static final int FORMED_WITH_COUNT = 39;
 
     private ChangeCodec() {}
 
@@ -48,14 +54,16 @@ public final class ChangeCodec {
     public static void encode(Change change, ByteSink sink) {
         switch (change) {
             case Change.Formed formed -> {
-                sink.putByte(FORMED);
+                sink.putByte(formed.initialCount() == 0 ? FORMED : FORMED_WITH_COUNT);
                 sink.putLong(formed.clusterId());
                 sink.putVarint(formed.partitionCount());
                 Fields.put(sink, formed.founders(), Newcomer::encode);
                 formed.table().encode(sink);
                 Fields.put(sink, formed.others(), Table::encode);
                 Fields.put(sink, formed.replicas(), ReplicaSet::encode);
+                if (formed.initialCount() != 0) sink.putVarint(formed.initialCount());
             }
+            case Change.OfMoves ofMoves -> encodeOfMoves(ofMoves, sink);
             case Change.Joined joined -> {
                 sink.putByte(JOINED);
                 joined.newcomer().encode(sink);
@@ -197,6 +205,37 @@ public final class ChangeCodec {
         }
     }
 
+    private static void encodeOfMoves(Change.OfMoves change, ByteSink sink) {
+        switch (change) {
+            case Change.TableAdopted adopted -> {
+                sink.putByte(TABLE_ADOPTED);
+                adopted.table().encode(sink);
+                sink.putVarint(adopted.seen());
+                sink.putLong(adopted.wish());
+            }
+            case Change.PartitionAdded added -> {
+                sink.putByte(PARTITION_ADDED);
+                added.partition().encode(sink);
+                added.replicas().encode(sink);
+                Fields.put(sink, added.pins(), NodeId::encode);
+            }
+            case Change.SpanMoved moved -> {
+                sink.putByte(SPAN_MOVED);
+                moved.move().encode(sink);
+            }
+            case Change.MoveGivenUp givenUp -> {
+                sink.putByte(MOVE_GIVEN_UP);
+                givenUp.partition().encode(sink);
+                sink.putVarint(givenUp.version());
+            }
+            case Change.Pinned pinned -> {
+                sink.putByte(PINNED);
+                pinned.partition().encode(sink);
+                Fields.put(sink, pinned.pins(), NodeId::encode);
+            }
+        }
+    }
+
     /// Reads what [#encode(Change, ByteSink)] wrote.
     ///
     /// @throws MalformedException if the bytes are not a change
@@ -212,14 +251,25 @@ public final class ChangeCodec {
 
     private static Change decode(int kind, ByteSource source) {
         return switch (kind) {
-            case FORMED ->
+            case FORMED, FORMED_WITH_COUNT ->
                 new Change.Formed(
                         source.getLong(),
                         Fields.smallNumber(source),
                         Fields.list(source, Newcomer.BYTES_MIN, Newcomer::decode),
                         Table.decode(source),
                         Fields.list(source, 1, Table::decode),
-                        Fields.list(source, NodeId.BYTES, ReplicaSet::decode));
+                        Fields.list(source, NodeId.BYTES, ReplicaSet::decode),
+                        kind == FORMED ? 0 : Fields.smallNumber(source));
+            case TABLE_ADOPTED -> new Change.TableAdopted(Table.decode(source), source.getVarint(), source.getLong());
+            case PARTITION_ADDED ->
+                new Change.PartitionAdded(
+                        PartitionId.decode(source),
+                        ReplicaSet.decode(source),
+                        Fields.list(source, NodeId.BYTES, NodeId::decode));
+            case SPAN_MOVED -> new Change.SpanMoved(Move.decode(source));
+            case MOVE_GIVEN_UP -> new Change.MoveGivenUp(PartitionId.decode(source), source.getVarint());
+            case PINNED ->
+                new Change.Pinned(PartitionId.decode(source), Fields.list(source, NodeId.BYTES, NodeId::decode));
             case JOINED -> new Change.Joined(Newcomer.decode(source));
             case STARTED -> new Change.Started(Newcomer.decode(source));
             case ADMITTED -> new Change.Admitted(NodeId.decode(source));

@@ -192,7 +192,13 @@ public final class Controller {
                     .filter(node -> state.current().contains(node) && trust.isProven(node))
                     .findFirst()
                     .filter(node -> report(partition).caughtUp().contains(node))
-                    .filter(node -> choice.hasRoom(placement(partition), node));
+                    .filter(node -> choice.hasRoom(placement(partition), node)
+                            || placement(partition)
+                                    .spans()
+                                    .shares()
+                                    .get(partition.number())
+                                    .pins()
+                                    .contains(node));
         }
 
         /// Another replica that will stay, because the leader will not.
@@ -225,39 +231,66 @@ public final class Controller {
                 long unusedNanos = disuse.nanos(placement.id(), nowNanos);
                 boolean isStuck = unusedNanos > 0
                         && !placement.partitions().stream().allMatch(its -> choice.hasLivingMajority(its.current()));
-                if (isStuck || unusedNanos >= config.steadyAfterNanos())
-                    changes.add(new Change.PlacementDropped(placement.id()));
+                // The ranges of a table are never used again.
+                long keptNanos = placement.of().isRanged() ? config.takeOverNanos() : config.steadyAfterNanos();
+                if (isStuck || unusedNanos >= keptNanos) changes.add(new Change.PlacementDropped(placement.id()));
             }
         }
 
         /// Places new partitions on running nodes only, so that they can serve at once. Nodes that start later
         /// receive their replicas then.
         private void add(PlacementClass needed) {
-            Ring living = living();
-            if (living.replicaCount(needed) > 0) {
-                changes.add(new Change.PlacementAdded(needed, living.replicaSets(needed)));
-            }
+            var living = new Ring(livingMembers(), metadata.placements().initial(metadata.partitioning()));
+            if (living.replicaCount(needed) == 0) return;
+            if (!needed.isRanged())
+                changes.add(new Change.PlacementAdded(
+                        needed, living.replicaSets(needed, metadata.placements().nextId(needed))));
+            else if (changes.stream().noneMatch(Change.PlacementAdded.class::isInstance)) addRanges(needed, living);
         }
 
-        /// The ring of the running nodes.
-        private Ring living() {
-            List<Member> living = metadata.members().takingPart().stream()
+        /// The buckets of a range table get their leaders in turn, because each bucket takes an equal part of the
+        /// writes.
+        private void addRanges(PlacementClass needed, Ring living) {
+            int id = metadata.placements().nextId(needed);
+            List<Member> members = livingMembers();
+            var placement = new Placement(
+                    id,
+                    needed,
+                    living.replicaSets(needed).stream()
+                            .map(set -> PartitionState.born(0, set))
+                            .toList());
+            List<ReplicaSet> sets = new ArrayList<>();
+            List<Change> pins = new ArrayList<>();
+            for (int number = 0; number < needed.buckets(); number++) {
+                List<NodeId> first =
+                        List.of(members.get((id + number) % members.size()).id());
+                placement = placement.with(
+                        number, placement.spans().shares().get(number).pinnedTo(first));
+                sets.add(ReplicaSet.of(living.replicas(placement, number)));
+                pins.add(new Change.Pinned(new PartitionId(id, number), first));
+            }
+            changes.add(new Change.PlacementAdded(needed, sets));
+            changes.addAll(pins);
+        }
+
+        private List<Member> livingMembers() {
+            return metadata.members().takingPart().stream()
                     .filter(member -> choice.isLiving(member.id()))
                     .toList();
-            return new Ring(living, metadata.partitioning());
         }
 
         private void leaderless() {
             if (!metadata.tables().needNoLeaders()) return;
-            changes.addAll(new LeaderlessCare(metadata, ring, choice).next(living(), config.setChangesMax()));
+            changes.addAll(new LeaderlessCare(metadata, ring, choice)
+                    .next(new Ring(livingMembers(), metadata.partitioning()), config.setChangesMax()));
         }
 
         private List<NodeId> wanted(PartitionId partition) {
-            return ring.replicas(partition.number(), placement(partition).of());
+            return ring.replicas(placement(partition), partition.number());
         }
 
         private List<NodeId> preference(PartitionId partition) {
-            return ring.preferenceList(partition.number());
+            return ring.preferenceList(placement(partition), partition.number());
         }
 
         private PartitionReport report(PartitionId partition) {

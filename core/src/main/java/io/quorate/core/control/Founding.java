@@ -22,7 +22,7 @@ public final class Founding {
             long clusterId, Partitioning partitioning, List<Newcomer> founders, Table table) {
         Members members = members(founders);
         Ring ring = new Ring(members.takingPart(), partitioning);
-        List<ReplicaSet> sets = ring.replicaSets(table.placement().with(Division.HASH));
+        List<ReplicaSet> sets = ring.replicaSets(table.placement().with(Division.HASH), 1);
         return new Change.Formed(clusterId, partitioning.count(), founders, table, List.of(), sets);
     }
 

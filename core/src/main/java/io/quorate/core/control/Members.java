@@ -190,12 +190,14 @@ public record Members(SortedMap<NodeId, Member> byId) {
         SortedSet<Integer> taken = new TreeSet<>();
         for (Member member : byId.values()) taken.addAll(member.seats());
         List<Integer> seats = new ArrayList<>(held.subList(0, Math.min(count, held.size())));
-        for (int seat = 0; seat < SeatOrder.SEATS_MAX && seats.size() < count; seat++) {
+        // An older program would refuse more.
+        int seatsMax = level() < FeatureLevel.MOVES ? SeatOrder.SEATS_MAX : Ring.SEATS_MAX;
+        for (int seat = 0; seat < seatsMax && seats.size() < count; seat++) {
             if (!taken.contains(seat)) seats.add(seat);
         }
         unless(
                 seats.size() == count,
-                "weight " + count + ": fewer seats than that are free of the ring's " + SeatOrder.SEATS_MAX
+                "weight " + count + ": fewer seats than that are free of the ring's " + seatsMax
                         + " (the sum of all weights)");
         return seats;
     }

@@ -15,6 +15,7 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Everything that a cluster has decided about itself: its members, its tables, its users, its libraries of functions,
 /// and the replicas and leader of each partition.
@@ -56,6 +57,9 @@ public record Metadata(
 
     /// First byte of the encoding: its version.
     private static final int VERSION = 1;
+
+    /// The version from [FeatureLevel#MOVES] on, whose placements have spans.
+    private static final int WITH_SPANS = 2;
 
     /// Result of applying a change.
     public sealed interface Outcome {
@@ -103,9 +107,18 @@ public record Metadata(
             case Change.PlacementAdded added ->
                 with(placements.added(added.of(), added.replicas(), partitioning, members, index + 1));
             case Change.PlacementDropped dropped -> placementDropped(dropped.placement());
-            case Change.TableCreated created -> with(tables.created(created, index + 1, partitioning));
+            case Change.TableCreated created ->
+                with(tables.created(created, index + 1, this::partitionCount), roomFor(created.table()));
+            case Change.TableAdopted adopted ->
+                with(tables.adopted(adopted, index + 1, this::partitionCount), roomFor(adopted.table()));
+            case Change.PartitionAdded added -> with(SpanChanges.added(this, added));
+            case Change.SpanMoved(Move move) ->
+                with(SpanChanges.movedTables(this, move), SpanChanges.moved(this, move, rules));
+            case Change.MoveGivenUp givenUp -> with(SpanChanges.givenUp(this, givenUp));
+            case Change.Pinned pinned ->
+                with(placements.reshared(pinned.partition(), share -> share.pinnedTo(pinned.pins())));
             case Change.TableAltered altered -> tableAltered(altered);
-            case Change.TableDropped dropped -> with(tables.dropped(dropped, index + 1, partitioning));
+            case Change.TableDropped dropped -> with(tables.dropped(dropped, index + 1, this::partitionCount));
             case Change.TableClosed closed -> tableClosed(closed, rules);
             case Change.TableOccupied occupied -> with(tables.occupied(occupied, index + 1));
             case Change.LearnerAdded added -> learnerAdded(added);
@@ -175,6 +188,24 @@ public record Metadata(
                 : placements.of(table.placement()).map(Placement::id);
     }
 
+    /// Number of partitions that may hold a table's keys.
+    private int partitionCount(Table table) {
+        if (table.quorum().isPresent()) return partitioning.count();
+        return placements
+                .of(table.placement())
+                .map(its -> its.partitions().size())
+                .orElseGet(() -> Placement.bornCount(table.placement(), placements.initial(partitioning)));
+    }
+
+    /// The placements as a table needs them that is about to get other partitions. A range table begins afresh.
+    private Placements roomFor(Table table) {
+        if (!table.placement().isRanged()) return placements;
+        unless(
+                placements.hasRoomFor(table.placement()),
+                "this cluster has had as many range tables as it can: restore a backup into a new one");
+        return placements.withoutFormer(table.placement());
+    }
+
     /// The first metadata of a new cluster, whose only member has the only copy of every partition. Tables, users and
     /// libraries stay.
     public Metadata refounded(long newId, Newcomer founder) {
@@ -202,14 +233,20 @@ public record Metadata(
         }
         Tables first = Tables.first(formed.table(), formed.others());
         PlacementClass placement = formed.table().placement();
-        Placements placed = placements.added(placement, sets(placement, formed, dealt), dealt, founders, index + 1);
+        unless(
+                formed.initialCount() == 0 || Partitioning.isCount(formed.initialCount()),
+                formed.initialCount() + " partitions");
+        Placements placed = new Placements(0, placements.byId(), 0, formed.initialCount())
+                .added(placement, sets(placement, formed, dealt), dealt, founders, index + 1);
         for (PlacementClass other : first.placements()) {
             if (!other.equals(placement)) {
                 placed = placed.added(other, sets(other, formed, dealt), dealt, founders, index + 1);
             }
         }
         LeaderlessPlacements seated = leaderless;
-        int needed = Math.max(level, formed.table().levelNeeded());
+        int needed = Math.max(
+                formed.initialCount() == 0 ? level : FeatureLevel.MOVES,
+                formed.table().levelNeeded());
         for (Table other : formed.others()) needed = Math.max(needed, other.levelNeeded());
         for (Table other : formed.others()) {
             if (other.quorum().isEmpty()) continue;
@@ -222,7 +259,7 @@ public record Metadata(
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
         int known = founders.level() >= FeatureLevel.TRANSACTIONS
-                ? FeatureLevel.TRANSACTIONS
+                ? Math.min(founders.level(), FeatureLevel.MOVES)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
         return new Metadata(
                 index + 1,
@@ -239,11 +276,15 @@ public record Metadata(
 
     /// The first replica sets of a placement.
     private static List<ReplicaSet> sets(PlacementClass of, Change.Formed formed, Partitioning dealt) {
-        int count = Placement.partitioning(of, dealt).count();
+        int count =
+                Placement.bornCount(of, formed.initialCount() == 0 ? dealt : new Partitioning(formed.initialCount()));
         unless(
                 formed.replicas().size() == dealt.count(),
                 formed.replicas().size() + " replica sets for " + dealt.count() + " partitions");
-        return formed.replicas().subList(0, count);
+        return IntStream.range(0, count)
+                .mapToObj(number -> formed.replicas().get((int) ((long) number * dealt.count() / count)))
+                .map(set -> of.n() < set.size() ? ReplicaSet.of(set.nodes().subList(0, of.n())) : set)
+                .toList();
     }
 
     private Metadata placementDropped(int id) {
@@ -278,23 +319,20 @@ public record Metadata(
                 .map(Table::placement)
                 .filter(was -> !was.equals(table.placement()));
         boolean isShared = left.isPresent() && (!tables.isAloneInItsPlacement(name) || tables.use(table.placement()));
-        boolean isDividedOtherwise = left.filter(
-                        was -> was.division() != table.placement().division())
-                .isPresent();
-        boolean isMoving = isOtherwise || isShared || isDividedOtherwise;
-        Tables changed = tables.altered(altered, isMoving, index + 1, partitioning);
-        if (left.isEmpty() || isMoving) return with(changed);
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                members,
+        boolean isDividedOtherwise =
+                left.filter(was -> !was.isDividedAs(table.placement())).isPresent();
+        boolean mustBeEmpty = isOtherwise
+                || former.filter(was -> was.spread().salt() != table.spread().salt())
+                        .isPresent();
+        TableEntry.Phase phase = TableEntry.Phase.ALTERING;
+        if (isShared || isDividedOtherwise)
+            phase = level >= FeatureLevel.MOVES ? TableEntry.Phase.RELOCATING : TableEntry.Phase.MOVING;
+        if (mustBeEmpty) phase = TableEntry.Phase.MOVING;
+        Tables changed = tables.altered(altered, phase, index + 1, this::partitionCount);
+        if (phase != TableEntry.Phase.ALTERING) return with(changed, roomFor(table));
+        return with(
                 changed,
-                placements.reclassified(left.get(), table.placement()),
-                leaderless,
-                level,
-                users,
-                libraries);
+                left.map(was -> placements.reclassified(was, table.placement())).orElse(placements));
     }
 
     /// Refuses to open a table before its partitions have leaders.
@@ -352,13 +390,17 @@ public record Metadata(
     }
 
     private Metadata with(Tables changed) {
+        return with(changed, placements);
+    }
+
+    private Metadata with(Tables changed, Placements placed) {
         return new Metadata(
                 index + 1,
                 clusterId,
                 partitioning,
                 members,
                 changed,
-                placements,
+                placed,
                 leaderless.retained(changed),
                 level,
                 users,
@@ -387,13 +429,13 @@ public record Metadata(
 
     /// Appends the encoded metadata to a sink.
     public void encode(ByteSink sink) {
-        sink.putByte(VERSION);
+        sink.putByte(level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
         sink.putVarint(index);
         sink.putLong(clusterId);
         sink.putVarint(partitioning.count());
         members.encode(sink);
         tables.encode(sink);
-        placements.encode(sink);
+        placements.encode(sink, level >= FeatureLevel.MOVES);
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
@@ -412,14 +454,15 @@ public record Metadata(
     /// @throws MalformedException if the bytes are not metadata, or have an unknown version
     public static Metadata decode(ByteSource source) {
         int version = source.getByte();
-        if (version != VERSION) throw new MalformedException("metadata of unknown version " + version);
+        if (version != VERSION && version != WITH_SPANS)
+            throw new MalformedException("metadata of unknown version " + version);
         try {
             long index = source.getVarint();
             long clusterId = source.getLong();
             var partitioning = new Partitioning(Fields.smallNumber(source));
             Members members = Members.decode(source);
             Tables tables = Tables.decode(source);
-            Placements placements = Placements.decode(source);
+            Placements placements = Placements.decode(source, version == WITH_SPANS);
             int level = source.remaining() > 0 ? Fields.smallNumber(source) : FeatureLevel.FIRST;
             LeaderlessPlacements leaderless =
                     source.remaining() > 0 ? LeaderlessPlacements.decode(source) : LeaderlessPlacements.NONE;

@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The partitions that have too few living replicas, as one node sees it, and the operator's ways out.
 ///
@@ -45,6 +46,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
     public boolean blocks(TableEntry entry) {
         Optional<Integer> placement = metadata.placementOf(metadata.tables().closing(entry));
         return !entry.open().isEmpty()
+                && !entry.isRelocating()
                 && placement.isPresent()
                 && entry.open().stream().allMatch(number -> has(new PartitionId(placement.get(), number)));
     }
@@ -109,7 +111,9 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
     /// The tables whose keys a partition holds.
     public List<Table> tablesOf(PartitionId partition) {
         return metadata.tables().byName().values().stream()
-                .map(entry -> entry.former().orElse(entry.table()))
+                .flatMap(entry -> Stream.concat(
+                        Stream.of(entry.former().orElse(entry.table())),
+                        Stream.of(entry.table()).filter(_ -> entry.isRelocating())))
                 .filter(table -> metadata.placementOf(table).equals(Optional.of(partition.placement())))
                 .toList();
     }

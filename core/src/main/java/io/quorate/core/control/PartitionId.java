@@ -28,6 +28,9 @@ public record PartitionId(int placement, int number) implements Comparable<Parti
     /// Lowest number of a placement with leaders whose only partition has all slots.
     static final int WHOLE_MIN = LEADERLESS_MIN / 2;
 
+    /// Lowest number of the placement of a range table.
+    static final int RANGED_MIN = 65_536;
+
     private static final Comparator<PartitionId> ORDER =
             Comparator.comparingInt(PartitionId::placement).thenComparingInt(PartitionId::number);
 
@@ -39,7 +42,12 @@ public record PartitionId(int placement, int number) implements Comparable<Parti
 
     /// True for a partition without a leader.
     public boolean isLeaderless() {
-        return placement >= LEADERLESS_MIN;
+        return LEADERLESS_MIN <= placement && placement < RANGED_MIN;
+    }
+
+    /// True for a partition of a range table.
+    public boolean isRanged() {
+        return placement >= RANGED_MIN;
     }
 
     /// True for a partition that has all slots, whatever the number of partitions of other placements.
@@ -47,11 +55,11 @@ public record PartitionId(int placement, int number) implements Comparable<Parti
         return WHOLE_MIN <= placement && placement < LEADERLESS_MIN;
     }
 
-    /// The division of the slots among this partition and the others of its placement.
+    /// The division of the slots among this partition and the others of its placement, before any of them splits.
     ///
     /// @param usual that of the cluster
     public Partitioning among(Partitioning usual) {
-        return isWhole() ? Partitioning.WHOLE : usual;
+        return isWhole() || isRanged() ? Partitioning.WHOLE : usual;
     }
 
     /// The partition as a single number, as the commit log stores it.

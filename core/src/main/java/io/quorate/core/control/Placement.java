@@ -1,12 +1,15 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.table.Division;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The partitions that all log tables of one placement class share.
 ///
@@ -14,37 +17,60 @@ import java.util.List;
 ///     promises
 /// @param of the placement class
 /// @param partitions states of the partitions, by number
-public record Placement(int id, PlacementClass of, List<PartitionState> partitions) {
+/// @param spans the keys that each of them owns
+public record Placement(int id, PlacementClass of, List<PartitionState> partitions, Spans spans) {
     /// Smallest encoding of a partition.
     private static final int PARTITION_BYTES_MIN = 15;
 
     public Placement {
         partitions = List.copyOf(partitions);
+        if (partitions.size() != spans.shares().size()) throw new IllegalArgumentException("spans of other partitions");
     }
 
-    /// The division of the slots among the partitions of a class.
+    /// A placement whose partitions have never split.
+    public Placement(int id, PlacementClass of, List<PartitionState> partitions) {
+        this(id, of, partitions, Spans.equal(partitions.size()));
+    }
+
+    /// Number of partitions with which the placement of a class begins.
     ///
     /// @param usual that of the cluster
-    public static Partitioning partitioning(PlacementClass of, Partitioning usual) {
-        return of.isWhole() ? Partitioning.WHOLE : usual;
+    public static int bornCount(PlacementClass of, Partitioning usual) {
+        return of.division() == Division.HASH ? usual.count() : of.buckets();
     }
 
     Placement with(int number, PartitionState state) {
         var changed = new ArrayList<>(partitions);
         changed.set(number, state);
-        return new Placement(id, of, changed);
+        return new Placement(id, of, changed, spans);
     }
 
-    void encode(ByteSink sink) {
+    Placement with(int number, Spans.Share share) {
+        return new Placement(id, of, partitions, spans.with(number, share));
+    }
+
+    /// The same placement with one more partition, which owns nothing yet.
+    Placement with(PartitionState born, List<NodeId> pins) {
+        var more = new ArrayList<>(partitions);
+        more.add(born);
+        return new Placement(
+                id,
+                of,
+                more,
+                spans.with(partitions.size(), Spans.Share.of(Optional.empty()).pinnedTo(pins)));
+    }
+
+    void encode(ByteSink sink, boolean hasSpans) {
         sink.putVarint(id);
         Table.encode(of, sink);
         Fields.put(sink, partitions, PartitionState::encode);
+        if (hasSpans) spans.encode(sink);
     }
 
-    static Placement decode(ByteSource source) {
-        return new Placement(
-                Fields.smallNumber(source),
-                Table.decodePlacement(source),
-                Fields.list(source, PARTITION_BYTES_MIN, PartitionState::decode));
+    static Placement decode(ByteSource source, boolean hasSpans) {
+        int id = Fields.smallNumber(source);
+        PlacementClass of = Table.decodePlacement(source);
+        List<PartitionState> partitions = Fields.list(source, PARTITION_BYTES_MIN, PartitionState::decode);
+        return new Placement(id, of, partitions, hasSpans ? Spans.decode(source) : Spans.equal(partitions.size()));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import static io.quorate.core.control.RefusedException.unless;
 
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
@@ -9,6 +10,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,17 +25,36 @@ import java.util.stream.Stream;
 /// @param lastId number of placements that there ever were. The next one gets the number after it, counted from
 ///     [PartitionId#WHOLE_MIN] if its only partition has all slots.
 /// @param byId the placements by number
-public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
+/// @param rangedCount number of placements of range tables that there ever were; they are not among those of `lastId`
+/// @param initialCount number of partitions with which a placement by hash begins; 0 for that of the cluster
+public record Placements(int lastId, SortedMap<Integer, Placement> byId, int rangedCount, int initialCount) {
     static final Placements NONE = new Placements(0, Collections.emptySortedMap());
-
-    /// As many as there are placement classes. This bounds the number of partitions.
-    private static final int COUNT_MAX = 4 * PlacementClass.N_MAX;
 
     public Placements {
         byId = Sorted.copyOf(byId);
-        if (lastId < 0 || byId.keySet().stream().anyMatch(id -> ordinal(id) > lastId)) {
+        if (lastId < 0 || byId.keySet().stream().anyMatch(id -> id < PartitionId.RANGED_MIN && ordinal(id) > lastId)) {
             throw new IllegalArgumentException("placement numbers up to " + lastId);
         }
+    }
+
+    /// Placements without range tables.
+    public Placements(int lastId, SortedMap<Integer, Placement> byId) {
+        this(lastId, byId, 0, 0);
+    }
+
+    private Placements with(SortedMap<Integer, Placement> changed) {
+        return new Placements(lastId, changed, rangedCount, initialCount);
+    }
+
+    Placements with(Placement changed) {
+        return with(Sorted.with(byId, changed.id(), changed));
+    }
+
+    /// The division with which a placement by hash begins.
+    ///
+    /// @param usual that of the cluster
+    public Partitioning initial(Partitioning usual) {
+        return initialCount == 0 ? usual : new Partitioning(initialCount);
     }
 
     /// The place of a placement in the order of their creation, from 1.
@@ -60,10 +81,29 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
         return Optional.of(placement.partitions().get(id.number()));
     }
 
+    /// The share of a partition; empty for an unknown one.
+    public Optional<Spans.Share> shareOf(PartitionId id) {
+        Placement placement = byId.get(id.placement());
+        if (placement == null || id.number() >= placement.partitions().size()) return Optional.empty();
+        return Optional.of(placement.spans().shares().get(id.number()));
+    }
+
+    /// The keys that a partition owns; empty if there are none.
+    public Optional<KeySpan> spanOf(PartitionId id) {
+        return shareOf(id).flatMap(Spans.Share::span);
+    }
+
+    /// See [Spans.Share#version]; 0 for an unknown partition.
+    public long spanVersion(PartitionId id) {
+        return shareOf(id).map(Spans.Share::version).orElse(0L);
+    }
+
     /// True if a partition existed and was dropped. An unknown partition has not ended: its first messages may
     /// arrive before the metadata that names it.
     public boolean hasEnded(PartitionId id) {
-        boolean wasThere = !id.isLeaderless() && 0 < ordinal(id.placement()) && ordinal(id.placement()) <= lastId;
+        boolean wasThere = id.isRanged()
+                ? id.placement() < PartitionId.RANGED_MIN + rangedCount
+                : !id.isLeaderless() && 0 < ordinal(id.placement()) && ordinal(id.placement()) <= lastId;
         return wasThere && !byId.containsKey(id.placement());
     }
 
@@ -81,8 +121,8 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
     Placements added(
             PlacementClass wanted, List<ReplicaSet> sets, Partitioning partitioning, Members members, long generation) {
         unless(of(wanted).isEmpty(), "there is a placement of " + wanted + " already");
-        unless(byId.size() < COUNT_MAX && lastId < PartitionId.WHOLE_MIN - 1, "there are too many placements");
-        int count = Placement.partitioning(wanted, partitioning).count();
+        unless(hasRoomFor(wanted), "there were too many placements");
+        int count = Placement.bornCount(wanted, initial(partitioning));
         unless(sets.size() == count, sets.size() + " replica sets for " + count + " partitions");
         for (ReplicaSet set : sets) {
             unless(set.size() <= wanted.n(), "the replica set " + set + " is larger than n=" + wanted.n());
@@ -90,9 +130,30 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
         }
         List<PartitionState> partitions =
                 sets.stream().map(set -> PartitionState.born(generation, set)).toList();
-        int ordinal = lastId + 1;
-        int id = wanted.isWhole() ? PartitionId.WHOLE_MIN + ordinal : ordinal;
-        return new Placements(ordinal, Sorted.with(byId, id, new Placement(id, wanted, partitions)));
+        int id = nextId(wanted);
+        SortedMap<Integer, Placement> more = Sorted.with(byId, id, new Placement(id, wanted, partitions));
+        return wanted.isRanged()
+                ? new Placements(lastId, more, rangedCount + 1, initialCount)
+                : new Placements(lastId + 1, more, rangedCount, initialCount);
+    }
+
+    /// False once all numbers for placements of a kind are used up.
+    boolean hasRoomFor(PlacementClass wanted) {
+        return wanted.isRanged() ? nextId(wanted) <= PartitionId.PLACEMENT_MAX : lastId < PartitionId.WHOLE_MIN - 1;
+    }
+
+    /// The number that the next placement of a class gets.
+    int nextId(PlacementClass wanted) {
+        if (wanted.isRanged()) return PartitionId.RANGED_MIN + rangedCount;
+        return (wanted.isWhole() ? PartitionId.WHOLE_MIN : 0) + lastId + 1;
+    }
+
+    /// Drops the ranges that a former table of the same name has left.
+    Placements withoutFormer(PlacementClass wanted) {
+        return of(wanted)
+                .filter(_ -> wanted.isRanged())
+                .map(former -> dropped(former.id()))
+                .orElse(this);
     }
 
     /// Moves the partitions of one class to another class with the same division. The previous partitions of that
@@ -101,14 +162,12 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
         Placement placement = of(former).orElseThrow();
         SortedMap<Integer, Placement> others =
                 of(wanted).map(unused -> Sorted.without(byId, unused.id())).orElse(byId);
-        return new Placements(
-                lastId,
-                Sorted.with(others, placement.id(), new Placement(placement.id(), wanted, placement.partitions())));
+        return with(others).with(new Placement(placement.id(), wanted, placement.partitions(), placement.spans()));
     }
 
     Placements dropped(int id) {
         unless(byId.containsKey(id), "there is no placement " + id);
-        return new Placements(lastId, Sorted.without(byId, id));
+        return with(Sorted.without(byId, id));
     }
 
     /// The same partitions, on other replicas and before their first epoch.
@@ -120,8 +179,9 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
                 placement.partitions().stream()
                         .map(state -> PartitionState.born(state.generation(), replicas)
                                 .with(state.remains()))
-                        .toList()));
-        return new Placements(lastId, moved);
+                        .toList(),
+                placement.spans()));
+        return with(moved);
     }
 
     /// Leaves it to the partitions of a dropped table to delete its keys.
@@ -164,19 +224,29 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId) {
             throw new RefusedException("there is no partition " + id);
         }
         PartitionState state = placement.partitions().get(id.number());
-        Placement changed = placement.with(id.number(), change.apply(state));
-        return new Placements(lastId, Sorted.with(byId, id.placement(), changed));
+        return with(placement.with(id.number(), change.apply(state)));
     }
 
-    void encode(ByteSink sink) {
+    Placements reshared(PartitionId id, UnaryOperator<Spans.Share> change) {
+        Spans.Share share = shareOf(id).orElseThrow(() -> new RefusedException("there is no partition " + id));
+        return with(Objects.requireNonNull(byId.get(id.placement())).with(id.number(), change.apply(share)));
+    }
+
+    void encode(ByteSink sink, boolean hasSpans) {
         sink.putVarint(lastId);
-        Fields.put(sink, byId.values(), Placement::encode);
+        Fields.put(sink, byId.values(), (placement, to) -> placement.encode(to, hasSpans));
+        if (!hasSpans) return;
+        sink.putVarint(rangedCount);
+        sink.putVarint(initialCount);
     }
 
-    static Placements decode(ByteSource source) {
+    static Placements decode(ByteSource source, boolean hasSpans) {
         int lastId = Fields.smallNumber(source);
         SortedMap<Integer, Placement> byId = new TreeMap<>();
-        for (Placement each : Fields.list(source, 4, Placement::decode)) byId.put(each.id(), each);
-        return new Placements(lastId, byId);
+        for (Placement each : Fields.list(source, 4, from -> Placement.decode(from, hasSpans)))
+            byId.put(each.id(), each);
+        return hasSpans
+                ? new Placements(lastId, byId, Fields.smallNumber(source), Fields.smallNumber(source))
+                : new Placements(lastId, byId);
     }
 }

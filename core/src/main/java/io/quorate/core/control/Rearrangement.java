@@ -85,7 +85,7 @@ public sealed interface Rearrangement {
 
     private static Answer finishUpgrade(Metadata metadata, Predicate<NodeId> isAlive) {
         String words =
-                "the upgrade is finished: requests may have keys of any partitions, and older releases are refused";
+                "the upgrade is finished: requests may have keys of any partitions, partitions split, and older releases are refused";
         if (metadata.level() >= FeatureLevel.NEWEST) return new Answer.Begun(words);
         return new Answer.Make(raising(metadata, FeatureLevel.NEWEST, isAlive, "the end of an upgrade"), words);
     }
@@ -260,7 +260,7 @@ public sealed interface Rearrangement {
         for (PartitionId partition : outage.partitions()) {
             Placement placement = after.placements().byId().get(partition.placement());
             if (placement == null) continue;
-            List<NodeId> replicas = ring.replicas(partition.number(), placement.of());
+            List<NodeId> replicas = ring.replicas(placement, partition.number());
             List<NodeId> silent = replicas.stream().filter(isAlive.negate()).toList();
             if (replicas.size() - silent.size() >= replicas.size() / 2 + 1) continue;
             throw new RefusedException("some keys then lie on " + outage.names(replicas) + ", and of these "

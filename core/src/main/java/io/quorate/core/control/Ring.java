@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Decides where replicas should be: a consistent-hash ring, as a pure function of the members.
 ///
@@ -23,10 +24,24 @@ import java.util.TreeMap;
 /// @see <a href="https://doi.org/10.1145/258533.258660">Karger et al. 1997, Consistent hashing and random
 ///     trees</a>
 public final class Ring {
+    /// The limit for the sum of the weights of all members that were not removed.
+    static final int SEATS_MAX = 4_096;
+
+    /// Odd, so that any 64 partitions in a row begin at all arcs.
+    private static final int ARC_STEP = 37;
+
     private final Partitioning partitioning;
     private final SortedMap<Integer, Member> bySeat = new TreeMap<>();
     /// All nodes for each arc, best first.
     private final List<List<NodeId>> preferenceLists = new ArrayList<>(SeatOrder.ARCS);
+
+    /// The seats of each arc, in order.
+    private final int[][] arcs;
+
+    /// The lists of [#preferenceList(Placement, int)] that are not those of an arc.
+    private final Map<PartitionId, Made> made = new TreeMap<>();
+
+    private record Made(List<NodeId> pins, List<NodeId> list) {}
 
     private final int nodeCount;
     private final int zoneCount;
@@ -40,12 +55,48 @@ public final class Ring {
                 .map(member -> member.description().zone())
                 .distinct()
                 .count();
-        for (int[] seats : SeatOrder.of(bySeat.isEmpty() ? 0 : bySeat.lastKey() + 1)) {
-            preferenceLists.add(inRounds(clockwise(seats)));
-        }
+        arcs = SeatOrder.of(Math.min(bySeat.isEmpty() ? 0 : bySeat.lastKey() + 1, SeatOrder.SEATS_MAX));
+        for (int arc = 0; arc < arcs.length; arc++)
+            preferenceLists.add(inRounds(clockwise(arc, SeatOrder.SEATS_MAX, arc)));
     }
 
-    /// All nodes, best first.
+    /// The best nodes for a partition with a leader, best first: its pins, then those of its arc. In a cluster with
+    /// more seats than arcs, the partitions of one arc differ in their further seats.
+    public List<NodeId> preferenceList(Placement placement, int number) {
+        int born = placement.spans().bornCount();
+        boolean isBorn = number < born && !placement.of().isRanged();
+        int arc = isBorn ? number * SeatOrder.ARCS / born : (number * ARC_STEP + placement.id()) % SeatOrder.ARCS;
+        boolean hasOwnArc = isBorn && born <= SeatOrder.ARCS || bySeat.isEmpty() || bySeat.lastKey() < SeatOrder.ARCS;
+        List<NodeId> pins = placement.spans().shares().get(number).pins();
+        if (hasOwnArc && pins.isEmpty()) return preferenceLists.get(arc);
+        var id = new PartitionId(placement.id(), number);
+        Made known = made.get(id);
+        if (known != null && known.pins().equals(pins)) return known.list();
+        Collection<Member> order = new LinkedHashSet<>();
+        for (NodeId pin : pins)
+            bySeat.values().stream()
+                    .filter(member -> member.id().equals(pin))
+                    .limit(1)
+                    .forEach(order::add);
+        order.addAll(hasOwnArc ? clockwise(arc, SeatOrder.SEATS_MAX, arc) : clockwise(arc, SeatOrder.ARCS, id.code()));
+        List<NodeId> list = inRounds(order);
+        made.put(id, new Made(pins, list));
+        return list;
+    }
+
+    /// The nodes that should hold a partition with a leader, best first.
+    public List<NodeId> replicas(Placement placement, int number) {
+        return preferenceList(placement, number).subList(0, replicaCount(placement.of()));
+    }
+
+    /// The nodes that should hold a partition that is about to be added to a placement.
+    public ReplicaSet replicasOfNext(Placement placement, List<NodeId> pins) {
+        return ReplicaSet.of(replicas(
+                placement.with(placement.partitions().getFirst(), pins),
+                placement.partitions().size()));
+    }
+
+    /// The best nodes, best first, for a partition that has never split.
     ///
     /// @param partition 0 to the number of partitions - 1
     public List<NodeId> preferenceList(int partition) {
@@ -69,21 +120,62 @@ public final class Ring {
     ///
     /// @throws IllegalArgumentException if the ring has no nodes
     public List<ReplicaSet> replicaSets(PlacementClass placement) {
-        int count = Placement.partitioning(placement, partitioning).count();
+        int count = Placement.bornCount(placement, partitioning);
         List<ReplicaSet> sets = new ArrayList<>(count);
         for (int partition = 0; partition < count; partition++) {
-            sets.add(ReplicaSet.of(replicas(partition, placement)));
+            sets.add(ReplicaSet.of(
+                    preferenceLists.get(partition * SeatOrder.ARCS / count).subList(0, replicaCount(placement))));
         }
         return sets;
     }
 
-    private Collection<Member> clockwise(int[] seats) {
-        Collection<Member> members = new LinkedHashSet<>();
-        for (int seat : seats) {
+    /// As above, for a placement with leaders that is about to get a number.
+    public List<ReplicaSet> replicaSets(PlacementClass of, int id) {
+        var born = new Placement(
+                id,
+                of,
+                replicaSets(of).stream().map(set -> PartitionState.born(0, set)).toList());
+        return IntStream.range(0, born.partitions().size())
+                .mapToObj(number -> ReplicaSet.of(replicas(born, number)))
+                .toList();
+    }
+
+    /// The members in the order of an arc. Seats from a number on have hashed places between the others, and only the
+    /// first few of each zone are listed then.
+    private Collection<Member> clockwise(int arc, int balancedCount, long seed) {
+        Map<String, TreeMap<Long, Member>> byZone = new TreeMap<>();
+        boolean isCut = !bySeat.isEmpty() && bySeat.lastKey() >= balancedCount;
+        long width = (1L << Integer.SIZE) / balancedCount;
+        int rank = 0;
+        for (int seat : arcs[arc]) {
+            if (seat >= balancedCount) continue;
+            long place = width * rank++ + (SeatOrder.mixed(seed) >>> 1) % width;
             Member member = bySeat.get(seat);
-            if (member != null) members.add(member);
+            if (member != null) enter(byZone, place * SEATS_MAX + seat, member, isCut);
         }
-        return members;
+        bySeat.tailMap(balancedCount)
+                .forEach((seat, member) -> enter(
+                        byZone,
+                        (SeatOrder.mixed(seed * SEATS_MAX + seat) >>> Integer.SIZE) * SEATS_MAX + seat,
+                        member,
+                        isCut));
+        Map<Long, Member> all = new TreeMap<>();
+        byZone.values().forEach(all::putAll);
+        return new LinkedHashSet<>(all.values());
+    }
+
+    private static void enter(Map<String, TreeMap<Long, Member>> byZone, long place, Member member, boolean isCut) {
+        TreeMap<Long, Member> best = byZone.computeIfAbsent(member.description().zone(), _ -> new TreeMap<>());
+        if (!isCut) {
+            best.put(place, member);
+            return;
+        }
+        if (best.size() == ReplicaSet.NODES_MAX && best.lastKey() < place) return;
+        // A member with several seats counts once, with its first.
+        if (best.headMap(place).containsValue(member)) return;
+        best.values().remove(member);
+        best.put(place, member);
+        if (best.size() > ReplicaSet.NODES_MAX) best.pollLastEntry();
     }
 
     private static List<NodeId> inRounds(Collection<Member> clockwise) {

@@ -18,7 +18,7 @@ final class SeatOrder {
     /// Number of arcs, which is also the default number of partitions.
     static final int ARCS = 64;
 
-    /// Number of seats: the limit for the sum of the weights of all members that were not removed.
+    /// Most seats that are balanced. [Ring] places further ones by a hash.
     static final int SEATS_MAX = 256;
 
     /// Most passes over the arcs in the search for better places. After two or three, hardly anything improves.
@@ -102,7 +102,7 @@ final class SeatOrder {
     }
 
     /// The finalizer of SplitMix64 (Steele, Lea and Flood 2014), which spreads neighbouring values.
-    private static long mixed(long value) {
+    static long mixed(long value) {
         long z = value + 0x9E3779B97F4A7C15L;
         z = (z ^ z >>> 30) * 0xBF58476D1CE4E5B9L;
         z = (z ^ z >>> 27) * 0x94D049BB133111EBL;

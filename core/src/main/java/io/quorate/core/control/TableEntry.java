@@ -1,12 +1,15 @@
 package io.quorate.core.control;
 
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// A table, and the progress of its pending definition.
@@ -18,8 +21,16 @@ import java.util.TreeSet;
 /// @param wish random number drawn by the node that asked for the latest definition
 /// @param phase decides which table the keys belong to
 /// @param open partitions that have not closed, and may still behave as before; empty if the table is open
+/// @param moved while the table relocates: for each old partition that has begun, the slot up to which its keys have
+///     left
 public record TableEntry(
-        Table table, Optional<Table> former, long version, long wish, Phase phase, SortedSet<Integer> open) {
+        Table table,
+        Optional<Table> former,
+        long version,
+        long wish,
+        Phase phase,
+        SortedSet<Integer> open,
+        SortedMap<Integer, Integer> moved) {
     /// The names of the values are part of the encoding.
     public enum Phase {
         /// The keys still belong to `default`, whose partitions close them one by one, provided that there are
@@ -32,6 +43,9 @@ public record TableEntry(
         /// The table moves to the partitions of another placement class. Its old partitions close one by one,
         /// provided that it has no keys.
         MOVING,
+        /// The table serves, and its keys move to the partitions of another placement class, some slots at a time.
+        RELOCATING,
+
         /// The table's partitions close one by one, provided that it has no keys; then its prefix belongs to
         /// `default`.
         DROPPING,
@@ -40,16 +54,23 @@ public record TableEntry(
 
         /// True if requests for keys with the table's prefix are refused.
         public boolean isClosing() {
-            return this != OPEN && this != ALTERING;
+            return this != OPEN && this != ALTERING && this != RELOCATING;
         }
     }
 
     public TableEntry {
         open = Collections.unmodifiableSortedSet(new TreeSet<>(open));
+        moved = Sorted.copyOf(moved);
         if ((phase == Phase.OPEN) != open.isEmpty())
             throw new IllegalArgumentException("an open table with closing parts");
-        if ((phase == Phase.MOVING) != former.isPresent())
+        if ((phase == Phase.MOVING || phase == Phase.RELOCATING) != former.isPresent())
             throw new IllegalArgumentException("a table that is " + phase + " and was " + former);
+    }
+
+    /// An entry of a table of which no key has moved.
+    public TableEntry(
+            Table table, Optional<Table> former, long version, long wish, Phase phase, SortedSet<Integer> open) {
+        this(table, former, version, wish, phase, open, Collections.emptySortedMap());
     }
 
     /// An entry of a table that does not move.
@@ -64,7 +85,24 @@ public record TableEntry(
 
     /// The entry with fewer open partitions, but at least one.
     TableEntry with(SortedSet<Integer> stillOpen) {
-        return new TableEntry(table, former, version, wish, phase, stillOpen);
+        return new TableEntry(table, former, version, wish, phase, stillOpen, moved);
+    }
+
+    /// The entry after more keys of an old partition have left.
+    TableEntry with(int number, int endSlot) {
+        return new TableEntry(table, former, version, wish, phase, open, Sorted.with(moved, number, endSlot));
+    }
+
+    public boolean isRelocating() {
+        return phase == Phase.RELOCATING;
+    }
+
+    /// The keys of a relocating table that an old partition still has; empty if all have left.
+    ///
+    /// @param span that of the partition
+    public Optional<KeySpan> restOf(int number, KeySpan span) {
+        int next = moved.getOrDefault(number, span.firstSlot());
+        return next < span.endSlot() ? Optional.of(span.inSlots(next, span.endSlot())) : Optional.empty();
     }
 
     /// True if the partitions of a placement class hold the table's keys, or will hold them.
@@ -89,15 +127,24 @@ public record TableEntry(
         sink.putLong(wish);
         sink.putText(phase.name());
         Fields.put(sink, open, (number, to) -> to.putVarint(number));
+        if (!isRelocating()) return;
+        Fields.put(sink, moved.entrySet(), (each, to) -> {
+            to.putVarint(each.getKey());
+            to.putVarint(each.getValue());
+        });
     }
 
     static TableEntry decode(ByteSource source) {
-        return new TableEntry(
+        var entry = new TableEntry(
                 Table.decode(source),
                 Fields.optional(source, Table::decode),
                 source.getVarint(),
                 source.getLong(),
                 source.getOneOf(Phase.values()),
                 new TreeSet<>(Fields.list(source, 1, Fields::smallNumber)));
+        SortedMap<Integer, Integer> moved = new TreeMap<>();
+        for (int left = entry.isRelocating() ? source.getCount(2) : 0; left > 0; left--)
+            moved.put(Fields.smallNumber(source), Fields.smallNumber(source));
+        return new TableEntry(entry.table, entry.former, entry.version, entry.wish, entry.phase, entry.open, moved);
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.core.control;
 import static io.quorate.core.control.RefusedException.unless;
 
 import io.quorate.core.control.TableEntry.Phase;
-import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PlacementClass;
@@ -19,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /// The tables of the cluster. A key belongs to one table at any time: its former owner closes it before another table
 /// opens.
@@ -32,6 +32,9 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
     /// Bounds memory: every node keeps all definitions, and looks one up for each key.
     static final int COUNT_MAX = 4_096;
 
+    /// Each has partitions of its own, and every node looks at all partitions several times a second.
+    static final int RANGED_MAX = 256;
+
     public Tables {
         byName = Sorted.copyOf(byName);
     }
@@ -44,6 +47,21 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
     /// The table with a name, even while it is being created or dropped.
     public Optional<TableEntry> find(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    /// The metadata's index when a table was last created, altered or dropped.
+    public long index() {
+        long index = lastGone;
+        for (TableEntry entry : byName.values()) index = Math.max(index, entry.version());
+        return index;
+    }
+
+    /// True if the partitions of a class may split and merge: no table comes to them or leaves them now.
+    public boolean isSteady(PlacementClass placement) {
+        return byName.values().stream()
+                .filter(entry -> entry.phase() != Phase.OPEN && entry.phase() != Phase.ALTERING)
+                .noneMatch(entry ->
+                        entry.needs(placement) || closing(entry).placement().equals(placement));
     }
 
     /// True if any table needs the placement class, even one that is being created or dropped.
@@ -74,7 +92,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
     /// The placement classes that need partitions now. A table that is created or moves may yet be refused for existing
     /// keys, so it counts only when one partition is left to close. That last one waits for the new partitions.
     SortedSet<PlacementClass> placementsDue() {
-        return placements(entry -> entry.open().size() <= 1);
+        return placements(entry -> entry.open().size() <= 1 || entry.isRelocating());
     }
 
     private SortedSet<PlacementClass> placements(Predicate<TableEntry> counts) {
@@ -109,9 +127,59 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         return first;
     }
 
-    Tables created(Change.TableCreated created, long now, Partitioning partitioning) {
+    Tables created(Change.TableCreated created, long now, ToIntFunction<Table> counts) {
         Table table = created.table();
-        unless(created.seen() >= lastGone, "another table was dropped since this request: send it again");
+        unlessNew(table, created.seen());
+        return with(new TableEntry(
+                table,
+                now,
+                created.wish(),
+                Phase.OPENING,
+                numbers(known(TableName.DEFAULT).table(), counts)));
+    }
+
+    /// The keys belong to the table at once. They stay where they are, or relocate as after a change of its options.
+    Tables adopted(Change.TableAdopted adopted, long now, ToIntFunction<Table> counts) {
+        Table table = adopted.table();
+        unlessNew(table, adopted.seen());
+        unless(
+                table.quorum().isEmpty() && !table.spread().isSalted(),
+                "ADOPT needs a table with leaders and without salt");
+        Table former = table.in(known(TableName.DEFAULT).table().placement());
+        return former.placement().equals(table.placement())
+                ? with(new TableEntry(table, now, adopted.wish(), Phase.ALTERING, numbers(table, counts)))
+                : relocating(table, former, now, adopted.wish(), counts);
+    }
+
+    private Tables relocating(Table table, Table former, long now, long wish, ToIntFunction<Table> counts) {
+        boolean isDefaultNeeded = table.name().equals(TableName.DEFAULT)
+                && byName.values().stream().anyMatch(entry -> entry.phase().isClosing());
+        unless(!isDefaultNeeded, "another table is being created, altered or dropped: wait until that is complete");
+        return with(new TableEntry(table, Optional.of(former), now, wish, Phase.RELOCATING, numbers(former, counts)));
+    }
+
+    /// The prefix of a table that comes or goes changes between that table and `default`.
+    private void unlessDefaultStays() {
+        unless(
+                !known(TableName.DEFAULT).isRelocating(),
+                "the keys of table default are moving: wait until TABLE LIST shows that it is open");
+    }
+
+    private void unlessRoomForRanges(Table table) {
+        long others = byName.values().stream()
+                .map(TableEntry::table)
+                .filter(its -> its.placement().isRanged() && !its.name().equals(table.name()))
+                .count();
+        unless(
+                !table.placement().isRanged() || others < RANGED_MAX,
+                "there are " + RANGED_MAX
+                        + " range tables, which is as many as there can be: let several kinds of keys share one");
+    }
+
+    private void unlessNew(Table table, long seen) {
+        unlessDefaultStays();
+        unlessRoomForRanges(table);
+        unless(seen >= lastGone, "another table was dropped since this request: send it again");
         unless(!byName.containsKey(table.name()), "there is a table " + table.name() + " already");
         unless(byName.size() < COUNT_MAX, "there are " + COUNT_MAX + " tables, which is as many as there can be");
         long leaderlessCount =
@@ -120,16 +188,10 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
                 table.quorum().isEmpty() || leaderlessCount < LeaderlessPlacements.COUNT_MAX,
                 "there are " + LeaderlessPlacements.COUNT_MAX + " tables without leaders, which is as many as there can"
                         + " be: let several kinds of keys share one");
-        return with(new TableEntry(
-                table,
-                now,
-                created.wish(),
-                Phase.OPENING,
-                numbers(known(TableName.DEFAULT).table(), partitioning)));
     }
 
-    /// @param isMoving whether the table's keys are to move to other partitions
-    Tables altered(Change.TableAltered altered, boolean isMoving, long now, Partitioning partitioning) {
+    /// @param phase the one in which the table takes its new options
+    Tables altered(Change.TableAltered altered, Phase phase, long now, ToIntFunction<Table> counts) {
         Table table = altered.table();
         TableEntry entry = known(table.name());
         unlessOpen(entry);
@@ -138,19 +200,13 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
                 isSameConflict(entry.table(), table),
                 "the values of table " + table.name() + " are kept for its conflict rule, which cannot be changed:"
                         + " create a table with the rule that you want, and copy them");
-        SortedSet<Integer> all = numbers(entry.table(), partitioning);
-        if (!isMoving) return with(new TableEntry(table, now, altered.wish(), Phase.ALTERING, all));
+        SortedSet<Integer> all = numbers(entry.table(), counts);
+        unlessRoomForRanges(table);
+        if (phase == Phase.ALTERING) return with(new TableEntry(table, now, altered.wish(), phase, all));
+        if (phase == Phase.RELOCATING) return relocating(table, entry.table(), now, altered.wish(), counts);
         boolean isDefault = table.name().equals(TableName.DEFAULT);
-        unless(
-                !isDefault
-                        || table.placement().isWhole()
-                                == entry.table().placement().isWhole(),
-                "the option partition of table default is chosen when the cluster is formed (quorate start --partition"
-                        + " one): create a table with the option that you want");
-        unless(
-                !isDefault,
-                "n and zones of table default cannot be changed while another table has the old or the new values:"
-                        + " create a table with the n and zones that you want");
+
+        unless(!isDefault, "the keys of table default cannot move to other partitions before `quorate upgrade finish`");
         return with(new TableEntry(table, Optional.of(entry.table()), now, altered.wish(), Phase.MOVING, all));
     }
 
@@ -161,15 +217,16 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
     }
 
     /// A table that is not open yet is dropped at once: its keys never left `default`.
-    Tables dropped(Change.TableDropped dropped, long now, Partitioning partitioning) {
+    Tables dropped(Change.TableDropped dropped, long now, ToIntFunction<Table> counts) {
         String name = dropped.name();
         unless(!name.equals(TableName.DEFAULT), "table default cannot be dropped");
+        unlessDefaultStays();
         TableEntry entry = known(name);
         if (entry.phase() != Phase.OPENING) unlessOpen(entry);
         unlessMeant(entry, dropped.version());
         if (entry.phase() == Phase.OPENING) return without(name, now);
         Phase phase = dropped.isForced() ? Phase.ERASING : Phase.DROPPING;
-        return with(new TableEntry(entry.table(), now, dropped.wish(), phase, numbers(entry.table(), partitioning)));
+        return with(new TableEntry(entry.table(), now, dropped.wish(), phase, numbers(entry.table(), counts)));
     }
 
     /// The entry of a table that is dropped without waiting for its partitions.
@@ -178,7 +235,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         TableEntry entry = known(abandoned.name());
         unlessMeant(entry, abandoned.version());
         unless(
-                entry.phase() != Phase.OPEN && entry.phase() != Phase.OPENING,
+                entry.phase() != Phase.OPEN && entry.phase() != Phase.OPENING && !entry.isRelocating(),
                 "table " + abandoned.name() + " is " + entry.phase() + " and waits for none of its partitions");
         return entry;
     }
@@ -205,7 +262,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         Tables timed = hasTime ? with(times.left(closed, open.isEmpty())) : this;
         if (!open.isEmpty()) return timed.with(entry.with(open));
         return switch (entry.phase()) {
-            case OPENING, ALTERING, MOVING, OPEN ->
+            case OPENING, ALTERING, MOVING, RELOCATING, OPEN ->
                 timed.with(TableEntry.open(entry.table(), entry.version(), entry.wish()));
             case DROPPING, ERASING -> without(name, now);
         };
@@ -220,7 +277,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
             case OPENING -> without(name, now);
             case DROPPING -> with(TableEntry.open(entry.table(), now, 0));
             case MOVING -> with(TableEntry.open(entry.former().orElseThrow(), now, 0));
-            case OPEN, ALTERING, ERASING ->
+            case OPEN, ALTERING, RELOCATING, ERASING ->
                 throw new RefusedException("table " + name + " is " + entry.phase() + ": it may have keys");
         };
     }
@@ -239,14 +296,14 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
     }
 
     /// The numbers of the partitions that hold a table's keys.
-    private static SortedSet<Integer> numbers(Table table, Partitioning partitioning) {
-        int count = Placement.partitioning(table.placement(), partitioning).count();
+    private static SortedSet<Integer> numbers(Table table, ToIntFunction<Table> counts) {
+        int count = counts.applyAsInt(table);
         SortedSet<Integer> numbers = new TreeSet<>();
         for (int number = 0; number < count; number++) numbers.add(number);
         return numbers;
     }
 
-    private Tables with(TableEntry entry) {
+    Tables with(TableEntry entry) {
         return new Tables(lastGone, Sorted.with(byName, entry.table().name(), entry), times);
     }
 

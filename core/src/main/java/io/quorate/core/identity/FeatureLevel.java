@@ -24,7 +24,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -76,6 +76,9 @@ public final class FeatureLevel {
     /// The level that a cluster needs for transactions over partitions, cuts and `commit-wait`. A new cluster has it;
     /// `quorate upgrade finish` raises others.
     public static final int TRANSACTIONS = 6;
+
+    /// Spans of keys move between partitions: range tables, splits, salt, and changes of tables that have keys.
+    public static final int MOVES = 7;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

@@ -12,6 +12,7 @@ enum Reason {
     ORDER("needs one order of all writes, which only a leader gives"),
     SEVERAL("changes or compares several keys in one step, which only a leader can do"),
     SCRIPT("runs several commands in one step, which only a leader can do"),
+    SALT("is for counters with a leader (with conflict=crdt, INCRBY is spread anyway)"),
     TRANSACTION("is about a transaction, which is one step of a leader");
 
     /// By the names of commands.
@@ -56,6 +57,7 @@ enum Reason {
         put(all, NEWEST, "geoadd", "geodist", "geohash", "geopos", "geosearch", "geosearchstore", "georadius");
         put(all, NEWEST, "georadius_ro", "georadiusbymember", "georadiusbymember_ro", "pfadd", "pfcount", "pfmerge");
         put(all, SCRIPT, "eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro");
+        put(all, SALT, "counter|add");
         put(all, TRANSACTION, "multi", "exec", "discard", "watch", "unwatch");
         return all;
     }

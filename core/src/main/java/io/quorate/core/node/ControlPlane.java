@@ -405,6 +405,11 @@ final class ControlPlane {
         return reign != null && reign.epoch() == epoch;
     }
 
+    /// See [ControlLoop#checkLearners].
+    void checkLearners(Predicate<Change.LearnerAdded> check) {
+        loop.checkLearners(check);
+    }
+
     private void proposed(ControlMessage.Proposed proposed) {
         if (system.isServing()) {
             // A change is proposed again until it is seen to be made, so one that the metadata refuses need not be

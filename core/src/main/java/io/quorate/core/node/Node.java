@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// A process in a cluster: its replicas, and its part in the control plane.
@@ -151,6 +152,11 @@ public final class Node {
     /// until then.
     public void propose(Change change) {
         control.propose(change);
+    }
+
+    /// Sets the check that a new replica has to pass while this node is the controller.
+    public void checkLearners(Predicate<Change.LearnerAdded> check) {
+        control.checkLearners(check);
     }
 
     /// Tells the controller that this process is about to stop. Otherwise the controller would give back the

@@ -1,6 +1,6 @@
 /// Distribution of keys over the key space: hash slots as in Redis Cluster, and partitions as runs of slots.
 ///
-/// Begin at [HashSlot], then [Partitioning]. May use nothing of Quorate.
+/// Begin at [HashSlot], then [Partitioning]. May use `wire`.
 @NullMarked
 package io.quorate.core.partition;
 

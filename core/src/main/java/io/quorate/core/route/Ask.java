@@ -14,9 +14,15 @@ import java.util.List;
 /// @param epoch the only one in which the requests may be carried out
 /// @param requests carried out together; the reply to the last is the answer
 /// @param user of the client. [User#DEFAULT] is not encoded: programs of the first feature level know no other
-record Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user) {
+/// @param spanVersion that of the partition by which the requests were routed; 0 is not encoded
+record Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user, long spanVersion) {
     /// Bytes that a request takes at least: its number of arguments, and one of them.
     private static final int REQUEST_BYTES_MIN = 2;
+
+    /// Requests for a partition whose keys have never moved.
+    Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user) {
+        this(session, number, partition, epoch, requests, user, 0);
+    }
 
     static Ask endOf(long session) {
         return new Ask(session, 0, 0, 0, List.of(), User.DEFAULT);
@@ -44,7 +50,8 @@ record Ask(long session, long number, int partition, long epoch, List<byte[][]> 
             sink.putVarint(request.length);
             for (byte[] argument : request) sink.putSized(argument);
         }
-        if (!user.equals(User.DEFAULT)) sink.putText(user.name());
+        if (!user.equals(User.DEFAULT) || spanVersion != 0) sink.putText(user.name());
+        if (spanVersion != 0) sink.putVarint(spanVersion);
         return sink.toByteArray();
     }
 
@@ -66,6 +73,13 @@ record Ask(long session, long number, int partition, long epoch, List<byte[][]> 
         if (number < 0 || (number > 0) == requests.isEmpty()) throw new MalformedException("request " + number);
         if (partition < 0 || partition > Integer.MAX_VALUE) throw new MalformedException("partition " + partition);
         User user = source.remaining() > 0 ? new User(source.getText()) : User.DEFAULT;
-        return new Ask(session, number, (int) partition, epoch, requests, user);
+        return new Ask(
+                session,
+                number,
+                (int) partition,
+                epoch,
+                requests,
+                user,
+                source.remaining() > 0 ? source.getVarint() : 0);
     }
 }

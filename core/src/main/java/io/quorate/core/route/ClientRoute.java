@@ -161,6 +161,12 @@ final class ClientRoute implements Route {
             finish(pending, Reply.NULL_ARRAY);
             return true;
         }
+        long spanVersion = router.spanVersion(pending.asked.partition());
+        if (pending.asked.spanVersion() != ANY_SPAN && pending.asked.spanVersion() != spanVersion) {
+            giveBack(pending);
+            return true;
+        }
+        pending.spanVersion = spanVersion;
         Leaders.Leadership leads = router.leader(pending.asked.partition()).orElse(null);
         if (leads == null) return false;
         long now = router.nowNanos();
@@ -198,6 +204,19 @@ final class ClientRoute implements Route {
         }
         session.send(pending, leads.epoch(), now);
         return true;
+    }
+
+    /// Has a request routed anew. A watch does not follow its keys: it is broken.
+    private void giveBack(Pending pending) {
+        if (pending.is(Watch.REQUIRED)) watchedIn = null;
+        if (!pending.is(Watch.NONE)) isWatchLost = pending.is(Watch.BEGINS);
+        finish(
+                pending,
+                switch (pending.asked.watch()) {
+                    case NONE -> MOVED;
+                    case BEGINS -> Reply.OK;
+                    case REQUIRED -> Reply.NULL_ARRAY;
+                });
     }
 
     private boolean isWatchOver() {

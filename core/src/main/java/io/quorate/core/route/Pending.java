@@ -31,6 +31,9 @@ final class Pending {
 
     /// The epoch for which the request was sent.
     long sentEpoch;
+    /// The version of the partition's span for which the request was sent.
+    long spanVersion;
+
     /// Number of the request in its session.
     long number;
     long sentNanos;

@@ -6,6 +6,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.session.SessionState;
@@ -90,7 +91,8 @@ final class RemoteSession implements Client {
         int count = ask.requests().size();
         for (int i = 0; i < count; i++) {
             awaited.add(i < count - 1 ? PART : ask.number());
-            shard.receive(connection, ask.requests().get(i), ask.partition(), ask.epoch());
+            shard.receive(
+                    connection, ask.requests().get(i), new Address(ask.partition(), ask.epoch(), ask.spanVersion()));
         }
     }
 

@@ -99,6 +99,11 @@ public final class Router implements RemoteLeaders, PeerService {
         shard = carriesOut;
     }
 
+    /// The version of a partition's span, as this node knows it.
+    long spanVersion(int partition) {
+        return shard == null ? 0 : shard.partitions().spanVersion(partition);
+    }
+
     // ---- For the shard ----
 
     @Override

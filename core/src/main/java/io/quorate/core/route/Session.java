@@ -79,6 +79,15 @@ public final class Session {
         pending.overNanos = 0;
         unanswered.add(pending);
         Route.Asked asked = pending.asked;
-        link.send(new Ask(id, pending.number, asked.partition(), epoch, asked.requests(), asked.user()), pending.bytes);
+        link.send(
+                new Ask(
+                        id,
+                        pending.number,
+                        asked.partition(),
+                        epoch,
+                        asked.requests(),
+                        asked.user(),
+                        pending.spanVersion),
+                pending.bytes);
     }
 }

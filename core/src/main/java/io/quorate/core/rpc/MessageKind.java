@@ -24,7 +24,13 @@ public enum MessageKind {
     /// Measurements of clocks.
     CLOCKS(138),
     /// Transactions over several partitions.
-    TRANSACTIONS(139);
+    TRANSACTIONS(139),
+
+    /// Spans of keys on their way to another partition.
+    MOVES(140),
+
+    /// The sizes and loads of partitions, and hot keys.
+    LOADS(141);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -427,7 +427,28 @@ public enum Rule {
     /// With `commit-wait`, a reply waits until all clocks have passed its stamp (C4).
     REPLY_AWAITS_STAMP(Part.TRANSACTION, "answer before all clocks have passed the stamp"),
     /// With `commit-wait`, writes are refused while measurements contradict the bound (C5).
-    CONTRADICTED_BOUND_REFUSES(Part.TRANSACTION, "trust a bound on clocks that measurements contradict");
+    CONTRADICTED_BOUND_REFUSES(Part.TRANSACTION, "trust a bound on clocks that measurements contradict"),
+
+    /// The metadata refuse a move if either partition has had a new epoch since it began (M1).
+    EPOCH_CANCELS_MOVE(Part.MOVE, "let a move take effect although a leader has changed"),
+    /// The deletion of all keys on either side cancels a move (M1).
+    FLUSH_CANCELS_MOVE(Part.MOVE, "go on with a move after FLUSHALL"),
+    /// Writes to keys that were copied already are sent after them (M1).
+    CHANGES_FOLLOW_COPY(Part.MOVE, "send no writes to keys that were copied already"),
+    /// The source stops reads as well as writes before the last piece (M2).
+    FREEZE_STOPS_READS(Part.MOVE, "answer reads at the source while a move is decided"),
+    /// Scans and sweeps pass over the keys that a partition does not own (M3).
+    STRAYS_ARE_HIDDEN(Part.MOVE, "list the keys that a partition does not own"),
+    /// Locks, tokens of `ONCE` and replies to waiters move with their keys (M4).
+    KEPT_ROWS_MOVE(Part.MOVE, "leave locks, tokens and replies at the source"),
+    /// The target advances its clock to that of the source (M5).
+    TARGET_TAKES_TIME(Part.MOVE, "keep the target's clock behind that of the source"),
+    /// A leader refuses a request that was routed by another version of its span (M6).
+    REQUEST_NAMES_SPAN(Part.MOVE, "answer the part of a command that was planned for another span"),
+    /// A follower answers only if its copy is of the span that its node knows (M7).
+    COPY_HAS_SPAN(Part.MOVE, "answer from a copy that is of another span"),
+    /// After a move, a connection's next request waits until its earlier ones are answered (M8).
+    CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -462,7 +483,10 @@ public enum Rule {
         SESSION,
 
         /// Transactions over several partitions, and cuts.
-        TRANSACTION
+        TRANSACTION,
+
+        /// Spans of keys that move between partitions.
+        MOVE
     }
 
     private final Part part;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// `BULK`: reads a table partition by partition.
 final class BulkCommands {
     private static final String HELP = """
-        PLAN [TABLE <name>] [MATCH <pattern>] [EVENTUAL | SNAPSHOT | ASOF <token>]
+        PLAN [TABLE <name>] [MATCH <pattern>] [RANGE <min> <max>] [EVENTUAL | SNAPSHOT | ASOF <token>]
             Return the partitions that have these keys, each with its copies and a token.
         READ <token> <cursor> [SLOTS <first> <last>] [MATCH <pattern>] [COUNT <count>]
              [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES] [ANYCASE]
@@ -81,7 +81,7 @@ final class BulkCommands {
                                 + " acknowledged before; with `EVENTUAL` any copy answers at once."
                                 + " With `SNAPSHOT` they show one moment of the whole cluster; with `ASOF`, that of an"
                                 + " earlier plan.")
-                        .syntax("[TABLE name] [MATCH pattern] [EVENTUAL | SNAPSHOT | ASOF token]")
+                        .syntax("[TABLE name] [MATCH pattern] [RANGE min max] [EVENTUAL | SNAPSHOT | ASOF token]")
                         .apart((arguments, _, _) -> planning(arguments))
                         .reach(Selection::reachOfPlan)
                         .does(this::planAlone))

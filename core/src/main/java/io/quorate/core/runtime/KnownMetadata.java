@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 /// @param map partitions from the same metadata
 record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transactions) implements KnownCluster {
     @Override
+    public Optional<SlotMap> fixedMap() {
+        return Optional.of(map.fixed());
+    }
+
+    @Override
     public boolean hasCuts() {
         return map.hasTransactions();
     }

@@ -77,6 +77,7 @@ public final class NodeRuntime {
     private final ClusterUsers users;
     private final WholeCluster wholeCluster;
     private final ClockSurvey clocks;
+    private final ClusterLoads loads;
 
     /// The other members of the cluster.
     private List<NodeId> peers = List.of();
@@ -149,6 +150,8 @@ public final class NodeRuntime {
         services.join(self, env, node, routing.peers());
         wholeCluster = new OneServer(self, env, node, shard, map, services.exchange());
         clocks = new ClockSurvey(self, callbacks, node.membership(), node.replicas()::carry);
+        loads = new ClusterLoads(self, node, shard, map);
+        node.tables().distributeWith(loads);
         services.serve(shard.shard());
     }
 
@@ -183,6 +186,10 @@ public final class NodeRuntime {
 
     public WholeCluster wholeCluster() {
         return wholeCluster;
+    }
+
+    public ClusterLoads loads() {
+        return loads;
     }
 
     public ClockSurvey clocks() {
@@ -222,6 +229,7 @@ public final class NodeRuntime {
     }
 
     private HostedReplica host(ReplicaPorts ports) {
+        // The map says which slots the partition has, once it is known.
         return shard.host(
                 ports.partition(),
                 slotsOf(ports.partition()),
@@ -235,6 +243,7 @@ public final class NodeRuntime {
     private SlotRange slotsOf(int code) {
         PartitionId id = PartitionId.of(code);
         Partitioning partitioning = id.among(settings.partitioning());
+        if (id.number() >= partitioning.count()) return SlotRange.ALL;
         return new SlotRange(partitioning.firstSlot(id.number()), partitioning.slotCount());
     }
 
@@ -248,6 +257,7 @@ public final class NodeRuntime {
     private void follow(Metadata metadata) {
         if (metadata.index() == 0) return;
         users.follow(metadata.users());
+        loads.changed();
         peers = metadata.members().byId().values().stream()
                 .filter(member ->
                         !member.is(Member.State.REMOVED) && !member.id().equals(self.node()))

@@ -5,9 +5,9 @@
 ///
 /// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `command.scatter`, `commitlog`,
 /// `control`, `identity`, `log`, `membership`, `node`, `node.admin`, `node.host`, `node.metadata`, `node.transport`,
-/// `partition`, `publish`, `route`, `rule`, `script`, `shard`, `shard.auth`, `shard.coordinator`, `shard.env`,
-/// `shard.forwarding`, `shard.partition`, `shard.replicated`, `shard.request`, `shard.script`, `shard.slots`,
-/// `shard.stamp`, `store`, `table`, `tracking`, `txn`, `users`.
+/// `partition`, `publish`, `route`, `rpc`, `rule`, `script`, `shard`, `shard.auth`, `shard.coordinator`, `shard.env`,
+/// `shard.forwarding`, `shard.load`, `shard.move`, `shard.partition`, `shard.replicated`, `shard.request`,
+/// `shard.script`, `shard.slots`, `shard.stamp`, `store`, `table`, `tracking`, `txn`, `users`, `wire`.
 @NullMarked
 package io.quorate.core.runtime;
 

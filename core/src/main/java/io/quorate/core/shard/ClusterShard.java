@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.node.host.LeaderlessPorts;
+import io.quorate.core.node.host.SnapshotTurns;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
@@ -73,6 +74,11 @@ public final class ClusterShard {
     /// Makes a counter of the keys in this node's copies.
     public CopyCounts counts() {
         return provider.counts();
+    }
+
+    /// The snapshots that this node sends.
+    public SnapshotTurns snapshots() {
+        return provider.turns();
     }
 
     /// Sets the ids of later connections.

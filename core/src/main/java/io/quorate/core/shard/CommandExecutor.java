@@ -43,6 +43,9 @@ import java.util.function.Supplier;
 final class CommandExecutor {
     private static final Tag<Boolean> HAS_AWAITED = new Tag<>();
 
+    /// Interval at which a request looks whether its partition has followed a move.
+    private static final long SETTLE_NANOS = 2_000_000;
+
     private final ShardContext shard;
     private final Features features;
     private final LongScript longScript;
@@ -85,10 +88,18 @@ final class CommandExecutor {
     /// Has a request wait for others that use its partition.
     private Verdict holdUp(Request request) {
         Verdict verdict = longScript.holdUp(request);
+        if (verdict.goesOn()) verdict = awaitSpan(request);
         if (verdict.goesOn()) verdict = awaitIntents(request);
         if (verdict.goesOn()) verdict = features.pieces.holdUp(request);
         if (verdict.goesOn()) verdict = features.blocking.holdUp(request);
         return verdict;
+    }
+
+    /// Has a command about all keys wait until their numbers are those of the partition's span.
+    private Verdict awaitSpan(Request request) {
+        boolean waits = request.command().isAboutAllKeys()
+                && !request.target().partition().ownership().isSettled();
+        return waits ? shard.scheduler().delay(request, WaitReason.LEADER, SETTLE_NANOS) : CONTINUE;
     }
 
     /// Has a read of all keys wait once for the transactions that are prepared now: their homes may show them already.
@@ -121,6 +132,10 @@ final class CommandExecutor {
                 request.options().database());
         execution.runsIn(request.target().number());
         execution.observeParts(parts);
+        if (shard.partitions().hasSalt()) {
+            execution.interceptWith(features.salt);
+            execution.transaction().showing(features.salt::isShown);
+        }
         return execution;
     }
 
@@ -176,7 +191,7 @@ final class CommandExecutor {
             if (command.readsValues()) execution.transaction().require(keys);
             else execution.transaction().requirePrefixes(keys);
         }
-        return command.run(execution);
+        return execution.run(command);
     }
 
     /// Hands a run to the next stage, or drops it and has the request wait.

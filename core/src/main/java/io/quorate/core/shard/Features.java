@@ -13,6 +13,7 @@ import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaCounts;
 import io.quorate.core.shard.leaderless.LeaderlessRequests;
 import io.quorate.core.shard.leaderless.TableStates;
+import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.lock.FencedPrefix;
 import io.quorate.core.shard.lock.Locks;
 import io.quorate.core.shard.multi.MultiState;
@@ -21,11 +22,13 @@ import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.once.OncePrefix;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.pieces.Pieces;
+import io.quorate.core.shard.range.RangeCommands;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.salt.Salt;
 import io.quorate.core.shard.scatter.ScatterGather;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.shard.session.CausalRequests;
@@ -61,6 +64,8 @@ final class Features {
     final LeaderlessRequests leaderless;
     final FirstUses firstUses;
     final RoomQueue room;
+    final HotKeys hotKeys;
+    final Salt salt;
     final RequestParser parser;
     private final ShardContext shard;
     private final Watermarks watermarks;
@@ -91,14 +96,16 @@ final class Features {
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
         watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());
         firstUses = new FirstUses(shard, observer);
+        salt = new Salt(shard.partitions(), this::table);
+        hotKeys = new HotKeys(shard.env(), shard.partitions());
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
-        parser = new RequestParser(commands(given), shard.errors());
+        parser = new RequestParser(commands(given, storage), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());
         storage.observers()
                 .addAll(List.of(watches, blocking, locks, pieces.observer(), longScript, spanning.participants));
     }
 
-    private List<Command> commands(List<Command> given) {
+    private List<Command> commands(List<Command> given, PartitionContext storage) {
         List<Command> all = new ArrayList<>(given);
         all.addAll(transactions.commands());
         all.addAll(LevelCommands.commands());
@@ -107,9 +114,11 @@ final class Features {
         all.add(new OncePrefix(shard, transactions, authorizer).command());
         all.add(new FencedPrefix(shard.rules()).command());
         all.add(snapshots.command());
+        all.add(salt.command());
         all.addAll(spanning.commands());
         all.addAll(locks.commands());
         all.addAll(watermarks.commands());
+        all.addAll(new RangeCommands(shard.partitions(), storage.memory().readBytesMax()).commands());
         all.addAll(LeaderlessCommands.commands());
         all.add(replicaCounts.command());
         all.add(blocking.remote().command());
@@ -130,7 +139,7 @@ final class Features {
     /// Closes a connection, and has each feature forget it. A waker may still wake its request, without an effect.
     void disconnect(Connection connection) {
         connection.close();
-        Forwarding.forget(connection);
+        Forwarding.forget(connection, this::disconnect);
         blocking.remote().forget(connection);
         // As in Redis, a long script goes on without its client. Its EXEC may have to begin again.
         boolean goesOn = longScript.isOf(connection);

@@ -41,7 +41,7 @@ record LookAhead(RequestParser parser, RequestRouter router) {
 
     private void look(Connection connection, Connection.Incoming next) {
         try {
-            Request request = parser.parse(connection, next.words(), next.partition(), 0);
+            Request request = parser.parse(connection, next.words(), next.address());
             if (request.command().keys().isEmpty() || !request.command().accepts(request.arguments().length)) return;
             if (!request.options().prefixes().isEmpty()) return; // a prefix must not act before admission
             Partition its = router.targetOf(request).partition();

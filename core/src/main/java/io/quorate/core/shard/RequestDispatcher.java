@@ -9,6 +9,7 @@ import io.quorate.core.rule.Invariant;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.Request;
@@ -56,13 +57,13 @@ record RequestDispatcher(
     }
 
     @Override
-    public boolean begin(Connection connection, byte[][] words, int partition, long epoch) {
+    public boolean begin(Connection connection, byte[][] words, Address address) {
         features.blocking.serveKeys(); // waiters go first, even if this request comes from inside the reply to a write
         if (connection.waitsFor() != null) return false;
-        if (features.forwarding.refusesAll(connection)) return true;
+        if (features.forwarding.refuses(connection, address)) return true;
         Request request;
         try {
-            request = features.parser.parse(connection, words, partition, epoch);
+            request = features.parser.parse(connection, words, address);
         } catch (Refusal invalid) {
             responder.refuse(connection, features.parser.isExec(words), invalid.reply());
             return true;
@@ -87,6 +88,7 @@ record RequestDispatcher(
         boolean isShown = request.connection().client().isShown();
         byte[][] arguments = request.arguments();
         if (isShown) MonitorFeed.before(request);
+        features.hotKeys.count(request);
         Verdict verdict = features.scatter.execute(request);
         if (verdict.goesOn()) {
             request.seed(shard.env().random());

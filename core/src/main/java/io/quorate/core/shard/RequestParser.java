@@ -7,6 +7,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.shard.env.InternalErrors;
 import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Prefix;
@@ -45,7 +46,7 @@ public final class RequestParser {
     /// Parses a request of a connection.
     ///
     /// @throws Refusal if its prefixes are invalid, or have no meaning where they stand
-    Request parse(Connection connection, byte[][] received, int partition, long epoch) {
+    Request parse(Connection connection, byte[][] received, Address address) {
         Ticket ticket = connection.isNode() ? Ticket.of(received) : null;
         byte[][] rest = ticket == null ? received : Ticket.without(received);
         int database = connection.isNode() ? Databases.of(rest) : connection.database();
@@ -53,17 +54,11 @@ public final class RequestParser {
         Command first = commands.find(words[0]);
         if (first == null || !first.is(Command.Flag.PREFIX)) {
             return new Request(
-                    connection,
-                    resolve(first, words),
-                    words,
-                    RequestOptions.NONE.in(database),
-                    ticket,
-                    partition,
-                    epoch);
+                    connection, resolve(first, words), words, RequestOptions.NONE.in(database), ticket, address);
         }
         Invocation its = errors.guard(first, () -> parse(words, database));
         checkPlace(connection, its, words[0]);
-        return new Request(connection, its.command(), its.arguments(), its.options(), ticket, partition, epoch);
+        return new Request(connection, its.command(), its.arguments(), its.options(), ticket, address);
     }
 
     /// Parses a command with its prefixes. An unknown name gives a command that is not [listed][Command#isListed].

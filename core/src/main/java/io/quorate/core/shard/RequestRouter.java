@@ -8,6 +8,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.bulk.BulkRequests;
+import io.quorate.core.shard.bulk.SnapshotReads;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
@@ -35,6 +36,7 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
     /// Gives a request its target, or a plan over several partitions.
     Verdict route(Request request) {
         Verdict verdict = features.spanning.scripts.follow(request);
+        if (verdict.goesOn()) verdict = features.forwarding.followMoves(request);
         if (!verdict.goesOn()) return verdict;
         try {
             features.bulk.count(request);
@@ -63,7 +65,7 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         if (request.connection().isNode() && command.keys().isEmpty() && !TransactionCommands.isOwn(command)) {
             return Watermarks.route(command, shard.partitions().targetIn(request.partition(), command));
         }
-        Target target = features.locks.route(request, resolver.targetOf(request));
+        Target target = features.locks.route(request, features.salt.route(request, resolver.targetOf(request)));
         List<Prefix> prefixes = features.parser.prefixesOf(request);
         for (int i = 0; i < prefixes.size(); i++) target = prefixes.get(i).route(request, target);
         return target;
@@ -90,13 +92,15 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
     Verdict chooseReplica(Request request) {
         if (request.target().spans()) return CONTINUE; // each attempt finds its leaders
         Verdict verdict = routeAgain(request);
-        if (verdict.goesOn()) verdict = features.blocking.forwarded().stayForwarded(request);
+        if (!verdict.goesOn() || request.target().spans()) return verdict;
+        verdict = features.blocking.forwarded().stayForwarded(request);
         if (!verdict.goesOn()) return verdict;
         PartitionLog log = request.log();
         boolean isCausal = request.target().isCausal();
         if (isCausal) request.show(features.causal.shownOffset(request));
         else
             request.show(request.mayBeStale() ? log.shownOffset(request.target().demand()) : PartitionLog.NEWEST);
+        if (!request.readsNewest() && !hasSpan(request)) request.show(PartitionLog.NEWEST);
         if (request.readsNewest()) {
             Reply refusal = refusal(request);
             if (refusal != null) {
@@ -112,14 +116,31 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         return isCausal ? checkSession(request) : CONTINUE;
     }
 
-    /// Finds the target again if tables were created, dropped or altered while the request waited.
+    /// False if this node's copy may lack keys that have come by a move, or have deleted those that have left.
+    private boolean hasSpan(Request request) {
+        return request.target().partition().ownership().isSettled()
+                || SnapshotReads.isOfSnapshot(request)
+                || !shard.rules().hold(Rule.COPY_HAS_SPAN);
+    }
+
+    /// Finds the target again if tables have changed or keys have moved while the request waited.
     private Verdict routeAgain(Request request) {
         if (request.target().version() == shard.partitions().version()) return CONTINUE;
+        Verdict verdict = features.forwarding.refuseIfMoved(request);
+        if (!verdict.goesOn()) return verdict;
         try {
+            Target before = request.target();
             Target now = targetOf(request);
-            if (now.number() != request.target().number()) return new Verdict.Refuse(MOVED);
+            boolean hasMoved = now.number() != before.number();
+            if (hasMoved && (request.connection().isNode() || !now.tables().equals(before.tables())))
+                return new Verdict.Refuse(MOVED);
             request.routeTo(now);
-            return CONTINUE;
+            if (!hasMoved) return CONTINUE;
+            request.forgetRows();
+            request.show(PartitionLog.NEWEST);
+            features.pieces.startAnew(request);
+            features.longScript.leave(request.connection());
+            return features.blocking.forwarded().moved(request, before).orElseGet(() -> followEarlier(request));
         } catch (Refusal refused) {
             return new Verdict.Refuse(refused.reply());
         }

@@ -9,6 +9,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.blocking.RemoteWaiters;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.KeyspaceCounts;
+import io.quorate.core.shard.partition.Traffic;
 import io.quorate.core.shard.request.AcknowledgingLog;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
@@ -16,6 +17,7 @@ import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
+import java.util.List;
 
 /// The stage *reply*: lets a committed run take effect, and puts its reply into the connection's line.
 ///
@@ -109,6 +111,11 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
     /// Reports a request to the observer. The end of a wait is no command of a user.
     void count(Request request, Reply reply) {
         if (RemoteWaiters.isEndOfWait(request)) return;
+        Traffic traffic = request.target().partition().traffic();
+        if (request.target().number() >= 0 && traffic.count() && !request.isExec()) {
+            List<byte[]> keys = request.command().keysOf(request.arguments());
+            if (!keys.isEmpty()) traffic.sample(keys.getFirst());
+        }
         observer.executed(request.connection(), request.command(), request.arguments(), request.spentNanos(), reply);
     }
 }

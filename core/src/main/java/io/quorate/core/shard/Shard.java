@@ -20,6 +20,7 @@ import io.quorate.core.shard.env.Lifecycle;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaWait;
+import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.Partition;
@@ -30,12 +31,12 @@ import io.quorate.core.shard.partition.RowStats;
 import io.quorate.core.shard.partition.StoreFeed;
 import io.quorate.core.shard.partition.Sweep;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PartitionProvider;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.ReplyGate;
-import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.Scheduler;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
@@ -140,6 +141,7 @@ public final class Shard {
                 observer,
                 (storage, gate) -> new StandaloneProvider(storage, gate, tables, isSynced(config), origin),
                 RemoteLeaders.NONE);
+        tables.measureWith(features.hotKeys);
     }
 
     Shard(
@@ -251,16 +253,27 @@ public final class Shard {
     ///
     /// @param arguments the command's name first, at least that; not changed afterwards
     public void receive(Connection connection, byte[][] arguments) {
-        scheduler.receive(connection, arguments, Request.ANY_PARTITION, 0);
+        scheduler.receive(connection, arguments, Address.ANY);
     }
 
-    /// Takes a request from another node. It is carried out only in one reign of its partition's leader, and
-    /// otherwise refused.
-    ///
-    /// @param partition the partition of a request that names no key
-    /// @param epoch the epoch of that reign
-    public void receive(Connection connection, byte[][] arguments, int partition, long epoch) {
-        scheduler.receive(connection, arguments, partition, epoch);
+    /// Takes a request from another node. It is refused unless its partition is in the state that the address names.
+    public void receive(Connection connection, byte[][] arguments, Address address) {
+        scheduler.receive(connection, arguments, address);
+    }
+
+    /// The partitions, for the services that work on them without a request.
+    public Partitions partitions() {
+        return partitions;
+    }
+
+    /// Their storage.
+    public PartitionContext storage() {
+        return storage;
+    }
+
+    /// The keys that this node's clients use most.
+    public HotKeys hotKeys() {
+        return features.hotKeys;
     }
 
     /// Waits until enough other replicas hold everything that a connection has written, each as durably as its

@@ -4,6 +4,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Numbers of keys in the databases above 0, and numbers of hashes with fields that expire in all databases. A
@@ -143,6 +144,13 @@ public final class DatabaseCounts {
             sums.timedHashes[database] += other.timedHashes[database];
         }
         return sums;
+    }
+
+    /// The difference that undoes this one.
+    DatabaseCounts negated() {
+        UnaryOperator<long[]> negate =
+                counts -> Arrays.stream(counts).map(count -> -count).toArray();
+        return new DatabaseCounts(negate.apply(keys), negate.apply(expiring), negate.apply(timedHashes));
     }
 
     /// The counts after all keys of a database were deleted.

@@ -4,6 +4,7 @@ import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// A client's key, with its place in the order of rows.
 ///
@@ -83,6 +84,19 @@ public final class Key {
     /// The bytes of a key, taken from its head row.
     public static byte[] bytesOfHead(byte[] headRow) {
         return Arrays.copyOfRange(headRow, HEAD_PREFIX, headRow.length);
+    }
+
+    /// The bytes of the key that a head, a deadline or a lock is of; null for any other row.
+    public static byte @Nullable [] bytesOfAny(RowKey row) {
+        if (row.kind() == RowKey.HEAD_SPACE) return bytesOfHead(row.bytes());
+        if (row.kind() == RowKey.DEADLINE_SPACE)
+            return Arrays.copyOfRange(row.bytes(), DEADLINE_PREFIX, row.bytes().length);
+        return KeptRows.isLock(row) ? KeptRows.nameOfLock(row.bytes()) : null;
+    }
+
+    /// The first possible element row of the generation of an element row, or of a buried one.
+    public static RowKey generationRow(RowKey row) {
+        return elementsOf(new RowKey(Arrays.copyOf(row.bytes(), ELEMENT_PREFIX)), false);
     }
 
     /// The bytes that the client sent, not to be changed.

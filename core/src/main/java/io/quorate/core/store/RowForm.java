@@ -11,7 +11,10 @@ public enum RowForm {
     /// One of the [KeptRows].
     KEPT(8),
     /// The tables of a single node, if one has the option `commit-wait`.
-    COMMIT_WAIT(16);
+    COMMIT_WAIT(16),
+
+    /// The tables of a single node, if one has ranges, `split-bytes` or `salt`.
+    SPREAD(32);
 
     private final int bit;
 

@@ -24,6 +24,9 @@ public final class RowKey implements Comparable<RowKey> {
     /// Space of the buried generations: those that no key uses any more, and whose elements are still to be
     /// deleted.
     public static final int BURIED_SPACE = 5;
+    /// Space of the [OrderIndex].
+    public static final int ORDER_SPACE = 7;
+
     /// End of the spaces with clients' data. `FLUSHALL` deletes from [#HEAD_SPACE] up to here, but no [KeptRows].
     public static final int END_OF_DATA_SPACES = 128;
 

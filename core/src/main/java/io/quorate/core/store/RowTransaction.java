@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that a [Transaction] reads and writes; knows nothing of keys and deadlines.
@@ -45,6 +46,10 @@ abstract sealed class RowTransaction permits Transaction {
     /// Null for a transaction within one partition.
     @Nullable
     Span span;
+
+    /// True for the keys that the partition owns; null if it has rows of no others.
+    @Nullable
+    Predicate<byte[]> owned;
 
     private int generationCount;
     private long seenLsn;
@@ -193,6 +198,18 @@ abstract sealed class RowTransaction permits Transaction {
     ///
     /// @return the parts that the filter keeps, including heads of expired keys that are not yet deleted
     public final Page scan(Scan scan) {
+        Page page = scanAll(scan);
+        if (owned == null) return page;
+        return new Page(page.rows().stream().filter(row -> owns(row.key())).toList(), page.next(), page.deadCount());
+    }
+
+    /// False for the head, a deadline or the lock of a key that the partition does not own.
+    public final boolean owns(RowKey row) {
+        byte[] key = owned == null ? null : Key.bytesOfAny(row);
+        return owned == null || key == null || owned.test(key);
+    }
+
+    private Page scanAll(Scan scan) {
         if (scan.from().kind() == RowKey.HEAD_SPACE) pass(RowGate.ALL_KEYS, false);
         boolean isCacheable = seesNewest() && scan.isShort() && scan.filter().needsOnlyPrefixes();
         Page cached = isCacheable ? rows.cachedPrefixes(scan) : null;

@@ -66,6 +66,21 @@ public final class Transaction extends RowTransaction {
         return this;
     }
 
+    /// Has scans pass over the keys that the partition does not own.
+    ///
+    /// @param keys true for the keys that it owns; null if it has rows of no others
+    public Transaction owning(@Nullable Predicate<byte[]> keys) {
+        owned = keys;
+        return this;
+    }
+
+    /// Has scans pass over further keys.
+    ///
+    /// @param keys true for the keys to show
+    public void showing(Predicate<byte[]> keys) {
+        owned = owned == null ? keys : owned.and(keys);
+    }
+
     /// Makes the transaction one over several partitions, on [Rows#remote].
     public Transaction over(Span partitions) {
         span = partitions;

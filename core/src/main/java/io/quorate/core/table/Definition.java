@@ -13,6 +13,14 @@ public sealed interface Definition {
         }
     }
 
+    /// Create the table with the keys that `default` has under its prefix.
+    record Adopted(Table table) implements Definition {
+        @Override
+        public String name() {
+            return table.name();
+        }
+    }
+
     /// Give the table these options.
     record Altered(Table table) implements Definition {
         @Override

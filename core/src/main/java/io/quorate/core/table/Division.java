@@ -8,5 +8,8 @@ public enum Division {
     HASH,
 
     /// Not at all: one partition has all keys. So one leader orders all writes, and a transaction may use any keys.
-    ONE
+    ONE,
+
+    /// By their order, among partitions of the table's own, so that `RANGE` can read them in that order.
+    RANGE
 }

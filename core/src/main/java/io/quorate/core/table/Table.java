@@ -15,20 +15,23 @@ import java.util.Optional;
 /// ```
 /// All but the numbers are sized text. A time for `ONCE` other than the usual one follows `reads`, as in `LEASE/5m`.
 /// A bound of `commit-wait` follows that time, as in `LEASE/1h/7ms`.
+/// Unusual values of `split-bytes` and `salt` follow the durability, as in `FSYNC/1024/8`.
 ///
 /// @param name one to 64 letters, digits, `.`, `_` and `-`; not `system`
 /// @param durability the state in which a replica counts as having a write
 /// @param placement placement class of the table's partitions
-public record Table(String name, Replication replication, Durability durability, PlacementClass placement)
+public record Table(
+        String name, Replication replication, Durability durability, PlacementClass placement, Spread spread)
         implements Versioned {
     /// In the place of `ack`: the table has no leaders.
     private static final String QUORUM = "QUORUM";
-    /// Behind the zones of a placement class: one partition has all keys.
-    private static final String WHOLE = "/" + Division.ONE.name();
 
     public Table {
         TableName.checked(name);
         if (name.equals(TableName.SYSTEM)) throw new IllegalArgumentException("table name 'system' is reserved");
+        placement =
+                new PlacementClass(placement.n(), placement.zones(), placement.division(), placement.buckets(), name);
+        checkSpread(name, replication, placement, spread);
         switch (replication) {
             case Replication.Log log -> {
                 if (log.ack() == Ack.LEADER && log.read() == ReadLevel.LINEARIZABLE) {
@@ -53,10 +56,29 @@ public record Table(String name, Replication replication, Durability durability,
         }
     }
 
+    /// A table without `split-bytes` and `salt`.
+    public Table(String name, Replication replication, Durability durability, PlacementClass placement) {
+        this(name, replication, durability, placement, Spread.USUAL);
+    }
+
     /// A table with leaders.
     public Table(
             String name, Ack ack, ReadLevel read, LeaderProof reads, Durability durability, PlacementClass placement) {
         this(name, new Replication.Log(ack, read, reads, OnceTime.USUAL), durability, placement);
+    }
+
+    private static void checkSpread(String name, Replication replication, PlacementClass placement, Spread spread) {
+        String wrong = "";
+        if (replication instanceof Replication.Quorum && (placement.isRanged() || !spread.equals(Spread.USUAL))) {
+            wrong = "partition=range, split-bytes and salt need leaders (use replication=log)";
+        } else if (name.equals(TableName.DEFAULT) && (placement.isRanged() || spread.isSalted())) {
+            wrong = "partition=range and salt are for tables of their own (TABLE CREATE events partition=range ADOPT)";
+        } else if (spread.isSalted() && placement.division() != Division.HASH) {
+            wrong = "salt needs partition=hash (a range table has buckets)";
+        } else if (placement.isWhole() && spread.splitBytes() > 0) {
+            wrong = "partition=one never splits (leave split-bytes out)";
+        }
+        if (!wrong.isEmpty()) throw new IllegalArgumentException("table '" + name + "': " + wrong);
     }
 
     private static void check(String option, int count, int n) {
@@ -68,7 +90,17 @@ public record Table(String name, Replication replication, Durability durability,
     ///
     /// @throws IllegalArgumentException if the table has no leaders, and one partition is to have all keys
     public Table with(Division division) {
-        return new Table(name, replication, durability, placement.with(division));
+        return new Table(
+                name,
+                replication,
+                durability,
+                placement.with(division),
+                division == Division.ONE ? Spread.USUAL : spread);
+    }
+
+    /// The same table in the partitions of another class.
+    public Table in(PlacementClass other) {
+        return new Table(name, replication, durability, other);
     }
 
     // ---- With leaders ----
@@ -133,6 +165,7 @@ public record Table(String name, Replication replication, Durability durability,
 
     @Override
     public int levelNeeded() {
+        if (placement.isRanged() || !spread.equals(Spread.USUAL)) return FeatureLevel.MOVES;
         if (!commitWait().isOff()) return FeatureLevel.TRANSACTIONS;
         if (quorum().isEmpty() && !once().equals(OnceTime.USUAL)) return FeatureLevel.KEPT_ROWS;
         if (quorum().isEmpty() && read() == ReadLevel.CAUSAL) return FeatureLevel.SESSIONS;
@@ -141,6 +174,7 @@ public record Table(String name, Replication replication, Durability durability,
 
     /// The [FeatureLevel] that a program needs to read a placement class.
     public static int levelNeeded(PlacementClass placement) {
+        if (placement.isRanged()) return FeatureLevel.MOVES;
         return placement.isWhole() ? FeatureLevel.ONE_PARTITION : FeatureLevel.FIRST;
     }
 
@@ -165,7 +199,8 @@ public record Table(String name, Replication replication, Durability durability,
                 sink.putByte(quorum.isSloppy() ? 1 : 0);
             }
         }
-        sink.putText(durability.name());
+        sink.putText(durability.name()
+                + (spread.equals(Spread.USUAL) ? "" : "/" + spread.splitBytes() + "/" + spread.salt()));
         encode(placement, sink);
     }
 
@@ -176,10 +211,13 @@ public record Table(String name, Replication replication, Durability durability,
         String name = source.getText();
         String ack = source.getText();
         Replication replication = ack.equals(QUORUM) ? quorum(source) : log(ack, source);
-        Durability durability = source.getOneOf(Durability.values());
+        String[] words = source.getText().split("/", 3);
+        Durability durability = ByteSource.oneOf(words[0], Durability.values());
         PlacementClass placement = decodePlacement(source);
         try {
-            return new Table(name, replication, durability, placement);
+            Spread spread =
+                    words.length < 3 ? Spread.USUAL : new Spread(Long.parseLong(words[1]), Integer.parseInt(words[2]));
+            return new Table(name, replication, durability, placement, spread);
         } catch (IllegalArgumentException contradiction) {
             throw new MalformedException(String.valueOf(contradiction.getMessage()));
         }
@@ -212,12 +250,17 @@ public record Table(String name, Replication replication, Durability durability,
         return (int) number;
     }
 
-    /// Appends a placement class to a sink: `| n varint | zones sized |`. If one partition has all keys, its division
-    /// follows the zones, as in `ANY/ONE`: a class has no room for a field that older programs would skip.
+    /// Appends a placement class to a sink: `| n varint | zones sized |`. An unusual division follows the zones, as in
+    /// `ANY/ONE` and `ANY/RANGE/buckets/table`: a class has no room for a field that older programs would skip.
     public static void encode(PlacementClass placement, ByteSink sink) {
         sink.putVarint(placement.n());
         String zones = placement.zones().name();
-        sink.putText(placement.isWhole() ? zones + WHOLE : zones);
+        sink.putText(
+                switch (placement.division()) {
+                    case HASH -> zones;
+                    case ONE -> zones + "/ONE";
+                    case RANGE -> zones + "/RANGE/" + placement.buckets() + "/" + placement.table();
+                });
     }
 
     /// Decodes what [#encode(PlacementClass, ByteSink)] wrote.
@@ -225,11 +268,16 @@ public record Table(String name, Replication replication, Durability durability,
     /// @throws MalformedException if the bytes are not a placement class
     public static PlacementClass decodePlacement(ByteSource source) {
         long n = source.getVarint();
-        String words = source.getText();
-        boolean isWhole = words.endsWith(WHOLE);
-        String name = isWhole ? words.substring(0, words.length() - WHOLE.length()) : words;
-        Zones zones = ByteSource.oneOf(name, Zones.values());
+        String[] words = source.getText().split("/", 4);
+        Zones zones = ByteSource.oneOf(words[0], Zones.values());
+        Division division = words.length == 1 ? Division.HASH : ByteSource.oneOf(words[1], Division.values());
         if (n < 1 || n > PlacementClass.N_MAX) throw new MalformedException("n is " + Long.toUnsignedString(n));
-        return new PlacementClass((int) n, zones, isWhole ? Division.ONE : Division.HASH);
+        try {
+            return words.length < 4
+                    ? new PlacementClass((int) n, zones, division)
+                    : new PlacementClass((int) n, zones, division, Integer.parseInt(words[2]), words[3]);
+        } catch (IllegalArgumentException wrong) {
+            throw new MalformedException(String.valueOf(wrong.getMessage()));
+        }
     }
 }

@@ -82,6 +82,9 @@ public interface TableCatalog {
     /// @param then receives them, never from inside the call
     void discarded(String table, Consumer<Discarded> then);
 
+    /// The partitions and the load of the tables.
+    Distribution distribution();
+
     /// Requests a change of the tables.
     ///
     /// @param then receives the outcome, never from inside the call

@@ -24,8 +24,12 @@ public final class TableOptions {
         words.add("replication=" + (table.quorum().isPresent() ? "quorum" : "log"));
         words.add("n=" + table.placement().n());
         words.add("zones=" + word(table.placement().zones()));
-        if (table.placement().isWhole())
-            words.add("partition=" + word(table.placement().division()));
+        PlacementClass placement = table.placement();
+        if (placement.division() != Division.HASH) words.add("partition=" + word(placement.division()));
+        if (placement.buckets() > 1) words.add("buckets=" + placement.buckets());
+        if (placement.isRanged() || table.spread().splitBytes() > 0)
+            words.add("split-bytes=" + table.spread().splitWord());
+        if (table.spread().isSalted()) words.add("salt=" + table.spread().salt());
         switch (table.replication()) {
             case Replication.Log log -> {
                 words.add("ack=" + word(log.ack()));
@@ -83,23 +87,30 @@ public final class TableOptions {
     /// @param isNew whether options that are not given may follow from others
     private static Table changed(Table base, List<String> words, boolean isNew) {
         SortedMap<String, String> options = split(words);
-        taken(options, "salt").ifPresent(TableOptions::unsalted);
+
         Replication former = replication(base.replication(), taken(options, "replication"));
         Replication wanted = switch (former) {
             case Replication.Log log -> changed(log, options, isNew);
             case Quorum quorum -> changed(quorum, options);
         };
+        Division division = option(options, "partition", base.placement().division(), Division.values());
+        int buckets = division == Division.RANGE ? base.placement().buckets() : 1;
+        var spread = new Spread(
+                taken(options, "split-bytes")
+                        .map(Spread::splitBytesOf)
+                        .orElse(division == Division.ONE ? 0 : base.spread().splitBytes()),
+                count(options, "salt", base.spread().salt(), Spread.SALT_MAX));
         var placement = new PlacementClass(
                 taken(options, "n")
                         .map(TableOptions::copies)
                         .orElse(base.placement().n()),
                 option(options, "zones", base.placement().zones(), Zones.values()),
-                taken(options, "partition")
-                        .map(TableOptions::division)
-                        .orElse(base.placement().division()));
+                division,
+                count(options, "buckets", buckets, PlacementClass.BUCKETS_MAX),
+                base.name());
         Durability durability = option(options, "durability", base.durability(), Durability.values());
         if (!options.isEmpty()) throw unknown(options.firstKey());
-        return new Table(base.name(), wanted, durability, placement).withMajorities();
+        return new Table(base.name(), wanted, durability, placement, spread).withMajorities();
     }
 
     /// The replication that the other options change: a new one begins with the safest options.
@@ -144,8 +155,8 @@ public final class TableOptions {
 
     private static IllegalArgumentException unknown(String name) {
         return new IllegalArgumentException(
-                "option '" + name + "' (must be replication, n, zones, partition,"
-                        + " durability or salt; with leaders ack, read, reads, once or commit-wait; without r, w, conflict or sloppy)");
+                "option '" + name + "' (must be replication, n, zones, partition"
+                        + " or durability; with leaders ack, read, reads, once, commit-wait, split-bytes, buckets or salt; without r, w, conflict or sloppy)");
     }
 
     private static SortedMap<String, String> split(List<String> words) {
@@ -181,12 +192,11 @@ public final class TableOptions {
         throw new IllegalArgumentException(name + "=" + value + " (must be 1 to n)");
     }
 
+    /// The division of the table `default`.
+    ///
     /// @param value `one` or `hash`, as users write it
     public static Division division(String value) {
-        if (value.equalsIgnoreCase("range")) {
-            throw new IllegalArgumentException("partition=range is not built yet: use hash or one");
-        }
-        return oneOf("partition", value, Division.values());
+        return oneOf("partition", value, new Division[] {Division.HASH, Division.ONE});
     }
 
     private static void onlyBuilt(String name, String value, String built, String planned) {
@@ -197,9 +207,10 @@ public final class TableOptions {
         throw new IllegalArgumentException(name + "=" + value + " (must be " + built + ")");
     }
 
-    private static void unsalted(String value) {
-        if (value.equals("1")) return;
-        throw new IllegalArgumentException("salt=" + value + " (must be 1: spreading a hot key is not built yet)");
+    private static int count(SortedMap<String, String> options, String name, int base, int max) {
+        String value = taken(options, name).orElse(Integer.toString(base));
+        if (value.matches("[1-9][0-9]?") && Integer.parseInt(value) <= max) return Integer.parseInt(value);
+        throw new IllegalArgumentException(name + "=" + value + " (must be 1 to " + max + ")");
     }
 
     private static <E extends Enum<E>> E oneOf(String name, String value, E[] values) {

@@ -8,6 +8,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Preset;
 import java.util.List;
 import java.util.function.Function;
@@ -32,7 +33,8 @@ class KnownTablesTest {
 
     private static Token token(long origin, Selection selection, int tableCount) {
         return Token.decode(
-                new Token(origin, 10, PARTITION, tableCount, 0, false, selection, Token.Cut.NONE).encoded());
+                new Token(origin, 10, PARTITION, tableCount, 0, false, selection, Token.Cut.NONE, KeySpan.ALL, 0, false)
+                        .encoded());
     }
 
     private static String refusal(Runnable check) {

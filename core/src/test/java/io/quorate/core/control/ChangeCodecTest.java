@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
+import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -69,12 +71,25 @@ class ChangeCodecTest {
                 new Change.TimeRewound((1L << 43) + 1_800_000_000_000L),
                 new Change.Rebuilt(new PartitionId(2, 7), 12, process(3)),
                 new Change.TableAbandoned("carts", 99),
+                new Change.TableAdopted(
+                        TableOptions.created("t", List.of("partition=range", "buckets=3", "split-bytes=1mib")), 98, -7),
+                new Change.PartitionAdded(PARTITION, replicas(1, 2, 3), List.of(node(2))),
+                new Change.SpanMoved(new Move(
+                        -1,
+                        new Move.End(PARTITION, 3, 4),
+                        new Move.End(new PartitionId(3, 64), 5, 6),
+                        KeySpan.ALL.between("t:\0", "t:\u00ff"),
+                        "t",
+                        7,
+                        8)),
+                new Change.MoveGivenUp(PARTITION, 9),
+                new Change.Pinned(PARTITION, List.of(node(3), node(1))),
                 new Change.Raised(3));
     }
 
     @Test
     void everyKindOfChangeIsTested() {
-        assertThat(changes()).extracting(Object::getClass).containsOnly(Change.class.getPermittedSubclasses());
+        assertThat(changes()).extracting(Object::getClass).containsOnly(Samples.kindsOfChange());
     }
 
     @ParameterizedTest
@@ -120,10 +135,10 @@ class ChangeCodecTest {
         Samples.cluster(3, 4).encode(sink);
         byte[] bytes = sink.toByteArray();
         assertThat(Metadata.decode(new ByteSource(bytes))).isEqualTo(Samples.cluster(3, 4));
-        bytes[0]++;
+        bytes[0] = 3;
         assertThatThrownBy(() -> Metadata.decode(new ByteSource(bytes)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version 3");
     }
 
     @Test

@@ -99,7 +99,8 @@ class FeatureLevelTest {
         assertThat(decoded(encoded(first))).isEqualTo(first);
         Metadata raised = apply(first, new Change.Raised(NEW));
         assertThat(decoded(encoded(raised))).isEqualTo(raised);
-        assertThat(encoded(raised)).hasSize(encoded(first).length + 1);
+        assertThat(encoded(apply(first, new Change.Raised(FeatureLevel.MOVES - 1))))
+                .hasSize(encoded(first).length + 1);
     }
 
     private static byte[] encoded(Metadata metadata) {

@@ -93,6 +93,7 @@ final class MetadataJudge {
             }
             case Change.SeatFilled fill -> filled(fill, before, after);
             case Change.LeaderlessPlaced _,
+                    Change.OfMoves _,
                     Change.TableOccupied _,
                     Change.Admitted _,
                     Change.Replaced _,

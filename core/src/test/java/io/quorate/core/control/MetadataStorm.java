@@ -3,6 +3,7 @@ package io.quorate.core.control;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Conflict;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Random changes to the metadata of a small cluster, valid and invalid, checked by a [MetadataJudge].
@@ -63,7 +65,45 @@ final class MetadataStorm {
         rewindTime();
         endOutages();
         uploadLibraries();
+        moveSpans();
         return judge.verdict();
+    }
+
+    /// Moves spans between any partitions, and sends each change twice.
+    private void moveSpans() {
+        apply(new Change.Raised(FeatureLevel.MOVES));
+        for (int step = 0; step < 20; step++) {
+            int placement = metadata.placements().byId().firstKey();
+            Supplier<PartitionId> any = () -> new PartitionId(placement, random.nextInt(PARTITIONS + 2));
+            Optional<Move.End> source = Move.End.of(metadata, any.get());
+            Optional<Move.End> target = Move.End.of(metadata, any.get());
+            int quarter = random.nextInt(4);
+            Change change = switch (source.isPresent() && target.isPresent() ? 0 : 1 + random.nextInt(4)) {
+                case 0 ->
+                    new Change.SpanMoved(new Move(
+                            step + 1,
+                            source.orElseThrow(),
+                            target.orElseThrow(),
+                            KeySpan.share(quarter, 4),
+                            "",
+                            metadata.tables().index(),
+                            0));
+                case 1 -> new Change.PartitionAdded(any.get(), ReplicaSet.of(List.of(node())), List.of());
+                case 2 -> new Change.MoveGivenUp(any.get(), 0);
+                case 3 -> new Change.Pinned(any.get(), List.of(node()));
+                default -> new Change.TableAdopted(Preset.STRONG.table("adopted"), metadata.index(), step);
+            };
+            apply(change);
+            apply(change);
+        }
+        for (Placement placement : metadata.placements().byId().values()) {
+            Optional<KeySpan> all = placement.spans().owners().stream()
+                    .map(owner -> Optional.of(owner.span()))
+                    .reduce((one, other) -> one.flatMap(its -> its.with(other.orElseThrow())))
+                    .orElseThrow();
+            if (!all.equals(Optional.of(KeySpan.ALL)))
+                judge.broken("the spans have a gap, or overlap: " + placement.spans());
+        }
     }
 
     private void rewindTime() {

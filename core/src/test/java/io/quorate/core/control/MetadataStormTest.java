@@ -27,7 +27,7 @@ class MetadataStormTest {
     void everyKindOfChangeIsMadeAndRefusedInTheStorm() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 1; seed <= 50; seed++) MetadataStorm.run(seed, Rules.ALL, counts);
-        for (Class<?> kind : Change.class.getPermittedSubclasses()) {
+        for (Class<?> kind : Samples.kindsOfChange()) {
             assertThat(counts).containsKey(kind.getSimpleName() + " Changed");
             if (kind == Change.Formed.class) continue; // made once, at the beginning
             assertThat(counts).containsKey(kind.getSimpleName() + " Refused");

@@ -166,8 +166,7 @@ class RefusalsTest {
         assertThat(apply(led, new Change.TableAltered(wide, 1, 0)).placements().of(wide.placement()))
                 .isPresent();
         Metadata shared = apply(led, new Change.TableCreated(table(3), led.index(), 0));
-        assertThat(refusal(shared, new Change.TableAltered(wide, 1, 0)))
-                .contains("while another table has the old or the new values");
+        assertThat(refusal(shared, new Change.TableAltered(wide, 1, 0))).contains("before `quorate upgrade finish`");
         assertThat(refusal(led, new Change.TableDropped("default", true, 1, 0)))
                 .isEqualTo("table default cannot be dropped");
     }

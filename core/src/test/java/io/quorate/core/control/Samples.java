@@ -7,10 +7,18 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Preset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Clusters that tests start with.
 final class Samples {
     private Samples() {}
+
+    static Class<?>[] kindsOfChange() {
+        return Stream.of(Change.class, Change.OfMoves.class)
+                .flatMap(kind -> Stream.of(kind.getPermittedSubclasses()))
+                .filter(Class::isRecord)
+                .toArray(Class<?>[]::new);
+    }
 
     static NodeId node(int number) {
         return new NodeId(number);

@@ -100,7 +100,7 @@ class TablesTest {
     void requestsAreRefusedWhileATableIsNotOpenExceptForNewOptions() {
         assertThat(TableEntry.Phase.values())
                 .filteredOn(phase -> !phase.isClosing())
-                .containsExactly(TableEntry.Phase.OPEN, TableEntry.Phase.ALTERING);
+                .containsExactly(TableEntry.Phase.OPEN, TableEntry.Phase.ALTERING, TableEntry.Phase.RELOCATING);
     }
 
     @Test

@@ -185,7 +185,6 @@ class LevelStoryTest {
         AT eventual                       | ERR wrong number of arguments for 'at' command
         AT eventual GET                   | ERR wrong number of arguments for 'get' command
         AT eventual NONSENSE k            | ERR unknown command 'NONSENSE'
-        AT eventual RANGE t a b           | ERR 'RANGE' is not built yet
         AT eventual AT eventual GET k     | ERR AT is given twice
         AT eventual UNWATCH               | ERR 'unwatch' names no key, so AT has no meaning for it
         WITHRECEIPT                       | ERR wrong number of arguments for 'withreceipt' command

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Connection;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -59,9 +60,9 @@ class TransactionLimitsTest {
         Shard shard = cluster.node(2).shard;
         Connection connection = shard.connect(talker, Connection.Kind.REMOTE);
         int partition = ShardCluster.partitionOf(HashSlot.of(ascii("k")));
-        shard.receive(connection, Talker.words("SET k 1"), partition, 1);
+        shard.receive(connection, Talker.words("SET k 1"), new Address(partition, 1, 0));
         cluster.lead(2, 2);
-        shard.receive(connection, Talker.words("SET k 2"), partition, 2);
+        shard.receive(connection, Talker.words("SET k 2"), new Address(partition, 2, 0));
         cluster.settle();
         assertThat(talker.heard).hasSize(2).doesNotContain("OK");
     }

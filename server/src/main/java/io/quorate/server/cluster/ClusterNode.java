@@ -16,6 +16,7 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Standing;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -37,6 +38,7 @@ import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.RowForm;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
 import io.quorate.core.users.ClusterUsers;
@@ -105,11 +107,13 @@ public final class ClusterNode implements PeerListener, Membership {
     private final NodeRuntime runtime;
     private final ClockWatch clockWatch;
     private @Nullable Runnable whenServing;
+    private final CommandObserver observer;
     private boolean isRemoved;
     private final Readiness readiness = new Readiness();
 
     public ClusterNode(Parts parts, ShardTerms terms) {
         this.parts = parts;
+        observer = terms.observer();
         belonging = parts.standing().cluster().orElseThrow();
         env = terms.env();
         var setup = new NodeSetup(parts.newcomer(), belonging.founding(), belonging.contacts(), config(terms));
@@ -372,6 +376,8 @@ public final class ClusterNode implements PeerListener, Membership {
         public void changed(Metadata metadata) {
             known(metadata);
             if (metadata.index() > 0) parts.network().seeds(List.of());
+            // An older program could not read these metadata, and is to say why.
+            if (metadata.level() >= FeatureLevel.MOVES) observer.prepareFor(RowForm.SPREAD);
         }
 
         @Override

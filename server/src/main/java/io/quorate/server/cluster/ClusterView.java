@@ -15,7 +15,7 @@ import io.quorate.core.log.Reign;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.HostedReplica;
-import io.quorate.core.partition.Partitioning;
+import io.quorate.core.partition.KeySpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,9 +116,9 @@ public final class ClusterView {
     private Map<String, Object> partition(PartitionId id, PartitionState state) {
         Map<String, Object> its = new LinkedHashMap<>();
         its.put("partition", id.toString());
-        Partitioning partitioning = id.among(metadata.partitioning());
-        its.put("first-slot", partitioning.firstSlot(id.number()));
-        its.put("slot-count", partitioning.slotCount());
+        Optional<KeySpan> span = metadata.placements().spanOf(id);
+        its.put("first-slot", span.map(KeySpan::firstSlot).orElse(0));
+        its.put("slot-count", span.map(KeySpan::slotCount).orElse(0));
         its.put("epoch", state.epoch());
         state.leader().ifPresent(leader -> its.put("leader", name(leader.node())));
         its.put("replicas", names(state.current().nodes()));
@@ -136,7 +136,7 @@ public final class ClusterView {
         Placement placement = metadata.placements().byId().get(id.placement());
         return placement != null
                 && !state.isChanging()
-                && state.established().equals(ReplicaSet.of(ring.replicas(id.number(), placement.of())));
+                && state.established().equals(ReplicaSet.of(ring.replicas(placement, id.number())));
     }
 
     private Optional<Reign> ledHere(PartitionId id, PartitionState state) {

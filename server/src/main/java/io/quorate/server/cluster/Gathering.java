@@ -43,6 +43,7 @@ public final class Gathering implements PeerListener {
     /// @param newcomer the node's introduction to others
     /// @param list addresses of the nodes that are to form the cluster
     /// @param division that of the table `default`, if this node forms the cluster
+    /// @param initial the partitions with which tables by hash begin then
     /// @param tables tables of the single node whose data the folder holds; empty if there is no such data
     public Gathering(
             PeerBridge network,
@@ -51,6 +52,7 @@ public final class Gathering implements PeerListener {
             Newcomer newcomer,
             List<Endpoint> list,
             Division division,
+            Partitioning initial,
             Optional<List<Table>> tables,
             Owner owner) {
         this.network = network;
@@ -66,6 +68,7 @@ public final class Gathering implements PeerListener {
                 tables,
                 new SecureRandom(),
                 new ArrivalEnv());
+        arrival.beginWith(initial);
     }
 
     /// The node's introduction to others.

@@ -1,14 +1,13 @@
 package io.quorate.server.command;
 
+import io.quorate.core.command.Layout;
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.partition.Partitioning;
-import io.quorate.core.table.TableName;
+import io.quorate.core.shard.slots.TableMap;
 import io.quorate.server.peer.PeerLink;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,19 +59,14 @@ public record Topology(NodeId self, Metadata metadata, Predicate<NodeId> suspect
 
     private List<Run> runs(boolean withCopies) {
         List<Run> runs = new ArrayList<>();
-        Optional<Placement> placement = metadata.tables()
-                .find(TableName.DEFAULT)
-                .map(TableEntry::table)
-                .flatMap(table -> metadata.placements().of(table.placement()));
-        if (placement.isEmpty()) return runs;
-        Partitioning partitioning = Placement.partitioning(placement.get().of(), metadata.partitioning());
-        for (int number = 0; number < partitioning.count(); number++) {
-            PartitionState state = placement.get().partitions().get(number);
+        for (Layout.Area area : new TableMap(() -> metadata).slotsOfDefault()) {
+            PartitionState state =
+                    metadata.placements().find(PartitionId.of(area.partition())).orElseThrow();
             if (state.leader().isEmpty()) continue;
-            int first = partitioning.firstSlot(number);
+            int first = area.firstSlot();
             NodeId leader = state.leader().get().node();
             List<NodeId> copies = withCopies ? others(state, leader) : List.of();
-            var run = new Run(first, first + partitioning.slotCount() - 1, leader, copies);
+            var run = new Run(first, area.lastSlot(), leader, copies);
             boolean goesOn = !runs.isEmpty()
                     && runs.getLast().last() == first - 1
                     && runs.getLast().isLike(run);

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.core.table.Division;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -204,6 +205,13 @@ public final class Configuration {
             throw new ConfigurationException("host: " + get(Keys.HOST)
                     + " (must be loopback, such as 127.0.0.1, as long as no password is set; set requirepass, or start"
                     + " with --no-protected-mode to let everybody who reaches the port read and write)");
+        }
+        if (Long.bitCount(get(Keys.INITIAL_PARTITIONS)) != 1) {
+            throw new ConfigurationException(
+                    "initial-partitions: " + get(Keys.INITIAL_PARTITIONS) + " (must be a power of two)");
+        }
+        if (get(Keys.PARTITION) == Division.RANGE) {
+            throw new ConfigurationException("partition: range (must be hash or one; TABLE CREATE makes range tables)");
         }
         Ports.check(this);
         if (get(Keys.REQUEST_BYTES_MAX) < get(Keys.PROTO_MAX_BULK_LEN)) {

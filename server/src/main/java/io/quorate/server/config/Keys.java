@@ -55,9 +55,16 @@ public final class Keys {
         """);
     public static final Key<Division> PARTITION = fixed("partition", new Choice<>(Division.class), Division.HASH, """
         Where the keys of the table `default` lie in a cluster that this node forms. `hash`: in many partitions, \
-        which the nodes share. `one`: in one partition, so that transactions and commands may use any keys, as in one \
-        Redis; one node then carries out all writes. The same on all nodes of `join`. Other tables have an option of \
-        their own.\
+        which the nodes share. `one`: in one partition, so that no request pays for a transaction over several; one \
+        node then carries out all writes. `range` is for other tables only. The same on all nodes of `join`.\
+        """);
+    public static final Key<Long> INITIAL_PARTITIONS = fixed("initial-partitions", new Count(1, 16_384), 64L, """
+        Number of partitions with which tables by hash begin in a cluster that this node forms: a power of two, \
+        the same on all nodes of `join`. They [split](../guides/partitions.md) as data and nodes grow.\
+        """);
+    public static final Key<Long> MOVE_RATE = live("move-rate", new Bytes(0, 1L << 40), 32 * MIB, """
+        Most bytes a second that this node sends for [moves](../guides/partitions.md#moves): splits, merges, changed \
+        tables and new replicas. 0: no limit.\
         """);
     public static final Key<String> ADVERTISE = fixed("advertise", new Text("an address"), "", """
         Address at which other nodes and cluster clients reach this node, if that is not `host`. Empty: the entry \

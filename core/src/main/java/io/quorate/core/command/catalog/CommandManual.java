@@ -23,7 +23,6 @@ public final class CommandManual {
         also names the missing commands. *Since* is the version of Redis that introduced the command, or the version of
         Quorate for Quorate's own commands.
 
-        These words are reserved for commands that are not built yet, and answer so: NOT_BUILT_YET.
         """;
 
     private CommandManual() {}
@@ -37,7 +36,7 @@ public final class CommandManual {
             if (command.subcommands().isEmpty() || command.accepts(1)) group.add(command);
             for (Command sub : command.subcommands()) if (sub.isListed()) group.add(sub);
         }
-        var page = new StringBuilder(BEGINNING.replace("NOT_BUILT_YET", words(NotBuiltYet.names())));
+        var page = new StringBuilder(BEGINNING);
         groups.forEach((group, commands) -> {
             if (!commands.isEmpty()) write(HEADINGS.getOrDefault(group, group), commands, page);
         });
@@ -63,10 +62,6 @@ public final class CommandManual {
                     .append(inTable(docs.complexity()))
                     .append(" |\n");
         }
-    }
-
-    private static String words(List<String> names) {
-        return "`" + String.join("`, `", names) + "`";
     }
 
     private static String signature(Command command) {

@@ -38,7 +38,7 @@ import java.util.List;
 public final class DataCommands {
     private DataCommands() {}
 
-    /// All families, and the reserved names of commands that are not built yet.
+    /// All families.
     ///
     /// @param limits bounds on each command
     public static List<Command> all(CommandLimits limits) {
@@ -76,7 +76,7 @@ public final class DataCommands {
         all.add(ObjectCommand.command(encodings));
         all.addAll(Dumps.commands(limits));
         all.addAll(Sorting.commands(limits));
-        all.addAll(NotBuiltYet.commands());
+
         return all;
     }
 }

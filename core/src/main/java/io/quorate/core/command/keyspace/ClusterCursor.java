@@ -10,9 +10,9 @@ import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.store.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /// `SCAN` over several partitions.
@@ -50,27 +50,24 @@ final class ClusterCursor implements Course {
         reached = from;
         isExact = !layout.knowsCursors();
         count = countOf(arguments);
-        for (Layout.Area slots : narrowest(layout.areas())) {
-            if (slots.end() <= from) continue;
-            List<Integer> partitions = layout.areas().stream()
-                    .filter(area -> area.firstSlot() <= slots.firstSlot() && slots.lastSlot() <= area.lastSlot())
-                    .map(Layout.Area::partition)
-                    .toList();
-            runs.add(new Run(slots, partitions));
+        // A run ends wherever a partition begins or ends.
+        NavigableMap<Integer, List<Integer>> byFirstSlot = new TreeMap<>();
+        for (Layout.Area area : layout.areas()) {
+            byFirstSlot.putIfAbsent(area.firstSlot(), new ArrayList<>());
+            byFirstSlot.putIfAbsent(area.lastSlot() + 1, new ArrayList<>());
         }
-    }
-
-    /// The areas in which the keys are read, in the order of their slots: each as wide as the narrowest partition. A
-    /// partition with all slots is read in as many runs as the others.
-    private static Collection<Layout.Area> narrowest(List<Layout.Area> areas) {
-        int width = areas.stream().mapToInt(Layout.Area::slotCount).min().orElse(1);
-        SortedMap<Integer, Layout.Area> byFirstSlot = new TreeMap<>();
-        for (Layout.Area area : areas) {
-            for (int slot = area.firstSlot(); slot <= area.lastSlot(); slot += width) {
-                byFirstSlot.putIfAbsent(slot, new Layout.Area(area.partition(), slot, width));
-            }
+        for (Layout.Area area : layout.areas()) {
+            byFirstSlot
+                    .subMap(area.firstSlot(), area.lastSlot() + 1)
+                    .values()
+                    .forEach(its -> its.add(area.partition()));
         }
-        return byFirstSlot.values();
+        byFirstSlot.forEach((first, partitions) -> {
+            if (partitions.isEmpty()) return;
+            var slots = new Layout.Area(
+                    partitions.getFirst(), first, Objects.requireNonNull(byFirstSlot.higherKey(first)) - first);
+            if (slots.end() > from) runs.add(new Run(slots, partitions));
+        });
     }
 
     static Course of(byte[][] arguments, Layout layout, long seed) {

@@ -8,6 +8,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.scatter.HalfWay;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.store.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -31,6 +32,11 @@ public final class KeyWalk implements Course {
         boolean found(Reply key);
 
         Reply reply();
+
+        /// Forgets the keys from a place on; false if it cannot.
+        default boolean forgetFrom(long place) {
+            return false;
+        }
     }
 
     /// A partition and the start of its next page.
@@ -39,7 +45,7 @@ public final class KeyWalk implements Course {
     private final byte[] pattern;
     private final int lastSlot;
     private final Pace pace;
-    private final Finder finder;
+    private Finder finder;
     private List<Place> places;
 
     private KeyWalk(byte[] pattern, List<Place> places, int lastSlot, Pace pace, Finder finder) {
@@ -88,6 +94,21 @@ public final class KeyWalk implements Course {
     @Override
     public Pace pace() {
         return pace;
+    }
+
+    @Override
+    public Course goOnAs(Course fresh) {
+        // All partitions have listed their keys before the least place, so those are found wherever they are now.
+        var other = (KeyWalk) fresh;
+        long least = places.stream().mapToLong(Place::from).min().orElse(0);
+        if (finder.forgetFrom(least)) {
+            other.finder = finder;
+            other.places = other.places.stream()
+                    .filter(place -> place.area().end() > least)
+                    .map(place -> new Place(place.area(), Math.max(least, place.from())))
+                    .toList();
+        }
+        return other;
     }
 
     @Override
@@ -152,6 +173,15 @@ public final class KeyWalk implements Course {
         public Reply reply() {
             if (bytes <= bytesMax) return Reply.array(this);
             return Reply.error("ERR the keys that match take more than " + bytesMax + " bytes of memory: use SCAN");
+        }
+
+        @Override
+        public boolean forgetFrom(long place) {
+            keys.removeIf(key -> Key.placeOf(Key.of(ScanPart.bytes(key)).head()) >= place);
+            bytes = keys.stream()
+                    .mapToLong(key -> KEY_BYTES + ((Reply.Bulk) key).length())
+                    .sum();
+            return true;
         }
 
         @Override

@@ -12,8 +12,11 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.DiscardedWrite;
+import io.quorate.core.table.Distribution;
+import io.quorate.core.table.Division;
 import io.quorate.core.table.LostWrite;
 import io.quorate.core.table.Measured;
+import io.quorate.core.table.SpreadAdvice;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableExplanation;
@@ -34,8 +37,8 @@ public final class TableCommands {
 
     private static final String HELP = """
         TABLE <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
-        CREATE <name> [AS strong|fast] [<option>=<value> ...]
-            Create a table: the keys that begin with its name and a colon.
+        CREATE <name> [AS strong|fast] [<option>=<value> ...] [ADOPT]
+            Create a table: the keys that begin with its name and a colon. With ADOPT, there may be some already.
         ALTER <name> <option>=<value> [...]
             Change options of a table.
         DROP <name> [FORCE]
@@ -46,6 +49,14 @@ public final class TableCommands {
             Print the options of a table.
         EXPLAIN <name>
             Explain what a table guarantees and which writes it can lose.
+        PARTITIONS <name>
+            Print the partitions of a table, with their sizes and loads.
+        SPLIT <name> <key>
+            Split a partition in front of a key.
+        HOTKEYS [<name>]
+            Print the keys that were used most in the last minute.
+        MOVES
+            Print the moves that are under way.
         HELP
             Print this help.\
         """;
@@ -182,16 +193,21 @@ public final class TableCommands {
 
     /// The container and its subcommands.
     public Command command() {
-        return Command.named("table")
-                .arity(-2)
+        Command.Declaration table = Command.named("table");
+        for (Command each : new DistributionCommands(catalog, name -> find(name).table()).commands())
+            table = table.subcommand(each);
+        return table.arity(-2)
                 .group("tables")
                 .since("0.1.0")
                 .complexity("Depends on subcommand.")
                 .summary("A container for commands about tables.")
-                .subcommand(named("create", -3, "Creates a table: the keys that begin with its name and a colon.")
+                .subcommand(named(
+                                "create",
+                                -3,
+                                "Creates a table: the keys that begin with its name and a colon. `ADOPT` takes over those that `default` has.")
                         .flags(ADMIN, NO_MULTI)
                         .complexity("O(N) where N is the number of keys, in the background")
-                        .syntax("name [AS preset] " + OPTIONS)
+                        .syntax("name [AS preset] " + OPTIONS + " [ADOPT]")
                         .reach(Reach.tableAt(2, Reach.Need.WRITE))
                         .does(this::create))
                 .subcommand(named("alter", -4, "Changes options of a table, which keeps its keys.")
@@ -231,7 +247,7 @@ public final class TableCommands {
                 .does(execution -> Reply.error(Errors.unknownSubcommand("table", execution.argument(1))));
     }
 
-    private static Command.Declaration named(String name, int arity, String summary) {
+    static Command.Declaration named(String name, int arity, String summary) {
         return Command.named("table|" + name)
                 .arity(arity)
                 .group("tables")
@@ -244,7 +260,10 @@ public final class TableCommands {
     private Reply create(Execution execution) {
         String name = text(execution, 2);
         if (name.equals(TableName.DEFAULT)) throw new Refusal("ERR table default already exists: use TABLE ALTER");
-        return define(execution, new Definition.Created(checked(() -> TableOptions.created(name, words(execution)))));
+        List<String> words = words(execution);
+        boolean adopts = words.removeIf("ADOPT"::equalsIgnoreCase);
+        Table table = checked(() -> TableOptions.created(name, words));
+        return define(execution, adopts ? new Definition.Adopted(table) : new Definition.Created(table));
     }
 
     private Reply alter(Execution execution) {
@@ -264,7 +283,7 @@ public final class TableCommands {
         return reply;
     }
 
-    private static Reply replyTo(TableCatalog.Outcome outcome) {
+    static Reply replyTo(TableCatalog.Outcome outcome) {
         return switch (outcome) {
             case TableCatalog.Outcome.Done _ -> Reply.OK;
             case TableCatalog.Outcome.Refused(String reason) -> Reply.error("ERR " + reason);
@@ -329,7 +348,7 @@ public final class TableCommands {
             int equals = option.indexOf('=');
             put(pairs, option.substring(0, equals), option.substring(equals + 1));
         }
-        if (!listed.table().placement().isWhole()) put(pairs, "partition", "hash");
+        if (listed.table().placement().division() == Division.HASH) put(pairs, "partition", "hash");
         // The number is below n if there are fewer members or zones: EXPLAIN says which.
         int replicas = catalog.get().setting().replicaCount(listed.table().placement());
         put(pairs, "replicas", Integer.toString(replicas));
@@ -346,12 +365,19 @@ public final class TableCommands {
         TableSetting setting = catalog.get().setting();
         var reply = new Reply.Later();
         execution.effect(() -> catalog.get()
-                .measure(table.name(), measured -> reply.complete(() -> explanation(table, setting, measured))));
+                .measure(
+                        table.name(),
+                        measured -> catalog.get()
+                                .distribution()
+                                .survey(
+                                        table.name(),
+                                        view -> reply.complete(() -> explanation(table, setting, measured, view)))));
         return reply;
     }
 
-    private Reply explanation(Table table, TableSetting setting, Measured measured) {
+    private Reply explanation(Table table, TableSetting setting, Measured measured, Distribution.View view) {
         List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
+        lines.addAll(SpreadAdvice.of(table, setting, view));
         List<String> names = catalog.get().tables().stream()
                 .map(listed -> listed.table().name())
                 .toList();

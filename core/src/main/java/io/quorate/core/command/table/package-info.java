@@ -1,6 +1,6 @@
 /// Commands on whole tables: `TABLE` and `LATENESS`. Begin at [TableCommands].
 ///
-/// May use `collection`, `command`, `command.scatter`, `lateness`, `store`, `table`, `wire`.
+/// May use `collection`, `command`, `command.scatter`, `lateness`, `partition`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.command.table;
 

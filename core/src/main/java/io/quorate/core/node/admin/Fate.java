@@ -50,6 +50,7 @@ final class Fate {
     private static boolean isDone(Definition definition, TableEntry there, boolean hasNoneGone) {
         return switch (definition) {
             case Definition.Created _ -> hasNoneGone;
+            case Definition.Adopted _ -> true; // keys do not prevent it
             case Definition.Altered(Table table) ->
                 there.former().orElse(there.table()).equals(table);
             // A forced drop is always carried out: keys do not prevent it.
@@ -62,14 +63,13 @@ final class Fate {
         return switch (definition) {
             case Definition.Created _ ->
                 "table " + name + " was not created: table default has keys that begin with '" + name
-                        + ":' (delete them, or choose another name), or it has been dropped since";
+                        + ":' (ADOPT takes them over; or delete them, or choose another name), or it has been dropped since";
+            case Definition.Adopted _ -> "table " + name + " was created, and has been dropped since";
             case Definition.Altered _ ->
                 hasGone
                         ? "table " + name + " was dropped while it was being altered"
                         : "table " + name
-                                + " was not altered: it has keys, and keeps its replication, n, zones and partition as"
-                                + " long as it has any (create a table with the options that you want, and copy"
-                                + " them)";
+                                + " was not altered: it has keys, and so keeps its replication and salt, and before `quorate upgrade finish` also its n, zones and partition (create a table with the options that you want, and copy them)";
             case Definition.Dropped _ ->
                 "table " + name + " was not dropped: it has keys (TABLE DROP " + name + " FORCE deletes them)";
         };

@@ -14,6 +14,7 @@ import io.quorate.core.node.diagnostics.LossSurvey;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Definition;
+import io.quorate.core.table.Distribution;
 import io.quorate.core.table.Measured;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
@@ -22,6 +23,7 @@ import io.quorate.core.table.TableName;
 import io.quorate.core.table.TableSetting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,6 +57,7 @@ public final class TableRequests implements TableCatalog {
     private final RandomGenerator random;
     private final NodeEnv env;
     private final List<Waiting> waiting = new ArrayList<>();
+    private @Nullable Distribution distribution;
     private KeyProbe probe = (_, then) -> {
         then.accept(KeyProbe.Result.NONE);
         return () -> {};
@@ -87,6 +90,10 @@ public final class TableRequests implements TableCatalog {
         long unblockedNanos;
         /// True if this node has asked to drop the table without its silent partitions.
         boolean isAbandoning;
+        /// The entry of the table while it relocates, as it was last seen. Each step of it restarts the time limit.
+        @Nullable
+        TableEntry relocating;
+
         /// The outcome; null until it is decided.
         @Nullable
         Outcome outcome;
@@ -123,6 +130,7 @@ public final class TableRequests implements TableCatalog {
         private Change change(Metadata now) {
             return switch (definition) {
                 case Definition.Created(Table table) -> new Change.TableCreated(table, now.index(), wish);
+                case Definition.Adopted(Table table) -> new Change.TableAdopted(table, now.index(), wish);
                 case Definition.Altered(Table table) -> new Change.TableAltered(table, known, wish);
                 case Definition.Dropped(String name, boolean isForced) ->
                     new Change.TableDropped(name, isForced, known, wish);
@@ -171,7 +179,7 @@ public final class TableRequests implements TableCatalog {
         return switch (phase) {
             case OPENING -> State.OPENING;
             case OPEN -> State.OPEN;
-            case ALTERING, MOVING -> State.ALTERING;
+            case ALTERING, MOVING, RELOCATING -> State.ALTERING;
             case DROPPING, ERASING -> State.DROPPING;
         };
     }
@@ -234,6 +242,15 @@ public final class TableRequests implements TableCatalog {
         else proposer.accept(asked.next(now));
     }
 
+    @Override
+    public Distribution distribution() {
+        return Objects.requireNonNull(distribution);
+    }
+
+    public void distributeWith(Distribution its) {
+        distribution = its;
+    }
+
     /// Sets the search for keys that precedes a raise of the feature level.
     public void probeWith(KeyProbe keys) {
         probe = keys;
@@ -250,7 +267,7 @@ public final class TableRequests implements TableCatalog {
                 && trial(asked, now) instanceof Metadata.Outcome.Changed(Metadata begun)
                 && begun.tables()
                         .find(asked.definition.name())
-                        .filter(entry -> entry.phase() != Phase.ALTERING)
+                        .filter(entry -> entry.phase().isClosing())
                         .isPresent();
     }
 
@@ -359,6 +376,9 @@ public final class TableRequests implements TableCatalog {
 
     private String late(Waiting it) {
         String late = "table " + it.definition.name() + ": after " + PATIENCE_NANOS / 1_000_000_000 + " s";
+        if (it.outcome == null && it.relocating != null)
+            return late
+                    + " without a finished move, its keys are still moving; the table serves, and the change goes on (see TABLE MOVES)";
         return it.outcome == null
                 ? late + " the change is not complete; it may still take effect (see TABLE LIST)"
                         + new Outage(metadata.get(), isAlive)
@@ -392,6 +412,11 @@ public final class TableRequests implements TableCatalog {
             }
             it.version = begun.get().version();
         }
+        TableEntry relocating = entry.filter(its -> its.isRelocating() && its.version() == it.version)
+                .orElse(null);
+        if (relocating != null && !relocating.equals(it.relocating))
+            it.untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
+        it.relocating = relocating;
         return Fate.of(it.definition, it.version, now.tables(), it.hasMissed);
     }
 

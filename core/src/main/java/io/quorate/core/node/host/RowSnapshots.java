@@ -9,6 +9,7 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -53,6 +54,9 @@ public final class RowSnapshots implements Snapshots {
 
     private static final RowKey FIRST = RowKey.startOf(RowKey.HEAD_SPACE);
     private static final RowKey END = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
+
+    /// Ends the last piece if there may be strays, which the receiver cannot tell from keys: the true numbers.
+    private static final RowKey COUNTS = new RowKey(new byte[] {RowKey.META_SPACE, 'k', 'e', 'y', 's'});
 
     /// A change that the store is asked for.
     ///
@@ -135,7 +139,11 @@ public final class RowSnapshots implements Snapshots {
         private final OrderedStore.View rows;
         /// True until the view was read to its end once, or could not be read. It may stay open after that.
         private boolean hasTurn = true;
+
+        private final SnapshotTurns.Transfer transfer = turns.begin(partition);
+
         private boolean isClosed;
+        private boolean hasSpanRow;
 
         RowView(OrderedStore.View rows) {
             this.rows = rows;
@@ -148,10 +156,28 @@ public final class RowSnapshots implements Snapshots {
 
         @Override
         public void read(byte[] after, int bytesMax, Consumer<SnapshotChunk> then) {
+            turns.pace(transfer, owner::schedule, () -> {
+                if (!isClosed) readNow(after, turns.bandwidth().pieceBytes(bytesMax), then);
+            });
+        }
+
+        private Page counted(Page page) {
+            hasSpanRow |= page.rows().stream().anyMatch(row -> row.key().equals(SpanRow.KEY));
+            if (!hasSpanRow || page.next().isPresent()) return page;
+            var sink = new ByteSink(2 * Long.BYTES);
+            sink.putLong(rows.applied().keyCount());
+            sink.putLong(rows.applied().expiringCount());
+            List<Page.Row> all = new ArrayList<>(page.rows());
+            all.add(new Page.Row(COUNTS, sink.toByteArray(), sink.size()));
+            return new Page(all, page.next());
+        }
+
+        private void readNow(byte[] after, int bytesMax, Consumer<SnapshotChunk> then) {
             rows.read(RowPieces.from(after), bytesMax, fetched -> {
                 switch (fetched) {
                     case OrderedStore.Fetched.Value<Page>(Page page) -> {
-                        SnapshotChunk piece = RowPieces.piece(after, page);
+                        SnapshotChunk piece = RowPieces.piece(after, counted(page));
+                        if (hasTurn) turns.sent(transfer, piece.bytes().length);
                         then.accept(piece);
                         if (piece.isLast()) endTurn();
                         owner.progressed();
@@ -176,7 +202,7 @@ public final class RowSnapshots implements Snapshots {
         private void endTurn() {
             if (!hasTurn) return;
             hasTurn = false;
-            turns.end();
+            turns.end(transfer);
         }
     }
 
@@ -214,6 +240,12 @@ public final class RowSnapshots implements Snapshots {
             expiringCount = 0;
         }
         for (WriteSet.Change.Put row : RowPieces.rows(chunk)) {
+            if (row.key().equals(COUNTS)) {
+                var counts = new ByteSource(row.value());
+                keyCount = counts.getLong();
+                expiringCount = counts.getLong();
+                continue;
+            }
             rows.add(row);
             if (row.key().kind() != RowKey.HEAD_SPACE) continue;
             keyCount++;

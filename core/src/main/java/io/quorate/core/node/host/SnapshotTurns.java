@@ -1,6 +1,10 @@
 package io.quorate.core.node.host;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /// Limits how many partitions of a node send snapshots at the same time. The others wait, so that each snapshot takes
 /// little time: while it is sent, the partition's log keeps all newer entries in memory.
@@ -8,8 +12,82 @@ public final class SnapshotTurns {
     /// Two: one is read from the store while the chunks of the other are on their way.
     private static final int COUNT_MAX = 2;
 
+    /// Lower than that of a span: a partition may lack a replica meanwhile.
+    private static final int REST_FACTOR = 3;
+
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final List<Transfer> transfers = new ArrayList<>();
+    private final LongSupplier nowNanos;
+    private final Bandwidth bandwidth;
     private int count;
+
+    /// A snapshot that is being sent.
+    public static final class Transfer {
+        private final int partition;
+        private final long beganNanos;
+        private long bytes;
+        private long readNanos;
+
+        private Transfer(int partition, long beganNanos) {
+            this.partition = partition;
+            this.beganNanos = beganNanos;
+        }
+
+        public int partition() {
+            return partition;
+        }
+
+        public long beganNanos() {
+            return beganNanos;
+        }
+
+        /// Bytes so far.
+        public long bytes() {
+            return bytes;
+        }
+    }
+
+    public SnapshotTurns(LongSupplier nowNanos) {
+        this.nowNanos = nowNanos;
+        bandwidth = new Bandwidth(nowNanos);
+    }
+
+    /// The limit that snapshots share with moves of spans.
+    public Bandwidth bandwidth() {
+        return bandwidth;
+    }
+
+    public List<Transfer> transfers() {
+        return List.copyOf(transfers);
+    }
+
+    Transfer begin(int partition) {
+        transfers.add(new Transfer(partition, nowNanos.getAsLong()));
+        return transfers.getLast();
+    }
+
+    /// Runs a read as soon as the limit allows.
+    void pace(Transfer transfer, BiConsumer<Long, Runnable> schedule, Runnable read) {
+        if (transfer.bytes > 0) bandwidth.worked(transfer.readNanos, REST_FACTOR);
+        Runnable timed = () -> {
+            transfer.readNanos = nowNanos.getAsLong();
+            read.run();
+        };
+        long nanos = bandwidth.restNanos();
+        if (nanos == 0) awaitBandwidth(schedule, timed);
+        else schedule.accept(nanos, () -> awaitBandwidth(schedule, timed));
+    }
+
+    private void awaitBandwidth(BiConsumer<Long, Runnable> schedule, Runnable read) {
+        long nanos = bandwidth.waitNanos();
+        if (nanos == 0) read.run();
+        else schedule.accept(nanos, () -> awaitBandwidth(schedule, read));
+    }
+
+    void sent(Transfer transfer, int bytes) {
+        transfer.bytes += bytes;
+        bandwidth.sent(bytes);
+    }
 
     /// @param begin runs when a turn is free, at once if possible; [#end] must follow
     void ask(Runnable begin) {
@@ -22,7 +100,8 @@ public final class SnapshotTurns {
     }
 
     /// Ends a turn, and gives it to the next partition that waits.
-    void end() {
+    void end(Transfer transfer) {
+        transfers.remove(transfer);
         Runnable next = waiting.poll();
         if (next == null) count--;
         else next.run();

@@ -38,6 +38,7 @@ public final class ControlLoop {
     private ReportBoard board = new ReportBoard();
     private final Learners learners = new Learners();
     private long epoch;
+    private Predicate<Change.LearnerAdded> hasRoom = _ -> true;
     /// A decision looks at every partition, so a cluster in which nothing changes gets fewer.
     private final Lull lull;
 
@@ -50,6 +51,11 @@ public final class ControlLoop {
         this.system = system;
         this.messenger = messenger;
         lull = new Lull(config.controller().takeOverNanos() / LULL_PARTS);
+    }
+
+    /// Sets the check that a new replica has to pass: false if the copy would fill the node's disk.
+    public void checkLearners(Predicate<Change.LearnerAdded> check) {
+        hasRoom = check;
     }
 
     /// Learns of newer metadata, whoever leads `system`.
@@ -94,6 +100,7 @@ public final class ControlLoop {
                 suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
         Decisions decisions = controller.decide(nowNanos, metadata, seen);
         for (Change change : decisions.changes()) {
+            if (change instanceof Change.LearnerAdded added && !hasRoom.test(added)) continue;
             if (!isVoter(change) && isRead(change, metadata, node -> suspected.contains(node))) system.append(change);
         }
         for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);

@@ -7,6 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.Route;
+import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
@@ -19,6 +20,7 @@ import io.quorate.core.shard.request.WaitReason;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The client's side of blocking commands whose keys another node leads.
@@ -62,6 +64,32 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         return state != null && state.isForwarded ? forward(request, state.refusal) : CONTINUE;
     }
 
+    /// Takes a request whose keys have moved. If they lie in several partitions now, it becomes a transaction, which
+    /// knows no tickets. So its former leader is first asked whether it has taken data for the request.
+    ///
+    /// @param before the former target
+    /// @return empty if the request goes on as a new one would
+    public Optional<Verdict> moved(Request request, Target before) {
+        Ticket ticket = request.ticket();
+        if (ticket == null) return Optional.empty();
+        if (!request.target().spans()) return Optional.of(CONTINUE);
+        Target now = request.target();
+        request.routeTo(before);
+        return Optional.of(new Verdict.Wait(
+                WaitReason.ELSEWHERE,
+                () -> send(request, ticket.on(END_OF_WAIT), false, Route.ANY_SPAN, held -> {
+                    if (!held.reply().equals(Reply.OK)) {
+                        shard.scheduler()
+                                .finish(request, mayAskAgain(held.reply()) ? PendingReply.released(UNKNOWN) : held);
+                        return;
+                    }
+                    request.stayHere();
+                    BlockingState.of(request).isForwarded = false;
+                    request.routeTo(now);
+                    shard.scheduler().wake(request, null);
+                })));
+    }
+
     private void ask(Request request) {
         BlockingState state = BlockingState.of(request);
         state.askedEpoch = epochOf(request);
@@ -82,7 +110,13 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         state.isForwarded = shard.rules().hold(Rule.WAIT_STAYS_FORWARDED);
         // With such a ticket a request is carried out once, however often it is sent.
         boolean isUncertainIfLost = request.target().mayWrite() && !ticket.isAgain();
-        send(request, ticket.on(forwarding.wordsOf(request)), isUncertainIfLost, held -> answered(request, held));
+        long spanVersion = shard.partitions().spanVersion(request.target().number());
+        send(
+                request,
+                ticket.on(forwarding.wordsOf(request)),
+                isUncertainIfLost,
+                spanVersion,
+                held -> answered(request, held));
     }
 
     private void answered(Request request, PendingReply held) {
@@ -91,7 +125,11 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         if (held.reply() instanceof Reply.Blocked blocked) {
             BlockingRequests.lacks(request, blocked);
             scheduler.park(request, blocking.awaitData(request));
-            if (epochOf(request) != state.askedEpoch) askAgain(request.connection()); // a new leader knows no wait
+            if (epochOf(request) != state.askedEpoch
+                    || request.target().version() != shard.partitions().version())
+                askAgain(request.connection()); // a new leader knows no wait
+        } else if (Route.isMoved(held.reply())) {
+            scheduler.wake(request, null);
         } else if (state.isLastRun && mayAskAgain(held.reply())) {
             scheduler.wake(request, UNKNOWN);
         } else if (state.keyWait != null && mayAskAgain(held.reply())) {
@@ -113,7 +151,7 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
     boolean stopWaiting(Request request, Reply reply) {
         Ticket ticket = request.ticket();
         if (ticket == null) return false;
-        send(request, ticket.on(END_OF_WAIT), false, held -> {
+        send(request, ticket.on(END_OF_WAIT), false, Route.ANY_SPAN, held -> {
             boolean isUnserved = held.reply().equals(Reply.OK) || !shard.rules().hold(Rule.WAIT_ENDS_AT_LEADER);
             if (isUnserved) shard.scheduler().wake(request, reply);
             else if (mayAskAgain(held.reply())) shard.scheduler().wake(request, UNKNOWN);
@@ -125,7 +163,8 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
     /// Sends words to the leader, outside of the connection's line of replies.
     ///
     /// @param then receives the answer if the request still waits
-    private static void send(Request request, byte[][] words, boolean isUncertainIfLost, Consumer<PendingReply> then) {
+    private static void send(
+            Request request, byte[][] words, boolean isUncertainIfLost, long spanVersion, Consumer<PendingReply> then) {
         Connection connection = request.connection();
         Consumer<Route.Answered> take = answered -> {
             PendingReply held = replyOf(request, answered);
@@ -134,7 +173,8 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         Reply refusal = BlockingState.of(request).refusal;
         Route route = Objects.requireNonNull(Forwarding.routeOf(connection));
         route.ask(Route.Asked.of(
-                connection.client().user(), request.target().number(), words, isUncertainIfLost, refusal, take));
+                        connection.client().user(), request.target().number(), words, isUncertainIfLost, refusal, take)
+                .inSpan(spanVersion));
     }
 
     private static PendingReply replyOf(Request request, Route.Answered answered) {

@@ -4,6 +4,7 @@ import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.bulk.Pace;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.bulk.Planning;
+import io.quorate.core.bulk.Rest;
 import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
@@ -49,14 +50,19 @@ public record BulkRequests(Partitions partitions, Pace pace) {
         Token token = page == null ? Token.decode(arguments[2]) : page.token();
         if (isPage) known.check(token);
         else known.checkNew(token);
-        Target any = partitions.targetIn(token.partition(), command);
-        if (PartitionId.of(token.partition()).isLeaderless()) {
+        boolean isLeaderless = PartitionId.of(token.partition()).isLeaderless();
+        int partition = page == null || page.isEnd() || isLeaderless
+                ? token.partition()
+                : Rest.of(page, known).partition();
+        Target any = partitions.targetIn(partition, command);
+        if (isLeaderless) {
             if (isPage) return any;
             throw new Refusal("ERR a partition without a leader has no position");
         }
+        // A partition to which the keys have moved since has got all earlier writes with them.
         boolean hasApplied = token.hasCut()
                 ? SnapshotReads.hasView(any.partition(), token)
-                : any.partition().log().settledOffset() >= token.position();
+                : partition != token.partition() || any.partition().log().settledOffset() >= token.position();
         boolean mayBeStale = page != null && (token.isEventual() || hasApplied && !page.isEnd());
         // The leader's reply waits for a majority, whatever the tables ask for, so that a position is committed.
         Ack ack = token.isEventual() ? any.demand().ack() : Ack.MAJORITY;

@@ -7,6 +7,8 @@ import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.Target;
@@ -69,9 +71,20 @@ public final class SnapshotReads implements Prefix {
         Token token = Objects.requireNonNull(request.options().find(TOKEN));
         if (request.isExec()) throw new Refusal("ERR ASOF is for plain reads, and 'exec' is none");
         shard.partitions().knownTables().check(token);
-        if (target.number() != token.partition())
-            throw new Refusal("ERR the keys do not lie in the partition of the token");
-        return target.with(target.demand(), false, hasView(target.partition(), token));
+        // The keys may have moved on since the cut.
+        boolean isInside = MultiState.keysOf(request).stream()
+                .allMatch(key -> token.span().contains(key)
+                        && (shard.partitions().isAlone()
+                                || PartitionId.of(shard.partitions()
+                                                        .targetOf(key)
+                                                        .number())
+                                                .placement()
+                                        == PartitionId.of(token.partition()).placement()));
+        if (!isInside) throw new Refusal("ERR the keys do not lie in the partition of the token");
+        Target its = target.number() == token.partition()
+                ? target
+                : shard.partitions().targetIn(token.partition(), request.command());
+        return its.with(target.demand(), false, hasView(its.partition(), token));
     }
 
     /// True if this node's copy has the view of a token's cut, or is about to open it.
@@ -94,6 +107,11 @@ public final class SnapshotReads implements Prefix {
         keepOpen(cut);
         request.readFrom(new ViewRows(views, token.cut(), rows, shard.rules()));
         return CONTINUE;
+    }
+
+    /// True for a request that reads the view of a cut.
+    public static boolean isOfSnapshot(Request request) {
+        return tokenOf(request) != null;
     }
 
     private static @Nullable Token tokenOf(Request request) {

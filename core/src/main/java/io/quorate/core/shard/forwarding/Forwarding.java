@@ -1,15 +1,21 @@
 package io.quorate.core.shard.forwarding;
 
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
+
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.bulk.BulkRequests;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.Receipt;
 import io.quorate.core.shard.request.Request;
@@ -22,12 +28,14 @@ import io.quorate.core.shard.session.LevelCommands;
 import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.shard.session.SessionCommands;
 import io.quorate.core.shard.session.SessionState;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Forwards requests whose partitions another node leads, or tells their clients which node leads.
@@ -40,6 +48,9 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     private static final Reply NO_LEADER = Reply.error("TRYAGAIN no leader has answered yet: nothing was done");
     public static final Reply NOT_YET =
             Reply.error("TRYAGAIN nobody has carried out a request before this one: nothing was done");
+    private static final Reply OTHER_SPAN =
+            Reply.error("TRYAGAIN keys are moving between partitions: nothing was done");
+    private static final byte[][] MULTI = {"MULTI".getBytes(StandardCharsets.US_ASCII)};
     private static final Reply BEHIND_ANOTHER =
             Reply.error("TRYAGAIN a request before this one was refused: nothing was done");
 
@@ -48,6 +59,12 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         private @Nullable Route route;
         /// True if a request of another node was sent back. It will come again, and no later one may overtake it.
         private boolean isBroken;
+
+        /// `Partitions#spansIndex` when the connection's requests that are under way were routed.
+        private long spansIndex;
+
+        /// Null until a request has come back because its keys have moved.
+        private @Nullable Redo redo;
     }
 
     private static ForwardingState stateOf(Connection connection) {
@@ -69,20 +86,77 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     }
 
     /// Closes the route of a disconnected client.
-    public static void forget(Connection connection) {
-        Route route = routeOf(connection);
-        if (route != null) route.close();
+    ///
+    /// @param disconnect closes a connection that stands in for it
+    public static void forget(Connection connection, Consumer<Connection> disconnect) {
+        ForwardingState state = connection.find(STATE);
+        if (state != null && state.route != null) state.route.close();
+        if (state != null && state.redo != null) disconnect.accept(state.redo.connection());
     }
 
     // ---- Decisions ----
 
-    /// Refuses the next request of another node if an earlier one was sent back.
+    /// Refuses the next request of another node if an earlier one was sent back, or if it was routed by another span.
     ///
     /// @return whether the request was refused
-    public boolean refusesAll(Connection connection) {
-        if (!connection.isNode() || !stateOf(connection).isBroken) return false;
-        shard.gate().answer(connection, notDone(BEHIND_ANOTHER));
+    public boolean refuses(Connection connection, Address address) {
+        if (!connection.isNode()) return false;
+        ForwardingState state = stateOf(connection);
+        if (!state.isBroken && isInSpan(address)) return false;
+        Reply refusal = state.isBroken ? BEHIND_ANOTHER : OTHER_SPAN;
+        state.isBroken = true;
+        shard.gate().answer(connection, notDone(refusal));
         return true;
+    }
+
+    private boolean isInSpan(Address address) {
+        return address.spanVersion() == shard.partitions().spanVersion(address.partition())
+                || !shard.rules().hold(Rule.REQUEST_NAMES_SPAN);
+    }
+
+    /// Sends a request of another node back if keys have moved while it waited.
+    public Verdict refuseIfMoved(Request request) {
+        return isInSpan(request.address()) ? CONTINUE : sendBack(request, OTHER_SPAN);
+    }
+
+    /// Pauses a request until the earlier ones are answered, if keys have moved since they were routed. One of them
+    /// may come back, and must then reach its new partition first.
+    public Verdict followMoves(Request request) {
+        long index = shard.partitions().spansIndex();
+        Connection connection = request.connection();
+        if (index == 0 || connection.isNode() || stateOf(connection).spansIndex == index) return CONTINUE;
+        if (connection.heldCount() == 0 || !shard.rules().hold(Rule.CONNECTION_TURNS_IN_ORDER)) {
+            stateOf(connection).spansIndex = index;
+            return CONTINUE;
+        }
+        Runnable resume = shard.scheduler().pause(request);
+        connection.whenAnswered(() -> shard.env().schedule(0, resume));
+        return TAKEN;
+    }
+
+    /// Carries out a part of a split request as a request of its own, because its keys have moved.
+    public void redo(Request request, byte[][] words, Consumer<Reply> then) {
+        Connection connection = request.connection();
+        redoOf(connection)
+                .add(
+                        Redo.Terms.of(connection),
+                        List.<byte[][]>of(request.options().sent(words)),
+                        answered -> then.accept(answered.reply()));
+    }
+
+    private Redo redoOf(Connection connection) {
+        ForwardingState state = stateOf(connection);
+        if (state.redo == null) state.redo = new Redo(shard, connection);
+        return state.redo;
+    }
+
+    /// A request as its client has sent it; for `EXEC` the whole transaction.
+    private static List<byte[][]> sent(Request request, List<Invocation> parts) {
+        List<byte[][]> all = new ArrayList<>();
+        if (request.isExec()) all.add(MULTI);
+        for (Invocation part : parts) all.add(part.options().sent(part.arguments()));
+        all.add(request.options().sent(request.arguments()));
+        return all;
     }
 
     /// True if a request must go to another node, whichever node leads: behind earlier requests that are on
@@ -104,7 +178,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
             // A client's map shows only the leaders of `default`: redirected for another table, the client would come
             // back for ever. A causal reader would leave its session behind.
             case DIRECT ->
-                !shard.partitions().isOnMap(target.number())
+                !shard.partitions().isOnMap(target.number(), MultiState.keysOf(request))
                         || BulkRequests.hasToken(request.command())
                         || target.isCausal() && target.mayBeStale();
             case REMOTE -> false;
@@ -166,21 +240,43 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         if (watch == Route.Watch.BEGINS && shard.partitions().hasTransactions())
             requests = List.of(multi.naming(request), requests.getFirst());
         int before = connection.database();
+        Redo.Terms terms = Redo.Terms.of(connection);
+        List<Invocation> parts = request.isExec() ? List.copyOf(multi.queued()) : List.of();
         int behind = request.isExec() ? multi.databaseAfter(before) : before;
         connection.select(behind);
         Target target = request.target();
         var held = PendingReply.waiting(refusal, target.mayWrite()); // if this shard stops, the outcome is unknown
         AwayCounts away = SessionState.of(connection).away();
         away.add(target, 1);
+        Runnable done = () -> {
+            // A transaction that was not carried out has selected nothing.
+            boolean isUndone = !(held.reply() instanceof Reply.Array) && connection.database() == behind;
+            if (isUndone) connection.select(before);
+            away.add(target, -1);
+            shard.gate().deliver(connection);
+        };
+        Consumer<Route.Answered> then = answered -> {
+            if (!Route.isMoved(answered.reply())) {
+                take(request, answered, held, true);
+                done.run();
+                return;
+            }
+            held.whenFirst(() -> redoOf(connection).add(terms, sent(request, parts), again -> {
+                held.replaceWith(again.reply());
+                again.receipt().ifPresent(receipt -> held.got(receipt, false));
+                done.run();
+            }));
+            shard.gate().deliver(connection);
+        };
         route.ask(new Route.Asked(
-                connection.client().user(), target.number(), requests, target.mayWrite(), watch, refusal, answered -> {
-                    // A transaction that was not carried out has selected nothing.
-                    boolean isUndone = !(answered.reply() instanceof Reply.Array) && connection.database() == behind;
-                    if (isUndone) connection.select(before);
-                    take(request, answered, held, true);
-                    away.add(target, -1);
-                    shard.gate().deliver(connection);
-                }));
+                terms.user(),
+                target.number(),
+                requests,
+                target.mayWrite(),
+                watch,
+                refusal,
+                then,
+                shard.partitions().spanVersion(target.number())));
         return new Verdict.Answer(held);
     }
 
@@ -203,7 +299,13 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
             List<byte[][]> requests = List.of(
                     multi.naming(request), Databases.in(request.options().database(), words.toArray(byte[][]::new)));
             route.ask(new Route.Asked(
-                    connection.client().user(), partition, requests, false, Route.Watch.BEGINS, NO_LEADER, answered -> {
+                    connection.client().user(),
+                    partition,
+                    requests,
+                    false,
+                    Route.Watch.BEGINS,
+                    NO_LEADER,
+                    answered -> {
                         replies.add(answered.reply());
                         if (replies.size() < parts.size()) return;
                         held.replaceWith(replies.stream()
@@ -211,7 +313,8 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                                 .findFirst()
                                 .orElse(Reply.OK));
                         shard.gate().deliver(connection);
-                    }));
+                    },
+                    shard.partitions().spanVersion(partition)));
         });
         return new Verdict.Answer(held);
     }

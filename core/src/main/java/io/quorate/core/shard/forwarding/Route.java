@@ -12,6 +12,18 @@ import java.util.function.Consumer;
 /// Requests for one partition are carried out in the order in which they were asked. No reply comes from inside
 /// a call.
 public interface Route {
+    /// The answer if nothing was done, and keys have moved from or to the partition since the request was routed.
+    Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another partition: nothing was done");
+
+    /// Stands for the span version of a request that does not depend on one.
+    long ANY_SPAN = -1;
+
+    /// True for [#MOVED] itself. A script may answer the same text.
+    @SuppressWarnings("ReferenceEquality")
+    static boolean isMoved(Reply reply) {
+        return reply == MOVED;
+    }
+
     /// A request for the leader of its partition, whichever node that is.
     ///
     /// @param user the client's user when the request began
@@ -21,6 +33,7 @@ public interface Route {
     /// @param watch their relation to watched keys
     /// @param refusal the reason why this node does not carry them out; answered if no other node does, either
     /// @param then receives the answer
+    /// @param spanVersion that of the partition by which the requests were routed, or [#ANY_SPAN]
     record Asked(
             User user,
             int partition,
@@ -28,7 +41,25 @@ public interface Route {
             boolean mayWrite,
             Watch watch,
             Reply refusal,
-            Consumer<Answered> then) {
+            Consumer<Answered> then,
+            long spanVersion) {
+        /// Requests that do not depend on the partition's span.
+        public Asked(
+                User user,
+                int partition,
+                List<byte[][]> requests,
+                boolean mayWrite,
+                Watch watch,
+                Reply refusal,
+                Consumer<Answered> then) {
+            this(user, partition, requests, mayWrite, watch, refusal, then, ANY_SPAN);
+        }
+
+        /// The same requests, for one version of the partition's span.
+        public Asked inSpan(long version) {
+            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, version);
+        }
+
         /// One request that has no relation to watched keys.
         public static Asked of(
                 User user, int partition, byte[][] request, boolean mayWrite, Reply refusal, Consumer<Answered> then) {

@@ -1,7 +1,7 @@
 /// Requests for partitions that another node leads ([Forwarding]), and the questions of `WAIT` to those leaders
 /// ([ReplicaWait]). [RemoteLeaders] is the port to the other nodes.
 ///
-/// May use `command`, `control`, `identity`, `log`, `partition`, `shard.bulk`, `shard.env`, `shard.multi`,
+/// May use `command`, `control`, `identity`, `log`, `partition`, `rule`, `shard.bulk`, `shard.env`, `shard.multi`,
 /// `shard.partition`, `shard.request`, `shard.session`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.shard.forwarding;

@@ -13,6 +13,7 @@ import io.quorate.core.store.WriteSet;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes expired keys and fields of hashes that no request touches, along the index of deadlines.
@@ -39,34 +40,40 @@ public final class ActiveExpiry implements SweepPlan {
     /// Groups with a deadline below their bound, left for a later sweep.
     private final BitSet postponed = new BitSet();
 
-    private final SlotRange slots;
+    private final Supplier<SlotRange> slots;
     private final KnownCounts counts;
+    private boolean knowsSlots;
     private boolean knowsDatabases;
     /// The group that is searched, counted over all databases.
     private int group;
     /// The deadline at which the search of that group began.
     private long fromMillis;
 
-    /// @param slots the partition's slots; a slot group may contain others
+    /// @param slots gives the partition's slots
     /// @param counts names the databases that have keys
-    public ActiveExpiry(SlotRange slots, KnownCounts counts) {
+    public ActiveExpiry(Supplier<SlotRange> slots, KnownCounts counts) {
         this.slots = slots;
         this.counts = counts;
-        lookAnew();
     }
 
     @Override
     public void lookAnew() {
         Arrays.fill(earliestMillis, null);
-        earliestMillis[0] = unknown();
+        knowsSlots = false;
         firstMillis = 0;
         knowsDatabases = false;
     }
 
+    @Override
+    public void gainedRows() {
+        lookAnew();
+    }
+
     private long[] unknown() {
+        SlotRange own = slots.get();
         var millis = new long[Key.SLOT_GROUPS];
         for (int i = 0; i < millis.length; i++) {
-            if (!Key.isInGroup(i, slots.first(), slots.count())) millis[i] = Long.MAX_VALUE;
+            if (!Key.isInGroup(i, own.first(), own.count())) millis[i] = Long.MAX_VALUE;
         }
         return millis;
     }
@@ -91,6 +98,8 @@ public final class ActiveExpiry implements SweepPlan {
 
     @Override
     public @Nullable Scan next(long nowMillis) {
+        if (!knowsSlots) earliestMillis[0] = unknown();
+        knowsSlots = true;
         if (!knowsDatabases) counts.now().ifPresent(this::lookAtDatabases);
         if (firstMillis >= nowMillis) return null;
         long first = Long.MAX_VALUE;
@@ -173,7 +182,6 @@ public final class ActiveExpiry implements SweepPlan {
         return page.rows().stream()
                 .map(Page.Row::key)
                 .takeWhile(key -> Key.millisOfDeadline(key) < nowMillis)
-                .filter(key -> slots.contains(Key.slotOfDeadline(key)))
                 .toList();
     }
 

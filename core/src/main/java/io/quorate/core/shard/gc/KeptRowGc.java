@@ -119,6 +119,11 @@ public final class KeptRowGc implements SweepPlan {
     }
 
     @Override
+    public void gainedRows() {
+        dueMillis = 0;
+    }
+
+    @Override
     public void rewound() {
         pauseEndMillis = 0;
     }

@@ -30,6 +30,9 @@ public interface SweepPlan {
     /// Forgets all it knows about the rows, because they were cut or replaced.
     void lookAnew();
 
+    /// Learns that rows have become the partition's own by a move, which earlier sweeps have passed over.
+    default void gainedRows() {}
+
     /// Learns that the partition's time was rewound: a pause must not last until the former time.
     default void rewound() {}
 }

@@ -49,6 +49,13 @@ public final class WaiterReplies {
         return ReplyCodec.decode(source);
     }
 
+    /// The number of the request that the reply in a row is to.
+    public static long numberOf(byte[] value) {
+        var source = new ByteSource(value);
+        source.getVarint();
+        return source.getVarint();
+    }
+
     /// When the reply in a row was given, milliseconds since 1970.
     static long millisOf(byte[] value) {
         return new ByteSource(value).getVarint();

@@ -16,7 +16,10 @@ public final class Hold {
         /// Its rows may be written.
         WRITE,
         /// It has no rows, and keeps all writes away from the partition.
-        PAUSE
+        PAUSE,
+
+        /// It has no rows, and keeps all requests away from the partition: a move is being decided.
+        FREEZE
     }
 
     final long number;

@@ -104,7 +104,7 @@ public final class LockTable {
 
         @Override
         public boolean stops(RowKey row, boolean isWrite) {
-            return (isWrite || access != Access.STALE) && isHeld(row, isWrite || access == Access.WRITE);
+            return (isWrite || access != Access.STALE || isFrozen()) && isHeld(row, isWrite || access == Access.WRITE);
         }
 
         @Override
@@ -117,9 +117,14 @@ public final class LockTable {
         }
     }
 
+    /// True while a [Hold.Kind#FREEZE] is granted.
+    public boolean isFrozen() {
+        return LockMode.EXCLUSIVE.isIn(whole.held);
+    }
+
     /// True if a hold keeps others from reading or from writing a row, which may be one of those of [RowGate].
     public boolean isHeld(RowKey row, boolean isWrite) {
-        if (isUnknown) return true;
+        if (isUnknown || isFrozen()) return true;
         if (row.space() == RowKey.META_SPACE) {
             if (row.equals(RowGate.ANY_WRITE)) return !LockMode.INTENDS_EXCLUSIVE.fits(whole.held);
             return !(isWrite ? LockMode.EXCLUSIVE : LockMode.SHARED).fits(whole.held);
@@ -147,6 +152,7 @@ public final class LockTable {
         if (isUnknown) return;
         if (rows.contains(RowGate.ALL_KEYS)) join(claim, whole, LockMode.EXCLUSIVE);
         else if (rows.contains(RowGate.ANY_WRITE)) join(claim, whole, LockMode.INTENDS_EXCLUSIVE);
+        else if (isFrozen()) join(claim, whole, LockMode.INTENDS_SHARED);
         for (RowKey row : rows) if (row.space() != RowKey.META_SPACE) join(claim, lockOf(row), LockMode.EXCLUSIVE);
     }
 
@@ -174,11 +180,15 @@ public final class LockTable {
     public Hold open(Hold.Kind kind) {
         var hold = new Hold(++lastNumber, kind);
         holds.add(hold);
-        if (kind == Hold.Kind.PAUSE) pauseCount++;
+        if (isOfAll(kind)) pauseCount++;
         return hold;
     }
 
-    /// True while a pause is held or waited for.
+    private static boolean isOfAll(Hold.Kind kind) {
+        return kind == Hold.Kind.PAUSE || kind == Hold.Kind.FREEZE;
+    }
+
+    /// True while a pause or a freeze is held or waited for.
     public boolean isPausing() {
         return pauseCount > 0;
     }
@@ -194,6 +204,7 @@ public final class LockTable {
             case READ -> LockMode.INTENDS_SHARED;
             case WRITE -> LockMode.INTENDS_EXCLUSIVE;
             case PAUSE -> LockMode.SHARED;
+            case FREEZE -> LockMode.EXCLUSIVE;
         };
         boolean isFirst = hold.claims.isEmpty();
         if (!mayWait && (isFirst && !whole.isFreeFor(ofWhole) || hasConflict(hold, rows, mode)))
@@ -232,7 +243,7 @@ public final class LockTable {
     /// Frees the locks of a hold, and forgets it.
     public void close(Hold hold, Runnable first) {
         if (!holds.remove(hold)) return;
-        if (hold.kind() == Hold.Kind.PAUSE) pauseCount--;
+        if (isOfAll(hold.kind())) pauseCount--;
         unlock(hold, first);
     }
 

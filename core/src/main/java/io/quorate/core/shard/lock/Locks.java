@@ -104,9 +104,9 @@ public final class Locks implements LockEnv, PartitionObserver {
 
     @Override
     public long epochOf(int partition) {
-        return shard.partitions().isAlone()
-                ? 0
-                : shard.partitions().logOf(partition).epoch();
+        if (shard.partitions().isAlone()) return 0;
+        // A lease that comes by a move may be younger than the reign, so a move counts as the beginning of another.
+        return shard.partitions().logOf(partition).epoch() + shard.partitions().spanVersion(partition);
     }
 
     @Override

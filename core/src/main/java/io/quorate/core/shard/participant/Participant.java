@@ -142,7 +142,8 @@ final class Participant {
     private void read(TxnMessage.Read read, @Nullable Branch known, Fetched fetched, Runnable again) {
         boolean isFirst = read.grant().equals(Grant.NONE);
         // A cut waits in all partitions at once. So nobody who may hold something elsewhere waits behind it.
-        if (known == null && leader.locks().isPausing()) throw Refusing.later("the partition pauses for a cut");
+        if (known == null && leader.locks().isPausing())
+            throw Refusing.later("the partition pauses for a cut or a move");
         if (known == null && read.kind() == Hold.Kind.PAUSE) refuseIfStuck(read.patienceMillis() * 500_000L);
         Branch branch = known == null && isFirst ? open(read.header().id(), read.kind()) : known;
         if (branch == null || !isFirst && !branch.grant.equals(read.grant())) throw Refusing.broken();

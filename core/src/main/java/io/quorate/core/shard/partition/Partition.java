@@ -16,6 +16,7 @@ import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.OrderIndex;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Rows;
@@ -55,12 +56,20 @@ public final class Partition {
     private final HybridClock clock = new HybridClock();
     private final LockTable locks = new LockTable();
     private final CutViews cuts;
+    private final Ownership ownership;
+    private final Traffic traffic = new Traffic();
     private final KnownCounts counts = new KnownCounts();
     private final KeptRowGc kept = new KeptRowGc();
     /// Background deletion of expired keys and of the elements of deleted collections.
     private final List<SweepPlan> sweepPlans;
     /// Records that the store does not contain yet.
     private final ApplyQueue unapplied;
+    /// True for the heads that have rows in the [OrderIndex]; null if there are none.
+    private @Nullable Predicate<RowKey> ordered;
+
+    /// Receives the writes of this leader while a move is under way; else null.
+    private @Nullable Consumer<WriteSet> tap;
+
     /// Highest time of a record.
     private long writtenTime;
 
@@ -81,10 +90,11 @@ public final class Partition {
         rows = new Rows(parts.store(), number, parts.memory(), rules);
         fetches = new Fetches(env, parts.store(), number, rows);
         cuts = new CutViews(env, parts.store(), number, rules, feed::apply);
+        ownership = new Ownership(number, parts);
         sweepPlans = log.hasKeys()
                 ? List.of(
                         counts,
-                        new ActiveExpiry(slots, counts),
+                        new ActiveExpiry(this::slots, counts),
                         new CollectionGc(buried -> isAny(each -> each.isMaking(buried)), counts),
                         new WaiterReplyGc(kept),
                         kept)
@@ -100,8 +110,29 @@ public final class Partition {
         return number;
     }
 
-    SlotRange slots() {
-        return slots;
+    /// The slots in which the partition has keys, or may have.
+    public SlotRange slots() {
+        return ownership.slots().orElse(slots);
+    }
+
+    public Ownership ownership() {
+        return ownership;
+    }
+
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    /// Has later writes keep the [OrderIndex] of some keys.
+    ///
+    /// @param heads true for the heads of these keys; null for none
+    public void keepOrderOf(@Nullable Predicate<RowKey> heads) {
+        ordered = heads;
+    }
+
+    /// Sets the receiver of all writes to keys that the partition owns; null for none.
+    public void tap(@Nullable Consumer<WriteSet> receiver) {
+        tap = receiver;
     }
 
     public PartitionLog log() {
@@ -170,10 +201,12 @@ public final class Partition {
 
     /// As above, for a run that fewer holds stop.
     public Transaction begin(Fetched fetched, LockTable.Access access) {
-        return beginHolding(fetched).behind(rules.hold(Rule.REQUEST_AWAITS_HOLDS) ? locks.gate(access) : null);
+        boolean passes = !rules.hold(Rule.REQUEST_AWAITS_HOLDS)
+                || access != LockTable.Access.WRITE && !rules.hold(Rule.FREEZE_STOPS_READS) && locks.isFrozen();
+        return beginHolding(fetched).behind(passes ? null : locks.gate(access)).owning(ownership.filter());
     }
 
-    /// As above, for a transaction that holds the rows that it uses.
+    /// As above, for a transaction that holds the rows that it uses. Its scans also find strays.
     public Transaction beginHolding(Fetched fetched) {
         long wallMillis = checkedMillis();
         long time = rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
@@ -185,7 +218,7 @@ public final class Partition {
     /// @param offset not below the offset that the store contains
     public Transaction beginReading(Fetched fetched, long offset) {
         long time = env.isClockChecked() ? clock.now(env.wallMillis()) : clock.peek(env.wallMillis());
-        return Transaction.reading(rows, fetched, time, offset, rules);
+        return Transaction.reading(rows, fetched, time, offset, rules).owning(ownership.filter());
     }
 
     /// Waits for the rows that a run has missed: until they are not held any more, or else until they are read.
@@ -247,10 +280,18 @@ public final class Partition {
                 : appendInPieces(writeSet, demand, writer);
     }
 
-    private long appendRecord(WriteSet writeSet, Demand demand, @Nullable Caller writer) {
+    /// Appends a write set that changes nothing for clients, because it is about strays or indexes. No observer hears
+    /// of it, and it is committed as any record of the shard's own.
+    public long appendQuietly(WriteSet writeSet, Demand demand) {
         long offset = log.append(writeSet, demand);
         witness(writeSet.time());
         becomeNewest(offset, writeSet);
+        return offset;
+    }
+
+    private long appendRecord(WriteSet writeSet, Demand demand, @Nullable Caller writer) {
+        long offset = appendQuietly(ordered == null ? writeSet : OrderIndex.following(writeSet, ordered), demand);
+        if (tap != null) tap.accept(writeSet);
         if (log.hasKeys())
             for (int i = 0; i < observers.size(); i++) observers.get(i).wrote(writeSet, writer);
         return offset;
@@ -275,17 +316,19 @@ public final class Partition {
     /// Adds a record of the log to the newest state.
     public void becomeNewest(long offset, WriteSet writeSet) {
         int repeatedCount = rows.write(offset, writeSet);
-        feed.add(this, writeSet, repeatedCount);
+        traffic.wrote(feed.add(this, writeSet, repeatedCount));
         if (!concernsSweeps(writeSet)) return;
         for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
         cuts.wrote(offset, writeSet);
+        ownership.wrote(offset, writeSet, rows.appliedLsn());
     }
 
     /// False for most writes, which change only heads and elements.
     private static boolean concernsSweeps(WriteSet writeSet) {
         for (WriteSet.Change change : writeSet.changes()) {
             if (!(change instanceof WriteSet.Change.OfRow row)) return true;
-            if (row.key().kind() != RowKey.HEAD_SPACE && row.key().kind() != RowKey.ELEMENT_SPACE) return true;
+            int kind = row.key().kind();
+            if (kind != RowKey.HEAD_SPACE && kind != RowKey.ELEMENT_SPACE && kind != RowKey.ORDER_SPACE) return true;
         }
         return false;
     }
@@ -294,13 +337,15 @@ public final class Partition {
     public void cutAfter(long offset) {
         feed.cutAfter(this, offset);
         cuts.cutAfter(offset);
+        ownership.cutAfter(offset);
         rows.cutAfter(offset);
         sweepPlans.forEach(SweepPlan::lookAnew);
     }
 
     /// Tells the observers that other nodes may have written this partition's keys.
     public void missedWrites() {
-        observers.forEach(each -> each.missedWrites(slots));
+        SlotRange now = slots();
+        observers.forEach(each -> each.missedWrites(now));
     }
 
     // ---- The store ----
@@ -312,6 +357,7 @@ public final class Partition {
         rows.become(applied);
         fetches.abandon();
         cuts.cutAfter(0);
+        ownership.load(applied);
         sweepPlans.forEach(SweepPlan::lookAnew);
         unapplied.goOnFrom(applied);
         flushedOffset = applied.lsn();

@@ -5,6 +5,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.TableSite;
 import io.quorate.core.table.Table;
 import java.util.List;
@@ -38,8 +39,34 @@ public interface Partitions {
         return 0;
     }
 
+    /// The map of a cluster; empty on a single node.
+    default Optional<SlotMap> map() {
+        return Optional.empty();
+    }
+
+    /// True if all keys of a range table are in the order of their bytes: not while it becomes one.
+    default boolean isOrdered(Table table) {
+        return map().orElseThrow().placementsOf(table.name()).stream()
+                .allMatch(placement -> placement.of().isRanged());
+    }
+
+    /// True if a table has `salt`.
+    boolean hasSalt();
+
+    /// See [SlotMap#spanVersion].
+    default long spanVersion(int partition) {
+        return 0;
+    }
+
+    /// See [SlotMap#spansIndex].
+    default long spansIndex() {
+        return 0;
+    }
+
     /// True if clients that keep a map of the slots find the partition's leader there.
-    default boolean isOnMap(int number) {
+    ///
+    /// @param keys those of their request
+    default boolean isOnMap(int number, List<byte[]> keys) {
         return true;
     }
 

@@ -106,14 +106,17 @@ public final class StoreFeed {
     /// Queues the newest record of a partition's rows, which is being written to its log.
     ///
     /// @param repeatedCount number of its rows that a recent record has written, too
-    void add(Partition partition, WriteSet writeSet, int repeatedCount) {
+    /// @return the bytes of the record
+    long add(Partition partition, WriteSet writeSet, int repeatedCount) {
         if (waiting.isEmpty()) waitingSinceNanos = env.monotonicNanos();
         if (partition.unapplied().isEmpty()) waiting.add(partition);
         Records records = partition.rows().newestRecords();
         partition.unapplied().addLast(records);
         waitingChanges += writeSet.changes().size();
-        waitingBytes += records.bytes(records.count() - 1);
+        long bytes = records.bytes(records.count() - 1);
+        waitingBytes += bytes;
         unsyncedWeight += writeSet.changes().size() + (REPEATED_WEIGHT - 1L) * repeatedCount;
+        return bytes;
     }
 
     /// Drops a partition's queued records above an offset.

@@ -67,6 +67,13 @@ public final class Pieces {
         return shard.scheduler().delay(request, WaitReason.TURN, 0);
     }
 
+    /// Forgets the pieces that a request has done.
+    public void startAnew(Request request) {
+        Progress progress = request.find(STATE);
+        if (progress != null) progress.rest = null;
+        leave(request.connection());
+    }
+
     /// Frees the place if a connection has it, and wakes the requests that it has held up.
     public void leave(Connection connection) {
         wake(longRun.leave(connection));

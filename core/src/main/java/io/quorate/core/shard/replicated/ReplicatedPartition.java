@@ -1,6 +1,7 @@
 package io.quorate.core.shard.replicated;
 
 import io.quorate.core.control.Change;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Coverage;
@@ -107,6 +108,8 @@ public final class ReplicatedPartition implements HostedReplica {
         interim = new Interim(this.replica, replies.held(), again -> env.schedule(0, again));
         log = new ReplicatedLog(parts, this.replica, state, replies, interim, () -> surroundings.touch(number));
         partition = new Partition(number, slots, log, parts);
+        partition.ownership().follow(map);
+        if (PartitionId.of(number).isRanged()) partition.keepOrderOf(_ -> true);
         duties = new TableDuties(map, partition);
     }
 

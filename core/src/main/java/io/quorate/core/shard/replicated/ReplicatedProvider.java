@@ -24,7 +24,7 @@ public final class ReplicatedProvider implements PartitionProvider {
     private final SlotMap map;
     private final SlotPartitions partitions;
     private final List<ReplicatedPartition> hosted = new ArrayList<>();
-    private final SnapshotTurns turns = new SnapshotTurns();
+    private final SnapshotTurns turns;
     private final ReplyGate gate;
     private LongUnaryOperator connectionIds = LongUnaryOperator.identity();
 
@@ -34,6 +34,7 @@ public final class ReplicatedProvider implements PartitionProvider {
         this.surroundings = surroundings;
         this.map = map;
         this.gate = gate;
+        turns = new SnapshotTurns(parts.env()::monotonicNanos);
         partitions = new SlotPartitions(map, parts);
     }
 
@@ -49,6 +50,10 @@ public final class ReplicatedProvider implements PartitionProvider {
         var made = new LeaderlessPartition(slots, ports, map, () -> partitions.remove(number), parts);
         partitions.add(made.partition());
         return made;
+    }
+
+    public SnapshotTurns turns() {
+        return turns;
     }
 
     public CopyCounts counts() {

@@ -99,8 +99,33 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
-    public boolean isOnMap(int number) {
-        return number < 0 || map.isOfDefault(number);
+    public Optional<SlotMap> map() {
+        return Optional.of(map);
+    }
+
+    @Override
+    public long spanVersion(int partition) {
+        return map.spanVersion(partition);
+    }
+
+    @Override
+    public boolean hasSalt() {
+        return map.hasSalt();
+    }
+
+    @Override
+    public long spansIndex() {
+        return map.spansIndex();
+    }
+
+    @Override
+    public boolean isOnMap(int number, List<byte[]> keys) {
+        if (number < 0 || !map.isOfDefault(number)) return number < 0;
+        if (map.hasSalt()
+                && keys.stream().anyMatch(key -> map.tableOf(key).spread().isSalted())) return false;
+        return keys.isEmpty()
+                || !map.isRelocating()
+                || map.partitionOf(map.tableOf(new byte[0]), HashSlot.of(keys.getFirst())) == number;
     }
 
     @Override
@@ -111,7 +136,7 @@ final class SlotPartitions implements Partitions {
     @Override
     public boolean isIn(int partition, byte[] key) {
         if (partition == Target.SEVERAL) return true;
-        return partition >= 0 && map.partitionOf(map.tableOf(key), HashSlot.of(key)) == partition;
+        return partition >= 0 && map.partitionOf(key) == partition;
     }
 
     @Override
@@ -139,7 +164,7 @@ final class SlotPartitions implements Partitions {
     @Override
     public Target targetOf(byte[] key) {
         Table table = map.tableOf(key);
-        int number = map.partitionOf(table, HashSlot.of(key));
+        int number = map.partitionOf(table, key, HashSlot.of(key));
         return new Target(get(number), number, demandOf(table), true, false, map.version(), table.name());
     }
 
@@ -266,9 +291,7 @@ final class SlotPartitions implements Partitions {
         Table table = map.tableOf(Lateness.prefixOf(name));
         if (!table.name().equals(name)) throw new Refusal(Lateness.noTable(name));
         require(Feature.ARRIVALS);
-        return map.partitions().stream()
-                .filter(area -> map.partitionOf(table, area.firstSlot()) == area.partition())
-                .toList();
+        return map.siteOf(name).map(TableSite::areas).orElse(List.of());
     }
 
     @Override
@@ -278,7 +301,7 @@ final class SlotPartitions implements Partitions {
         return Optional.of(new Layout() {
             @Override
             public int partitionOf(byte[] key) {
-                return map.partitionOf(map.tableOf(key), HashSlot.of(key));
+                return map.partitionOf(key);
             }
 
             @Override

@@ -25,6 +25,7 @@ import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
+import io.quorate.core.table.Division;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
@@ -64,11 +65,11 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         if (isExec) refuseAllKeysOfSome(request);
         int slot = HashSlot.of(keys.getFirst());
         Table first = map.tableOf(keys.getFirst());
+        int number = map.partitionOf(first, keys.getFirst(), slot);
         boolean maySpan = connection.kind() == Connection.Kind.PLAIN && map.hasTransactions();
-        boolean spans =
-                maySpan && first.quorum().isEmpty() && formsKeysElsewhere(request, map.partitionOf(first, slot));
+        boolean spans = maySpan && first.quorum().isEmpty() && formsKeysElsewhere(request, number);
         List<Command.Pattern> patterns = spans ? List.of() : command.patternsOf(request.arguments());
-        if (!patterns.isEmpty()) keys = withPatterns(keys, patterns, map.partitionOf(first, slot), slot);
+        if (!patterns.isEmpty()) keys = withPatterns(keys, patterns, number, slot);
         if (first.quorum().isPresent()) return leaderless(request, first, keys, mayWrite);
         Count count = request.options().find(LevelCommands.COUNT);
         if (count != null) {
@@ -76,7 +77,6 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                     + count.word()
                     + " is for tables with replication=quorum (use linearizable, causal or eventual)");
         }
-        int number = map.partitionOf(first, slot);
         Optional<ReadLevel> level = SessionState.levelOf(request);
         boolean isCausal = SessionState.asksForCausal(request);
         Demand demand = SlotPartitions.NONE;
@@ -90,9 +90,11 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                     || first.placement().isWhole()
                     || table.placement().isWhole();
             if (own != slot && !mayDiffer) throw crossSlot(connection);
-            if (map.partitionOf(table, own) != number) {
+            if (map.partitionOf(table, key, own) != number) {
                 if (connection.isNode() && map.hasTransactions()) throw new Refusal(OTHER_TABLES);
-                if (!maySpan) throw acrossClasses(first, table);
+                // Keys of one slot may lie in several ranges, which a client of the direct port cannot know.
+                if (!maySpan && (own != slot || !table.equals(first) || !map.hasTransactions()))
+                    throw acrossClasses(first, table);
                 if (table.quorum().isPresent()) throw new Refusal(TxnLimits.leaderless(table.name()));
                 spans = true;
             }
@@ -162,7 +164,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             if (own != slot && connection.kind() == Connection.Kind.PLAIN && map.hasTransactions())
                 throw new Refusal(TxnLimits.leaderless(table.name()));
             if (own != slot && connection.kind() != Connection.Kind.REMOTE) throw crossSlot(connection);
-            if (map.partitionOf(its, own) != number) throw acrossClasses(table, its);
+            if (map.partitionOf(its, key, own) != number) throw acrossClasses(table, its);
             tables = Target.withTable(tables, its.name());
         }
         Partition copy = partitions.get(number);
@@ -225,7 +227,9 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         if (table.quorum().isPresent()) return table.name() + " has no leaders";
         PlacementClass placement = table.placement();
         return table.name() + " has n=" + placement.n() + " zones=" + TableOptions.word(placement.zones())
-                + (placement.isWhole() ? " partition=one" : "");
+                + (placement.division() == Division.HASH
+                        ? ""
+                        : " partition=" + TableOptions.word(placement.division()));
     }
 
     /// The target of a command that names no key. In a transaction it may be about all keys if these lie in one
@@ -273,9 +277,13 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
 
     /// The partition that has all keys of the table `default`; empty if several have them.
     private Optional<Integer> wholeDefault() {
-        return map.partitions().stream()
+        List<Integer> first = map.partitions().stream()
                 .map(Layout.Area::partition)
-                .filter(number -> PartitionId.of(number).isWhole() && map.isOfDefault(number))
+                .filter(map::isOfDefault)
+                .limit(2)
+                .toList();
+        return first.stream()
+                .filter(number -> first.size() == 1 && PartitionId.of(number).isWhole())
                 .findFirst();
     }
 }

@@ -86,8 +86,19 @@ final class TableDuties {
         for (TableEntry entry : underWay) {
             Duty duty = duties.get(entry.version());
             if (duty != null) goOn(duty, committed, backpressure);
-            else if (isDrained(entry)) begin(entry, backpressure);
+            else if (hasMoved(entry) && isDrained(entry)) begin(entry, backpressure);
         }
+    }
+
+    /// True once no keys are left to move, and no strays: those of a table that goes would become keys of `default`.
+    private boolean hasMoved(TableEntry entry) {
+        int number = PartitionId.of(partition.number()).number();
+        boolean hasRest = entry.isRelocating()
+                && map.spanOf(partition.number())
+                        .flatMap(span -> entry.restOf(number, span))
+                        .isPresent();
+        return entry.phase() == Phase.ALTERING
+                || !hasRest && partition.ownership().isClean();
     }
 
     /// True once all transactions are over that may hold keys of the table, or have their decision here. A cut may
@@ -95,7 +106,7 @@ final class TableDuties {
     private boolean isDrained(TableEntry entry) {
         LockTable locks = partition.locks();
         long mark = marks.merge(entry.version(), locks.mark(), (first, now) -> first < 0 ? now : first);
-        return (!entry.phase().isClosing() || locks.isPast(mark)) && !locks.isHeld(RowGate.ANY_WRITE, true);
+        return (entry.phase() == Phase.ALTERING || locks.isPast(mark)) && !locks.isHeld(RowGate.ANY_WRITE, true);
     }
 
     private void begin(TableEntry entry, Backpressure backpressure) {
@@ -111,7 +122,7 @@ final class TableDuties {
 
     private static void goOn(Duty duty, long committed, Backpressure backpressure) {
         if (committed < duty.recordOffset) return;
-        boolean mayHaveKeys = duty.entry.phase() == Phase.ALTERING;
+        boolean mayHaveKeys = !duty.entry.phase().isClosing();
         if (mayHaveKeys || duty.search.isOver()) duty.isDone = committed >= duty.search.lastOffset();
         else duty.search.goOn(backpressure);
     }

@@ -2,9 +2,9 @@
 /// finds the partition of a request.
 ///
 /// May use `bulk`, `command`, `command.table`, `commitlog`, `control`, `feature`, `identity`, `log`,
-/// `node.diagnostics`, `node.host`, `partition`, `rule`, `shard.env`, `shard.gc`, `shard.hold`, `shard.leaderless`,
-/// `shard.multi`, `shard.partition`, `shard.request`, `shard.session`, `shard.slots`, `store`, `table`, `time`, `txn`,
-/// `wire`.
+/// `node.diagnostics`, `node.host`, `partition`, `rpc`, `rule`, `shard.env`, `shard.gc`, `shard.hold`,
+/// `shard.leaderless`, `shard.multi`, `shard.partition`, `shard.request`, `shard.session`, `shard.slots`, `store`,
+/// `table`, `time`, `txn`, `wire`.
 @NullMarked
 package io.quorate.core.shard.replicated;
 

@@ -30,10 +30,7 @@ public final class Connection implements Caller {
     }
 
     /// A request behind one that waits.
-    ///
-    /// @param partition see [Request#partition()]
-    /// @param epoch see [Request#epoch()]
-    public record Incoming(byte[][] words, int partition, long epoch) {}
+    public record Incoming(byte[][] words, Address address) {}
 
     private final long id;
     private final Kind kind;
@@ -161,6 +158,11 @@ public final class Connection implements Caller {
     /// @param number 0 to [io.quorate.core.store.RowKey#DATABASES_MAX] - 1
     public void select(int number) {
         if (!isNode()) database = number;
+    }
+
+    /// A connection of the plain port with the same id, for another client.
+    public Connection standIn(Client other) {
+        return new Connection(id, Kind.PLAIN, other, partitions, readsAllKeys);
     }
 
     /// The kind of client at the other end.

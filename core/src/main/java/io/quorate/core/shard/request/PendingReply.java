@@ -17,6 +17,10 @@ public final class PendingReply extends HeldReply {
     private boolean isReleased;
     private boolean isNotDone;
     private boolean isPause;
+
+    /// See [#whenFirst]; null unless the request waits for its turn to be carried out again.
+    private @Nullable Runnable redo;
+
     /// The request's receipt; null if the request was refused or names no key.
     private @Nullable Receipt receipt;
 
@@ -148,6 +152,25 @@ public final class PendingReply extends HeldReply {
     /// True if the command may have written.
     boolean wrote() {
         return wrote;
+    }
+
+    /// Runs a task once all replies before this one have left, or wait for their own such tasks, which have run.
+    public void whenFirst(Runnable task) {
+        redo = task;
+    }
+
+    /// Runs the task of [#whenFirst].
+    ///
+    /// @return false if there is none
+    boolean redo() {
+        Runnable task = redo;
+        redo = null;
+        if (task != null) task.run();
+        return task != null;
+    }
+
+    boolean awaitsRedo() {
+        return redo != null;
     }
 
     /// Lets the reply leave in its turn.

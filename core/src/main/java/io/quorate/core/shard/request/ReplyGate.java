@@ -53,11 +53,20 @@ public final class ReplyGate {
             connection.held.remove();
             tell(connection, first);
         }
-        if (!connection.held.isEmpty()) return;
+        PendingReply next = connection.held.peek();
+        if (next != null) {
+            if (next.awaitsRedo()) redo(connection);
+            return;
+        }
         holding.remove(connection);
         Runnable whenAnswered = connection.whenAnswered;
         connection.whenAnswered = null;
         if (whenAnswered != null) whenAnswered.run();
+    }
+
+    /// Has the first requests of a line carried out again, up to one that is still under way.
+    private static void redo(Connection connection) {
+        for (PendingReply each : List.copyOf(connection.held)) if (!each.redo() && !each.isReleased()) return;
     }
 
     /// Forgets the connection of a disconnected client.

@@ -16,14 +16,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Features keep their own state in [attachments][#state].
 public final class Request {
-    /// Stands for the partition of a request whose sender names none.
-    public static final int ANY_PARTITION = -1;
 
     private final Connection connection;
     private final Command command;
     private final RequestOptions options;
-    private final int partition;
-    private final long epoch;
+    private final Address address;
     private final boolean isExec;
     private Fetches.@Nullable Reader reader;
     private @Nullable RowSource source;
@@ -45,12 +42,10 @@ public final class Request {
             byte[][] arguments,
             RequestOptions options,
             @Nullable Ticket ticket,
-            int partition,
-            long epoch) {
+            Address address) {
         this.connection = connection;
         this.ticket = ticket;
-        this.partition = partition;
-        this.epoch = epoch;
+        this.address = address;
         this.command = command;
         this.arguments = arguments;
         this.options = options;
@@ -109,14 +104,18 @@ public final class Request {
         return new Invocation(command, arguments, options);
     }
 
-    /// The partition for which another node has sent the request, or [#ANY_PARTITION].
+    /// The partition for which another node has sent the request, or a negative number.
     public int partition() {
-        return partition;
+        return address.partition();
+    }
+
+    public Address address() {
+        return address;
     }
 
     /// The only epoch in which the request may be carried out; 0 for any.
     public long epoch() {
-        return epoch;
+        return address.epoch();
     }
 
     // ---- Routed ----
@@ -193,6 +192,12 @@ public final class Request {
         return source != null ? source.version() : log().epoch();
     }
 
+    /// Forgets all that was read, because the keys have moved to another partition.
+    public void forgetRows() {
+        releaseRows();
+        reader = null;
+    }
+
     /// Gives up these rows.
     public void releaseRows() {
         if (reader != null) reader.release();
@@ -242,6 +247,12 @@ public final class Request {
     public void forwardAs(Ticket name) {
         ticket = name;
         mayBeDone = true;
+    }
+
+    /// Learns that no other node has carried the request out, or ever will.
+    public void stayHere() {
+        ticket = null;
+        mayBeDone = false;
     }
 
     /// True if another leader may have carried the request out.

@@ -70,6 +70,13 @@ public record RequestOptions(int database, List<Given> prefixes) {
         return Databases.in(database, words);
     }
 
+    /// A request as a client sends it: behind all prefixes.
+    public byte[][] sent(byte[][] request) {
+        byte[][] words = request;
+        for (Given given : prefixes.reversed()) words = prepend(words, given.words());
+        return words;
+    }
+
     /// A request with some words in front of it.
     public static byte[][] prepend(byte[][] request, byte[]... words) {
         byte[][] all = Arrays.copyOf(words, words.length + request.length);

@@ -21,7 +21,7 @@ public final class Scheduler {
         /// Takes a new request through the stages.
         ///
         /// @return false if the request has not begun, because an earlier one of its connection waits again
-        boolean begin(Connection connection, byte[][] words, int partition, long epoch);
+        boolean begin(Connection connection, byte[][] words, Address address);
 
         /// Takes a parsed request through the stages.
         void dispatch(Request request);
@@ -54,12 +54,12 @@ public final class Scheduler {
     // ---- The order of a connection ----
 
     /// Takes a request, which runs after the earlier requests of its connection.
-    public void receive(Connection connection, byte[][] words, int partition, long epoch) {
+    public void receive(Connection connection, byte[][] words, Address address) {
         if (connection.isClosed()) return;
         if (connection.isBehind() || !stages.get().mayBegin(connection, words)) {
-            connection.incoming.add(new Connection.Incoming(words, partition, epoch));
+            connection.incoming.add(new Connection.Incoming(words, address));
         } else {
-            begin(connection, words, partition, epoch);
+            begin(connection, words, address);
         }
     }
 
@@ -70,15 +70,15 @@ public final class Scheduler {
             if (next == null || !stages.get().mayBegin(connection, next.words())) return;
             connection.incoming.remove();
             connection.dequeuedCount++;
-            begin(connection, next.words(), next.partition(), next.epoch());
+            begin(connection, next.words(), next.address());
         }
     }
 
-    private void begin(Connection connection, byte[][] words, int partition, long epoch) {
+    private void begin(Connection connection, byte[][] words, Address address) {
         // As InternalErrors#passOn, but every request comes by here: no object, and fewer calls for the JIT to inline.
         try {
-            if (stages.get().begin(connection, words, partition, epoch)) return;
-            connection.incoming.addFirst(new Connection.Incoming(words, partition, epoch));
+            if (stages.get().begin(connection, words, address)) return;
+            connection.incoming.addFirst(new Connection.Incoming(words, address));
         } catch (RuntimeException | StackOverflowError broken) {
             errors.pass(broken);
             throw broken;

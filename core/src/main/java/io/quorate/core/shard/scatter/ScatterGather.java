@@ -18,6 +18,7 @@ import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.Route;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
@@ -33,6 +34,7 @@ import io.quorate.core.shard.session.LevelCommands;
 import io.quorate.core.shard.session.SessionCommands;
 import io.quorate.core.shard.session.SessionMark;
 import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
 import io.quorate.core.txn.TxnLimits;
@@ -59,7 +61,9 @@ public final class ScatterGather {
     /// @param isCausal whether each part takes its partition's share of the session along
     /// @param asked the level of this command; empty if none is given
     /// @param usual the connection's level, which applies to reads of keys only; empty for that of each key's table
-    private record Split(Course plan, boolean isCausal, Optional<ReadLevel> asked, Optional<ReadLevel> usual) {
+    /// @param map the map by which the plan was made
+    private record Split(
+            Course plan, SlotMap map, boolean isCausal, Optional<ReadLevel> asked, Optional<ReadLevel> usual) {
         /// The connection's level is not for tables without leaders, which refuse it if it is asked for.
         private Optional<ReadLevel> level(Course.Part part) {
             return asked.isPresent() || PartitionId.of(part.partition()).isLeaderless() ? asked : usual;
@@ -160,8 +164,47 @@ public final class ScatterGather {
         boolean isRead = !command.keys().isEmpty() && !command.mayWrite();
         Optional<ReadLevel> usual =
                 isRead ? SessionState.of(request.connection()).level() : Optional.empty();
-        request.state(STATE, () -> new Split(plan, isCausal, asked, usual));
+        request.state(STATE, () -> new Split(plan, fixedMap(), isCausal, asked, usual));
         return ROUTED;
+    }
+
+    private SlotMap fixedMap() {
+        return partitions.map().orElseThrow().fixed();
+    }
+
+    /// Starts a command again, because keys have moved since it was planned.
+    private void planAgain(Run run) {
+        if (run.connection().heldCount() > 0) {
+            run.connection().whenAnswered(() -> shard.env().schedule(0, () -> planAgain(run)));
+            return;
+        }
+        if (run.connection().isClosed()) return;
+        Split before = run.split();
+        Course plan;
+        try {
+            Layout layout = partitions
+                    .layout(run.connection().kind() == Connection.Kind.DIRECT)
+                    .orElseThrow();
+            plan = shard.errors().guard(run.command(), () -> planOf(run.request(), layout));
+        } catch (Refusal refused) {
+            answerIfKnown(
+                    run,
+                    run.command().mayWrite()
+                            ? Reply.error("UNCERTAIN some of it may be done: " + refused.getMessage())
+                            : refused.reply());
+            return;
+        }
+        var split =
+                new Split(before.plan().goOnAs(plan), fixedMap(), before.isCausal(), before.asked(), before.usual());
+        var again = new Run(run.request(), run.user(), split, run.then());
+        if (line.remove(run)) line.addFirst(again);
+        answerIfKnown(again, goOn(again, List.of()));
+    }
+
+    /// True if some parts of a request may come back because their keys have moved.
+    private boolean mayComeBack(Request request) {
+        List<byte[]> keys = request.command().keysOf(request.arguments());
+        return partitions.hasTransactions() && (keys.isEmpty() || !keys.stream().allMatch(partitions::isLeaderless));
     }
 
     private @Nullable Course planOf(Request request) {
@@ -174,8 +217,15 @@ public final class ScatterGather {
         if (!isOfAll && (keepsMap || isOfOneSlot(command, arguments))) return null;
         Optional<Layout> layout = partitions.layout(keepsMap);
         if (layout.isEmpty() || !isOfAll && isOfOnePartition(command, arguments, layout.get())) return null;
-        Layout its = request.options().database() == 0 ? layout.get() : new WithLeaders(layout.get());
-        return command.apart().orElseThrow().of(arguments, its, shard.env().random());
+        return planOf(request, layout.get());
+    }
+
+    private Course planOf(Request request, Layout layout) {
+        Layout its = request.options().database() == 0 ? layout : new WithLeaders(layout);
+        return request.command()
+                .apart()
+                .orElseThrow()
+                .of(request.arguments(), its, shard.env().random());
     }
 
     /// The partitions that have keys in databases above 0.
@@ -230,7 +280,7 @@ public final class ScatterGather {
         Connection connection = request.connection();
         boolean isOneRound = split.plan().pace() == Course.Pace.ONE_ROUND;
         // A later write must not overtake a part that goes to the leader once the copy here has failed to answer.
-        if (isOneRound && !split.mayReadCopies()) {
+        if (isOneRound && !split.mayReadCopies() && !mayComeBack(request)) {
             // If this shard stops, the outcome is unknown here.
             var held =
                     PendingReply.waiting(Reply.OK, request.command().mayWrite()).withoutReceipt();
@@ -326,7 +376,11 @@ public final class ScatterGather {
         var client = new CopyReader(run.user(), then);
         var reader = new Connection(0, Connection.Kind.REMOTE, client, partitions, (_, _) -> false);
         SessionState.of(run.connection()).shareWith(reader);
-        shard.scheduler().receive(reader, request(run, part, needs(run, part)), part.partition(), 0);
+        shard.scheduler()
+                .receive(
+                        reader,
+                        request(run, part, needs(run, part)),
+                        new Address(part.partition(), 0, run.split().map().spanVersion(part.partition())));
     }
 
     /// Has the leader of a partition carry out its part.
@@ -335,17 +389,37 @@ public final class ScatterGather {
         int partition = part.partition();
         boolean mayWrite = run.command().mayWrite();
         route.ask(Route.Asked.of(run.user(), partition, request(run, part, needs), mayWrite, NOBODY, answered -> {
-            SessionState state = SessionState.of(run.connection());
-            Receipt receipt = answered.receipt().orElse(null);
-            // The strictest table of the partition decides, so that no write counts as synced that is only written.
-            state.wrote(partition, receipt, partitions.isSynced(partition));
-            ClientSession session = state.session();
-            if (session != null) {
-                session.answered(
-                        partition, answered.reply(), receipt, !partitions.mayLose(partition), !mayWrite, needs);
-            }
-            then.accept(answered.reply());
+                    // The other parts of a write have taken effect, and count.
+                    if (Route.isMoved(answered.reply())
+                            && mayWrite
+                            && !run.command().keys().isEmpty()) {
+                        redo(run, part, then);
+                        return;
+                    }
+                    SessionState state = SessionState.of(run.connection());
+                    Receipt receipt = answered.receipt().orElse(null);
+                    // The strictest table of the partition decides, so that no write counts as synced that is only
+                    // written.
+                    state.wrote(partition, receipt, partitions.isSynced(partition));
+                    ClientSession session = state.session();
+                    if (session != null) {
+                        session.answered(
+                                partition, answered.reply(), receipt, !partitions.mayLose(partition), !mayWrite, needs);
+                    }
+                    then.accept(answered.reply());
+                })
+                .inSpan(run.split().map().spanVersion(partition)));
+    }
+
+    private void redo(Run run, Course.Part part, Consumer<Reply> then) {
+        PendingReply turn = PendingReply.pause();
+        turn.whenFirst(() -> forwarding.redo(run.request(), part.request(), reply -> {
+            turn.release();
+            shard.gate().deliver(run.connection());
+            then.accept(reply);
         }));
+        shard.gate().answer(run.connection(), turn);
+        shard.gate().deliver(run.connection());
     }
 
     /// The positions that a part needs; null unless it is causal.
@@ -412,7 +486,8 @@ public final class ScatterGather {
             // answered.
             if (!run.command().mayWrite() && bytes > readBytesMax) Arrays.fill(replies, tooLarge());
             if (--missing > 0 || run.connection().isClosed()) return;
-            answerIfKnown(run, goOn(run, Arrays.asList(replies)));
+            if (Arrays.stream(replies).anyMatch(Route::isMoved)) planAgain(run);
+            else answerIfKnown(run, goOn(run, Arrays.asList(replies)));
         }
     }
 }

@@ -103,9 +103,12 @@ public record CausalRequests(ShardContext shard) {
         if (session == null) return CONTINUE;
         boolean isHeldUp = SessionState.of(request.connection()).away().holdUp(target) || session.isForgetting();
         if (isHeldUp && !awaitEarlier(request).goesOn()) return TAKEN;
+        if (!request.mayBeDone() && session.findsLossBeforeMove(target.number()))
+            return new Verdict.Refuse(ClientSession.CUT_OFF);
         PartitionLog log = request.log();
-        if (log.epoch() != 0) {
-            // A deposed leader passes the request on, with the positions of the writes that it still acknowledges.
+        if (log.epoch()
+                != 0) { // A deposed leader passes the request on, with the positions of the writes that it still
+            // acknowledges.
             boolean waits = request.connection().heldCount() > 0 && isBehind(log, session.needs(target.number()));
             return waits ? awaitEarlier(request) : CONTINUE;
         }

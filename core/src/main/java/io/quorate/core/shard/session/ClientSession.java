@@ -68,6 +68,22 @@ public final class ClientSession {
         return isBehind ? mark.open(true) : mark;
     }
 
+    /// Looks for a lost position in the partitions from which keys may have come to this one, as far as this node has
+    /// copies of them.
+    boolean findsLossBeforeMove(int partition) {
+        if (partitions.spanVersion(partition) == 0 || !partitions.mayLose(partition)) return false;
+        for (var each : marks.entrySet()) {
+            int other = each.getKey();
+            if (other == partition || partitions.spanVersion(other) == 0) continue;
+            PartitionLog log = partitions.logOf(other);
+            if (each.getValue().points().stream()
+                    .noneMatch(point -> point.standingIn(log) == PartitionLog.Standing.LOST)) continue;
+            foundLost(other, each.getValue());
+            return true;
+        }
+        return false;
+    }
+
     // ---- Replies ----
 
     /// Adds the position of a request that was carried out.
@@ -178,7 +194,9 @@ public final class ClientSession {
         }
         if (version != partitions.version()) {
             version = partitions.version();
-            marks.keySet().removeIf(partitions::hasEnded);
+            // One mark stays, for a token without any would not say that keys have moved.
+            for (int partition : List.copyOf(marks.keySet()))
+                if (marks.size() > 1 && partitions.hasEnded(partition)) marks.remove(partition);
             encoded = null;
         }
         if (marks.isEmpty()) return new SessionToken(0, 0, marks).encoded();

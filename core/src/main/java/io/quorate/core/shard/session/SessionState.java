@@ -25,11 +25,12 @@ public final class SessionState {
     final @Nullable ClientSession session;
 
     private final boolean isNode;
-    private final OwnWrites writes = new OwnWrites();
+    private final OwnWrites writes;
     private final AwayCounts away = new AwayCounts();
     private boolean readsCopies;
 
-    private SessionState(Connection connection, @Nullable ClientSession session) {
+    private SessionState(Connection connection, @Nullable ClientSession session, OwnWrites writes) {
+        this.writes = writes;
         this.session = session;
         isNode = connection.isNode();
     }
@@ -39,12 +40,22 @@ public final class SessionState {
         var session = connection.isNode()
                 ? null
                 : new ClientSession(shard.partitions(), connection::heldCount, shard.rules());
-        connection.state(STATE, () -> new SessionState(connection, session));
+        connection.state(STATE, () -> new SessionState(connection, session, new OwnWrites()));
     }
 
     /// Gives its state to a connection that reads for this one: the client sees what its reader sees.
     public void shareWith(Connection reader) {
-        reader.state(STATE, () -> new SessionState(reader, session));
+        reader.state(STATE, () -> new SessionState(reader, session, new OwnWrites()));
+    }
+
+    /// Gives its session and its writes to a connection that carries requests out again for this one.
+    public void lendTo(Connection standIn) {
+        standIn.state(STATE, () -> new SessionState(standIn, session, writes));
+    }
+
+    /// Sets the level of later commands that name none.
+    public void askFor(Optional<ReadLevel> usual) {
+        level = usual;
     }
 
     /// The state of a connection.
@@ -91,10 +102,14 @@ public final class SessionState {
 
     /// True if a read of a key returns its newest value, and the leader of the key names each change.
     public boolean readsNewest(Partitions partitions, byte[] key) {
-        if (partitions.isAlone()) return true;
+        if (partitions.isAlone() && !partitions.hasSalt()) return true;
         try {
             Table table = partitions.tableOf(key);
-            return table.quorum().isEmpty() && !readsCopies && level.orElse(table.read()) == ReadLevel.LINEARIZABLE;
+            if (partitions.isAlone()) return !table.spread().isSalted();
+            return table.quorum().isEmpty()
+                    && !table.spread().isSalted()
+                    && !readsCopies
+                    && level.orElse(table.read()) == ReadLevel.LINEARIZABLE;
         } catch (Refusal _) {
             return true; // the table is being created, moved or dropped: the read will be refused
         }

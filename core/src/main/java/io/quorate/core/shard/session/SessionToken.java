@@ -110,8 +110,9 @@ public record SessionToken(long origin, long tablesIndex, SortedMap<Integer, Ses
         long partition = 0;
         while (source.remaining() > 0) {
             long step = source.getVarint();
-            check(step >= 0 && step < new PartitionId(PartitionId.LEADERLESS_MIN, 0).code() - partition);
+            check(step >= 0 && step <= Integer.MAX_VALUE - partition);
             partition += step;
+            check(!PartitionId.of((int) partition).isLeaderless());
             marks.put((int) partition, decodeMark(source));
         }
         return new SessionToken(origin, tablesIndex, marks);

@@ -3,10 +3,13 @@ package io.quorate.core.shard.slots;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +23,63 @@ public interface SlotMap {
 
     /// The partition that has a table's keys in a slot, by its number in the commit log.
     int partitionOf(Table table, int slot);
+
+    /// The partition that has a key of a table.
+    default int partitionOf(Table table, byte[] key, int slot) {
+        return partitionOf(table, slot);
+    }
+
+    /// The partition that has a key.
+    ///
+    /// @throws Refusal as [#tableOf]
+    default int partitionOf(byte[] key) {
+        return partitionOf(tableOf(key), key, HashSlot.of(key));
+    }
+
+    /// True if the rows of a key belong in a partition, even while its table is closed.
+    default boolean owns(int partition, byte[] key) {
+        return true;
+    }
+
+    /// The keys of a partition; empty if it has none, or is not known.
+    default Optional<KeySpan> spanOf(int partition) {
+        return Optional.empty();
+    }
+
+    /// A number that changes, alike on all nodes, whenever a partition gains or loses keys by a move; 0 before.
+    default long spanVersion(int partition) {
+        return 0;
+    }
+
+    /// The highest [#spanVersion].
+    default long spansIndex() {
+        return 0;
+    }
+
+    /// A map that stays as this one is now.
+    default SlotMap fixed() {
+        return this;
+    }
+
+    /// The placements with keys of a table with leaders: two while it relocates.
+    default List<Placement> placementsOf(String table) {
+        return List.of();
+    }
+
+    /// The node that leads a partition; empty if none is known.
+    default Optional<NodeId> leaderOf(int partition) {
+        return Optional.empty();
+    }
+
+    /// True if a table has `salt`.
+    default boolean hasSalt() {
+        return false;
+    }
+
+    /// True while the keys of any table move to the partitions of another class.
+    default boolean isRelocating() {
+        return false;
+    }
 
     /// True if a partition has keys of table `default`. Clients' maps of the slots show the leaders of these
     /// partitions.
@@ -85,7 +145,7 @@ public interface SlotMap {
         return 1;
     }
 
-    /// The metadata's index when a table was last created, altered or dropped.
+    /// The metadata's index when a table was last created, altered or dropped, or a span has moved.
     default long tablesIndex() {
         return 0;
     }

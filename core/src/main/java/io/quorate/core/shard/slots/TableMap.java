@@ -10,6 +10,7 @@ import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.control.Seating;
+import io.quorate.core.control.Spans;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.control.Tables;
@@ -17,13 +18,16 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -31,6 +35,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the table and the partition of a key in this node's copy of the metadata.
@@ -39,7 +44,10 @@ import org.jspecify.annotations.Nullable;
 /// refuses the request as soon as it has learned that the table is being created, moved or dropped. The new
 /// partition serves no request before all those leaders have learned it.
 public final class TableMap implements SlotMap {
+    private static final byte[] NO_KEY = {};
+
     private final Supplier<Metadata> newest;
+    private @Nullable TableMap fixed;
     private final Consumer<Change> proposer;
 
     /// The metadata that the fields below were made from.
@@ -54,7 +62,13 @@ public final class TableMap implements SlotMap {
     /// The dropped tables whose keys partitions have yet to delete, by partition.
     private SortedMap<Integer, List<TableEntry>> remains = new TreeMap<>();
 
-    private SortedMap<PlacementClass, Integer> placements = new TreeMap<>();
+    private SortedMap<PlacementClass, Placement> placements = new TreeMap<>();
+
+    /// The tables whose keys move to the partitions of another class.
+    private SortedMap<String, TableEntry> relocating = new TreeMap<>();
+
+    private long spansIndex;
+    private boolean hasSalt;
     /// Placements of the tables without leaders, by table.
     private SortedMap<String, Integer> leaderless = new TreeMap<>();
     /// All partitions, ordered by their slots.
@@ -103,7 +117,7 @@ public final class TableMap implements SlotMap {
         if (entry != null && entry.phase().isClosing()) throw closed(entry);
         Table table = entry == null ? defaultTable : entry.table();
         if (remains.isEmpty()) return table;
-        for (TableEntry dropped : remains.getOrDefault(partitionOf(table, HashSlot.of(key)), List.of())) {
+        for (TableEntry dropped : remains.getOrDefault(partitionOf(table, key, HashSlot.of(key)), List.of())) {
             if (ByPrefix.isOf(key, 0, dropped.table().name())) throw closed(dropped);
         }
         return table;
@@ -118,29 +132,120 @@ public final class TableMap implements SlotMap {
         return switch (phase) {
             case OPENING -> "created";
             case DROPPING, ERASING -> "dropped";
-            case OPEN, ALTERING, MOVING -> "altered";
+            case OPEN, ALTERING, MOVING, RELOCATING -> "altered";
         };
     }
 
     @Override
     public int partitionOf(Table table, int slot) {
+        return partitionOf(table, NO_KEY, slot);
+    }
+
+    @Override
+    public int partitionOf(Table table, byte[] key, int slot) {
         refresh();
-        Integer placement = placementOf(table);
-        if (placement == null) throw new IllegalStateException("no placement of " + table);
-        var first = new PartitionId(placement, 0);
-        return first.code() + first.among(known.partitioning()).partitionOf(slot);
+        TableEntry entry = relocating.isEmpty() ? null : relocating.get(table.name());
+        if (entry == null) return partitionIn(table, key, slot);
+        int former = partitionIn(entry.former().orElseThrow(), key, slot);
+        return slot < entry.moved().getOrDefault(PartitionId.of(former).number(), 0)
+                ? partitionIn(table, key, slot)
+                : former;
+    }
+
+    private int partitionIn(Table table, byte[] key, int slot) {
+        if (table.quorum().isPresent()) {
+            Integer id = leaderless.get(table.name());
+            if (id != null) return id * HashSlot.COUNT + known.partitioning().partitionOf(slot);
+        } else {
+            Placement placement = placements.get(table.placement());
+            String bound = table.placement().isRanged() ? KeySpan.bound(key) : "";
+            if (placement != null)
+                return placement.id() * HashSlot.COUNT
+                        + placement.spans().ownerOf(slot, bound).number();
+        }
+        throw new IllegalStateException("no placement of " + table);
+    }
+
+    @Override
+    public boolean owns(int partition, byte[] key) {
+        refresh();
+        for (TableEntry dropped : remains.getOrDefault(partition, List.of()))
+            if (ByPrefix.isOf(key, 0, dropped.table().name())) return true;
+        TableEntry entry = byPrefix.find(key);
+        Table table = entry == null
+                ? defaultTable
+                : entry.isRelocating() ? entry.table() : known.tables().closing(entry);
+        return table != null && partitionOf(table, key, HashSlot.of(key)) == partition;
+    }
+
+    @Override
+    public Optional<KeySpan> spanOf(int partition) {
+        return partition < 0 ? Optional.empty() : newest.get().placements().spanOf(PartitionId.of(partition));
+    }
+
+    @Override
+    public long spanVersion(int partition) {
+        refresh();
+        return spansIndex == 0 || partition < 0 ? 0 : known.placements().spanVersion(PartitionId.of(partition));
+    }
+
+    @Override
+    public long spansIndex() {
+        refresh();
+        return spansIndex;
+    }
+
+    @Override
+    public SlotMap fixed() {
+        Metadata now = newest.get();
+        if (fixed == null || fixed.newest.get().index() != now.index()) fixed = new TableMap(() -> now);
+        return fixed;
+    }
+
+    @Override
+    public List<Placement> placementsOf(String table) {
+        refresh();
+        return known.tables().find(table).stream()
+                .flatMap(entry -> Stream.concat(
+                        entry.former().filter(_ -> entry.isRelocating()).stream(), Stream.of(entry.table())))
+                .filter(its -> its.quorum().isEmpty())
+                .map(its -> placements.get(its.placement()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
+    public Optional<NodeId> leaderOf(int partition) {
+        return newest.get()
+                .placements()
+                .find(PartitionId.of(partition))
+                .flatMap(PartitionState::leader)
+                .map(ProcessId::node);
+    }
+
+    @Override
+    public boolean hasSalt() {
+        refresh();
+        return hasSalt;
+    }
+
+    @Override
+    public boolean isRelocating() {
+        refresh();
+        return !relocating.isEmpty();
     }
 
     private @Nullable Integer placementOf(Table table) {
-        return table.quorum().isPresent() ? leaderless.get(table.name()) : placements.get(table.placement());
+        if (table.quorum().isPresent()) return leaderless.get(table.name());
+        Placement placement = placements.get(table.placement());
+        return placement == null ? null : placement.id();
     }
 
     @Override
     public boolean isOfDefault(int partition) {
         refresh();
         Table table = defaultTable;
-        return table != null
-                && Integer.valueOf(PartitionId.of(partition).placement()).equals(placements.get(table.placement()));
+        return table != null && isIn(partition, table);
     }
 
     @Override
@@ -165,16 +270,40 @@ public final class TableMap implements SlotMap {
         while (star < pattern.length && pattern[star] != '*') star++;
         String start = new String(pattern, 0, star, StandardCharsets.ISO_8859_1);
         // An element may bring the colon that ends the name of a table.
-        if (start.indexOf(':') >= 0) return Optional.of(tableOf(pattern)).filter(table -> !isIn(partition, table));
+        if (start.indexOf(':') >= 0) return Optional.of(tableOf(pattern)).filter(table -> !isOnlyIn(partition, table));
         return known.tables().byName().values().stream()
                 .map(TableEntry::table)
                 .filter(table -> table.name().startsWith(start) || table.equals(defaultTable))
-                .filter(table -> !isIn(partition, table))
+                .filter(table -> !isOnlyIn(partition, table))
                 .findFirst();
     }
 
+    /// The runs of slots in which the keys of `default` lie in one partition, in order; none while it is not known.
+    public List<Layout.Area> slotsOfDefault() {
+        refresh();
+        Table table = defaultTable;
+        if (table == null) return List.of();
+        TableEntry entry = relocating.get(TableName.DEFAULT);
+        var starts =
+                new TreeSet<Integer>(entry == null ? List.of() : entry.moved().values());
+        areas.stream().filter(area -> isIn(area.partition(), table)).forEach(area -> starts.add(area.firstSlot()));
+        starts.add(HashSlot.COUNT);
+        return starts.headSet(HashSlot.COUNT).stream()
+                .map(first -> new Layout.Area(
+                        partitionOf(table, first), first, Objects.requireNonNull(starts.higher(first)) - first))
+                .toList();
+    }
+
+    /// True if a partition has all keys that a table has in its slots.
+    private boolean isOnlyIn(int partition, Table table) {
+        return isIn(partition, table) && !table.placement().isRanged() && !relocating.containsKey(table.name());
+    }
+
     private boolean isIn(int partition, Table table) {
-        return Integer.valueOf(PartitionId.of(partition).placement()).equals(placementOf(table));
+        Integer placement = PartitionId.of(partition).placement();
+        TableEntry entry = relocating.get(table.name());
+        return placement.equals(placementOf(table))
+                || entry != null && placement.equals(placementOf(entry.former().orElseThrow()));
     }
 
     @Override
@@ -184,11 +313,11 @@ public final class TableMap implements SlotMap {
         List<KnownTables.Entry> tables = new ArrayList<>();
         for (TableEntry entry : known.tables().byName().values()) {
             Integer placement = placementOf(entry.table());
-            boolean isClosing = placement == null || entry.phase().isClosing();
+            boolean isClosing = placement == null || entry.phase().isClosing() || entry.isRelocating();
             tables.add(new KnownTables.Entry(
                     entry.table(), placement == null ? KnownTables.NOWHERE : placement, entry.version(), isClosing));
         }
-        return new KnownTables(known.clusterId(), known.index(), tables, areas);
+        return new KnownTables(known.clusterId(), known.index(), tables, areas, Optional.of(known.placements()));
     }
 
     @Override
@@ -312,7 +441,8 @@ public final class TableMap implements SlotMap {
     private void refresh() {
         Metadata now = newest.get();
         if (now == known) return;
-        boolean isNews = now.tables() != known.tables() || !placementsOf(now).equals(placementsOf(known));
+        boolean isNews =
+                now.tables() != known.tables() || !placementsOf(now).equals(placementsOf(known)) || hasOtherSpans(now);
         if (now.placements() != known.placements()) {
             SortedMap<Integer, List<TableEntry>> left = new TreeMap<>();
             now.placements().forEach((id, state) -> {
@@ -326,28 +456,44 @@ public final class TableMap implements SlotMap {
         version++;
         take(now.tables());
         placements = new TreeMap<>();
-        for (Placement placement : now.placements().byId().values()) placements.put(placement.of(), placement.id());
+        for (Placement placement : now.placements().byId().values()) {
+            placements.put(placement.of(), placement);
+            for (Spans.Share share : placement.spans().shares()) spansIndex = Math.max(spansIndex, share.version());
+        }
+        tablesIndex = Math.max(now.tables().index(), spansIndex);
         leaderless = new TreeMap<>();
         now.leaderless().byId().forEach((id, placement) -> leaderless.put(placement.table(), id));
         areas = areas(now.partitioning());
     }
 
-    private List<Layout.Area> areas(Partitioning partitioning) {
-        List<Layout.Area> all = new ArrayList<>();
-        for (int number = 0; number < partitioning.count(); number++) {
-            for (int placement : placements.values()) {
-                var id = new PartitionId(placement, number);
-                if (number < id.among(partitioning).count()) all.add(area(partitioning, placement, number));
-            }
-            for (int placement : leaderless.values()) all.add(area(partitioning, placement, number));
+    private boolean hasOtherSpans(Metadata now) {
+        for (Placement placement : now.placements().byId().values()) {
+            Placement before = placements.get(placement.of());
+            if (before == null || !before.spans().equals(placement.spans())) return true;
         }
-        return all;
+        return false;
     }
 
-    private static Layout.Area area(Partitioning partitioning, int placement, int number) {
-        var id = new PartitionId(placement, number);
-        Partitioning its = id.among(partitioning);
-        return new Layout.Area(id.code(), its.firstSlot(number), its.slotCount());
+    private List<Layout.Area> areas(Partitioning partitioning) {
+        List<Layout.Area> all = new ArrayList<>();
+        for (Placement placement : placements.values()) {
+            for (Spans.Owner owner : placement.spans().owners()) {
+                all.add(new Layout.Area(
+                        new PartitionId(placement.id(), owner.number()).code(),
+                        owner.span().firstSlot(),
+                        owner.span().slotCount()));
+            }
+        }
+        for (int placement : leaderless.values()) {
+            for (int number = 0; number < partitioning.count(); number++) {
+                all.add(new Layout.Area(
+                        new PartitionId(placement, number).code(),
+                        partitioning.firstSlot(number),
+                        partitioning.slotCount()));
+            }
+        }
+        all.sort(Comparator.comparingInt(Layout.Area::firstSlot));
+        return all;
     }
 
     private static Set<Integer> placementsOf(Metadata metadata) {
@@ -359,9 +505,11 @@ public final class TableMap implements SlotMap {
     private void take(Tables tables) {
         byPrefix = new ByPrefix<>();
         underWay = new ArrayList<>();
-        tablesIndex = tables.lastGone();
+        relocating = new TreeMap<>();
+        hasSalt = tables.byName().values().stream()
+                .anyMatch(entry -> entry.table().spread().isSalted());
         tables.byName().forEach((name, entry) -> {
-            tablesIndex = Math.max(tablesIndex, entry.version());
+            if (entry.isRelocating()) relocating.put(name, entry);
             if (entry.phase() != Phase.OPEN) underWay.add(entry);
             if (name.equals(TableName.DEFAULT)) defaultTable = entry.table();
             else byPrefix.put(name, entry);

@@ -22,6 +22,7 @@ import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.OrderIndex;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.Records;
@@ -165,6 +166,7 @@ public final class Adoption {
                 takeCell(row);
                 return;
             }
+            if (row.key().kind() == RowKey.ORDER_SPACE) return; // a backup has none, so it is made from the heads
             if (row.key().space() == RowKey.STATE_SPACE) {
                 // The others count the keys of all partitions, or answer the nodes of a former cluster.
                 if (KeptRows.isKept(row.key())) takeKept(row);
@@ -174,6 +176,7 @@ public final class Adoption {
             Part part = Objects.requireNonNull(parts.get(partition));
             part.rows.add(new WriteSet.Change.Put(row.key(), row.value()));
             if (row.key().kind() != RowKey.HEAD_SPACE) return;
+            if (PartitionId.of(partition).isRanged()) OrderIndex.change(row.key(), true, part.rows::add);
             Head head = Head.decode(row.value());
             part.keyCount++;
             if (head.expires()) part.expiringCount++;
@@ -216,7 +219,7 @@ public final class Adoption {
         }
 
         private int partitionOf(Key key) {
-            return map.partitionOf(map.tableOf(key.bytes()), key.slot());
+            return map.partitionOf(key.bytes());
         }
     }
 

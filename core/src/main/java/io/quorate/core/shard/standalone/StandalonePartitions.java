@@ -79,6 +79,16 @@ final class StandalonePartitions implements Partitions, TargetResolver {
     }
 
     @Override
+    public boolean isOrdered(Table table) {
+        return tables.order().isComplete(table.name());
+    }
+
+    @Override
+    public boolean hasSalt() {
+        return tables.hasSalt();
+    }
+
+    @Override
     public boolean keepsArrivals(byte[] key) {
         return tables.isOfNamed(key);
     }

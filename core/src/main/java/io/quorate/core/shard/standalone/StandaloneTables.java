@@ -6,6 +6,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.Fetches;
 import io.quorate.core.shard.partition.KeySearch;
@@ -22,6 +23,7 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Demand;
+import io.quorate.core.table.Distribution;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.LeaderProof;
@@ -91,6 +93,9 @@ public final class StandaloneTables implements TableCatalog {
 
     private @Nullable PartitionContext parts;
     private @Nullable Partition partition;
+    private @Nullable OrderBuilder order;
+    private @Nullable StandaloneLoads loads;
+    private boolean hasSalt;
     private Table own = Preset.STRONG.table(TableName.DEFAULT);
     /// Table `default` of the cluster that the data comes from, kept for when the node is part of a cluster
     /// again, or as it was altered here; else null.
@@ -129,12 +134,31 @@ public final class StandaloneTables implements TableCatalog {
     void attach(Partition its, PartitionContext parts, boolean isSynced) {
         this.parts = parts;
         partition = its;
+        order = new OrderBuilder(its, parts);
 
         own = table(
                 TableName.DEFAULT,
                 isSynced ? Durability.FSYNC : Durability.BUFFERED,
                 PlacementClass.DEFAULT.with(division));
         changed();
+    }
+
+    /// Sets the counter of the node's hot keys.
+    public void measureWith(HotKeys hotKeys) {
+        loads = new StandaloneLoads(partition(), parts().env(), hotKeys);
+    }
+
+    @Override
+    public Distribution distribution() {
+        return Objects.requireNonNull(loads);
+    }
+
+    OrderBuilder order() {
+        return Objects.requireNonNull(order);
+    }
+
+    boolean hasSalt() {
+        return hasSalt;
     }
 
     private void changed() {
@@ -190,6 +214,7 @@ public final class StandaloneTables implements TableCatalog {
         Optional<byte[]> row;
         try {
             row = transaction.row(ROW);
+            if (row.isPresent()) order().load(transaction);
         } catch (NotResidentException missing) {
             partition().fetches().fetch(reader, missing, error -> {
                 if (error == null) load(reader, whenDone);
@@ -214,6 +239,8 @@ public final class StandaloneTables implements TableCatalog {
             sinceOffsets.putIfAbsent(name, partition().rows().newestLsn());
         byPrefix = new ByPrefix<>();
         tables.forEach(byPrefix::put);
+        order().follow(tables.values());
+        hasSalt = tables.values().stream().anyMatch(table -> table.spread().isSalted());
         changed();
     }
 
@@ -312,7 +339,9 @@ public final class StandaloneTables implements TableCatalog {
         UnderWay now = underWay;
         if (now == null || now.search == null || !ByPrefix.isOf(key, 0, now.definition.name())) return;
         throw new Refusal("TRYAGAIN table " + now.definition.name()
-                + (now.definition instanceof Definition.Created ? " is being created" : " is being dropped")
+                + (now.definition instanceof Definition.Created
+                        ? " is being created"
+                        : now.definition instanceof Definition.Dropped ? " is being dropped" : " is being altered")
                 + ": nothing was done, try again");
     }
 
@@ -382,9 +411,14 @@ public final class StandaloneTables implements TableCatalog {
             return;
         }
         boolean isErasing = definition instanceof Definition.Dropped dropped && dropped.isForced();
-        KeySearch search = definition instanceof Definition.Altered
-                ? null
-                : new KeySearch(partition(), target(true).demand(), definition.name(), isErasing);
+        boolean keepsKeys = definition instanceof Definition.Adopted
+                || definition instanceof Definition.Altered(Table table)
+                        && table.spread().salt()
+                                == byName.getOrDefault(table.name(), table)
+                                        .spread()
+                                        .salt();
+        KeySearch search =
+                keepsKeys ? null : new KeySearch(partition(), target(true).demand(), definition.name(), isErasing);
         underWay = new UnderWay(definition, then, search);
         changed();
     }
@@ -395,10 +429,13 @@ public final class StandaloneTables implements TableCatalog {
     private Optional<String> markFormat(Definition definition) {
         int level = switch (definition) {
             case Definition.Created(Table table) -> table.levelNeeded();
+            case Definition.Adopted(Table table) -> table.levelNeeded();
             case Definition.Altered(Table table) -> table.levelNeeded();
             case Definition.Dropped _ -> FeatureLevel.FIRST;
         };
-        RowForm form = level < FeatureLevel.TRANSACTIONS ? RowForm.KEPT : RowForm.COMMIT_WAIT;
+        RowForm form = level < FeatureLevel.TRANSACTIONS
+                ? RowForm.KEPT
+                : level < FeatureLevel.MOVES ? RowForm.COMMIT_WAIT : RowForm.SPREAD;
         if (level < FeatureLevel.KEPT_ROWS || marksFormat.test(form)) return Optional.empty();
         return Optional.of("the file FORMAT cannot be written: the node's log says more");
     }
@@ -418,13 +455,9 @@ public final class StandaloneTables implements TableCatalog {
                     + " do this in a cluster, or drop the table with FORCE");
         }
         return switch (definition) {
-            case Definition.Created(Table table) -> {
-                if (byName.containsKey(name)) yield Optional.of("there is a table " + name + " already");
-                if (byName.size() >= COUNT_MAX) {
-                    yield Optional.of("there are " + COUNT_MAX + " tables, which is as many as there can be");
-                }
-                yield meaningless(table, table);
-            }
+            case Definition.Created(Table table) -> refusalOfNew(table);
+            case Definition.Adopted(Table table) ->
+                table.spread().isSalted() ? Optional.of("ADOPT needs a table without salt") : refusalOfNew(table);
             case Definition.Altered(Table table) ->
                 name.equals(TableName.DEFAULT)
                         ? refusalOfDefault(table)
@@ -434,9 +467,16 @@ public final class StandaloneTables implements TableCatalog {
         };
     }
 
+    private Optional<String> refusalOfNew(Table table) {
+        if (byName.containsKey(table.name())) return Optional.of("there is a table " + table.name() + " already");
+        if (byName.size() >= COUNT_MAX)
+            return Optional.of("there are " + COUNT_MAX + " tables, which is as many as there can be");
+        return meaningless(table, table);
+    }
+
     private static boolean wouldLoseKeys(Definition definition) {
         return switch (definition) {
-            case Definition.Created _ -> false;
+            case Definition.Created _, Definition.Adopted _ -> false;
             case Definition.Altered(Table table) -> table.quorum().isEmpty();
             case Definition.Dropped dropped -> !dropped.isForced();
         };
@@ -449,18 +489,21 @@ public final class StandaloneTables implements TableCatalog {
         List<String> meant = TableOptions.of(table(table.name(), table.durability(), table.placement()));
         List<String> asked = new ArrayList<>(TableOptions.of(table));
         asked.removeAll(meant);
-        asked.removeIf(option -> option.startsWith("once=") || option.equals("read=causal"));
+        asked.removeIf(option -> option.matches("(once|split-bytes|salt)=.*|read=causal"));
         if (!now.equals(table)) asked.removeAll(TableOptions.of(now));
         if (asked.isEmpty()) return Optional.empty();
         return Optional.of("a single node has one copy, which is always up to date: of a table's options it has a use"
-                + " for durability and once, and keeps n, zones and read=causal (leave out " + String.join(" ", asked)
+                + " for durability, once and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
+                + String.join(" ", asked)
                 + ", or run a cluster)");
     }
 
     /// Continues the definition in progress.
     void tick(Backpressure backpressure) {
+        if (loads != null) loads.tick();
+        order().goOn();
         UnderWay now = underWay;
-        if (now == null) return;
+        if (now == null || !order().isIdle()) return;
         if (now.offset > 0) {
             if (parts().log().syncedLsn() >= now.offset) end(now, new Outcome.Done());
         } else if (now.search != null && !now.search.isOver()) {
@@ -476,6 +519,7 @@ public final class StandaloneTables implements TableCatalog {
         SortedMap<String, Table> changed = new TreeMap<>(byName);
         switch (now.definition) {
             case Definition.Created(Table table) -> changed.put(table.name(), table);
+            case Definition.Adopted(Table table) -> changed.put(table.name(), table);
             case Definition.Altered(Table table) -> changed.put(table.name(), table);
             case Definition.Dropped dropped -> changed.remove(dropped.name());
         }
@@ -513,9 +557,11 @@ public final class StandaloneTables implements TableCatalog {
 
     private static String occupied(Definition definition) {
         String name = definition.name();
+        if (definition instanceof Definition.Altered)
+            return "table " + name + " was not altered: salt is chosen for an empty table, and it has keys";
         return definition instanceof Definition.Created
                 ? "table " + name + " was not created: table default has keys that begin with '" + name
-                        + ":' (delete them, or choose another name)"
+                        + ":' (ADOPT takes them over; or delete them, or choose another name)"
                 : "table " + name + " was not dropped: it has keys (TABLE DROP " + name + " FORCE deletes them)";
     }
 }

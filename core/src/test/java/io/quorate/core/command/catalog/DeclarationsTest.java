@@ -108,16 +108,6 @@ class DeclarationsTest {
         }
     }
 
-    @Test
-    void reservedCommandsAreNotListed() {
-        var table = new CommandTable(DataCommands.all(CommandLimits.of(1)));
-        assertThat(table.find("hotkeys".getBytes(StandardCharsets.US_ASCII))).isNotNull();
-        assertThat(table.listed())
-                .extracting(Command::name)
-                .doesNotContain("hotkeys")
-                .contains("get");
-    }
-
     /// Most arguments after the name; 1 stands for any number.
     private static int argumentCount(Command command) {
         int words = command.name().contains("|") ? 2 : 1;

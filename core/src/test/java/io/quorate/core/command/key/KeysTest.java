@@ -126,14 +126,4 @@ class KeysTest {
             (error) ERR unknown subcommand 'jun k'. Try OBJECT HELP.
             """);
     }
-
-    @Test
-    void reservedCommandsAreRefusedAsNotBuiltYet() {
-        Transcript.play("""
-            > HOTKEYS t
-            (error) ERR 'HOTKEYS' is not built yet: it is reserved for the keys that are used most
-            > range t a b
-            (error) ERR 'RANGE' is not built yet: it is reserved for reads in the order of keys
-            """);
-    }
 }

@@ -18,6 +18,8 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.DiscardedWrite;
+import io.quorate.core.table.Distribution;
+import io.quorate.core.table.LoadReport;
 import io.quorate.core.table.LostWrite;
 import io.quorate.core.table.Measured;
 import io.quorate.core.table.Preset;
@@ -42,7 +44,7 @@ class TableCommandsTest {
     private final CommandTable commands = new CommandTable(new TableCommands(() -> catalog).commands());
 
     /// Receives definitions and replies when the test says so.
-    private static final class Catalog implements TableCatalog {
+    private static final class Catalog implements TableCatalog, Distribution {
         final List<Definition> asked = new ArrayList<>();
         final List<Consumer<Outcome>> waiting = new ArrayList<>();
 
@@ -83,6 +85,21 @@ class TableCommandsTest {
             var lost = new DiscardedWrite.Side(Optional.of(new byte[] {'v'}), "n1", 1_700_000_000_000L);
             var kept = new DiscardedWrite.Side(Optional.empty(), "n2", 1_700_000_600_000L);
             then.accept(new Discarded(List.of(new DiscardedWrite(new byte[] {'k'}, lost, kept)), 2, List.of("n3")));
+        }
+
+        @Override
+        public Distribution distribution() {
+            return this;
+        }
+
+        @Override
+        public void survey(String table, Consumer<View> then) {
+            then.accept(new View(List.of(), LoadReport.Hot.NONE, List.of(), List.of()));
+        }
+
+        @Override
+        public void split(Table table, byte[] key, Consumer<Outcome> then) {
+            waiting.add(then);
         }
 
         @Override

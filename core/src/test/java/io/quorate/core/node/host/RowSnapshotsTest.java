@@ -35,7 +35,7 @@ class RowSnapshotsTest {
     private final HandStore sender = new HandStore();
     private final List<Runnable> later = new ArrayList<>();
     private final List<OrderedStore.Applied> became = new ArrayList<>();
-    private final SnapshotTurns turns = new SnapshotTurns();
+    private final SnapshotTurns turns = new SnapshotTurns(() -> 0);
     private HandStore receiver = new HandStore();
     private RowSnapshots to = new RowSnapshots(PARTITION, receiver, turns, new Owner());
     private final RowSnapshots from = new RowSnapshots(PARTITION, sender, turns, new Owner());

@@ -24,7 +24,7 @@ class ActiveExpiryTest {
     private static final int GROUP = Key.groupOfDeadline(KEY.deadline(1));
     private static final int SLOTS_IN_GROUP = HashSlot.COUNT / Key.SLOT_GROUPS;
 
-    private final ActiveExpiry plan = new ActiveExpiry(SlotRange.ALL, new KnownCounts());
+    private final ActiveExpiry plan = new ActiveExpiry(() -> SlotRange.ALL, new KnownCounts());
 
     /// Searches all groups, and finds no deadlines.
     private static int searchAll(ActiveExpiry of, long nowMillis) {
@@ -58,7 +58,8 @@ class ActiveExpiryTest {
     @Test
     void groupsWithoutSlotsOfThePartitionAreNotSearched() {
         var part = new SlotRange(SLOTS_IN_GROUP, SLOTS_IN_GROUP + 1);
-        assertThat(searchAll(new ActiveExpiry(part, new KnownCounts()), 100)).isEqualTo(2);
+        assertThat(searchAll(new ActiveExpiry(() -> part, new KnownCounts()), 100))
+                .isEqualTo(2);
     }
 
     @Test

@@ -24,6 +24,9 @@ import io.quorate.sim.cluster.fault.StoreFaults;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.lock.LockClients;
+import io.quorate.sim.cluster.moves.RangeWorkload;
+import io.quorate.sim.cluster.moves.Reshaping;
+import io.quorate.sim.cluster.moves.SaltWorkload;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -58,6 +61,9 @@ public final class AllSimulation {
             LeaderlessWorkload.READ + "SIBLINGS",
             LibraryWorkload.CHANGED,
             MembershipChanges.REMOVED,
+            Reshaping.MERGED,
+            Reshaping.RELOCATED,
+            Reshaping.SPLIT,
             UserWorkload.CHANGED,
             UserWorkload.DENIED,
             "a former holder is fenced",
@@ -118,7 +124,12 @@ public final class AllSimulation {
                 new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases));
         // The other checks need the last answer to an operator, and a cluster at rest.
         var console = new Console(run);
-        cluster.with(console).with(new Convergence(run));
+        cluster.with(console);
+        boolean hasMoves = draw.getAsBoolean();
+        if (hasMoves) cluster.with(new Reshaping(run));
+        cluster.with(new Convergence(run));
+        if (hasMoves && draw.getAsBoolean()) cluster.with(new RangeWorkload(run));
+        if (hasMoves && draw.getAsBoolean()) cluster.with(new SaltWorkload(run));
 
         boolean hasTables = draw.getAsBoolean();
         boolean hasWatermarks = draw.getAsBoolean();
@@ -131,7 +142,7 @@ public final class AllSimulation {
         if (draw.getAsBoolean()) cluster.with(new LeavingWorkers(run, partitioning));
         if (draw.getAsBoolean()) cluster.with(new NearCaches(run, partitioning));
         if (draw.getAsBoolean()) cluster.with(new LockClients(run, areClocksRight, false));
-        if (draw.getAsBoolean()) cluster.with(new SessionWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new SessionWorkload(run, !hasMoves));
         if (draw.getAsBoolean()) cluster.with(new OnceClients(run));
         if (draw.getAsBoolean()) cluster.with(new LeaderlessWorkload(run));
         boolean hasExports = draw.getAsBoolean();

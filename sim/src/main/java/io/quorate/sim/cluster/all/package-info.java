@@ -3,8 +3,8 @@
 /// Begin at [AllSimulation].
 ///
 /// May use `cluster.admin`, `cluster.check`, `cluster.commands`, `cluster.fault`, `cluster.harness`, `cluster.lock`,
-/// `cluster.node`, `cluster.once`, `cluster.session`, `cluster.tables`, `cluster.transactions`, `cluster.watermark`,
-/// `core`, `fault`, `machine`, `run`, `workload`.
+/// `cluster.moves`, `cluster.node`, `cluster.once`, `cluster.session`, `cluster.tables`, `cluster.transactions`,
+/// `cluster.watermark`, `core`, `fault`, `machine`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.all;
 

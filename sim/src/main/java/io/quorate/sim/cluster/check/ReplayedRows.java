@@ -1,7 +1,9 @@
 package io.quorate.sim.cluster.check;
 
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.log.Entry;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.machine.Leftovers;
@@ -25,6 +27,15 @@ public final class ReplayedRows {
                 SimStore.change(rows, change);
             }
         }
+    }
+
+    /// True if an entry is a step of a move.
+    public static boolean isOfMove(PartitionId partition, Entry entry) {
+        return !partition.equals(PartitionId.SYSTEM)
+                && entry.kind() == Entry.Kind.EFFECTS
+                && WriteSet.decode(new ByteSource(entry.payload())).changes().stream()
+                        .anyMatch(change -> change instanceof WriteSet.Change.Put put
+                                && put.key().equals(SpanRow.KEY));
     }
 
     public long keyCount() {

@@ -123,6 +123,11 @@ final class CommandClients {
         settle(group, epoch, newestEpoch);
     }
 
+    /// Keys may have come to another leader by a move.
+    void moved() {
+        groups.forEach(group -> group.workload().leaderChanged());
+    }
+
     /// A write that earlier leaders executed without a known outcome is in the log by now, or never will be. A request
     /// that one node has forwarded to another may be under way until the newest epoch of that time ends.
     private void settle(Group group, long epoch, long newestEpoch) {

@@ -1,8 +1,10 @@
 package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Placements;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.sim.cluster.check.ReplayedRows;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.OneTable;
@@ -23,14 +25,25 @@ public final class CommandWorkload implements ClusterWorkload {
         this.run = run;
         clients = new CommandClients(run, partitioning, Connection.Kind.PLAIN, DATABASE);
         run.onEnd(this::learnFrom);
+        run.onCommit((id, entry) -> {
+            if (ReplayedRows.isOfMove(id, entry)) clients.moved();
+        });
         run.onServing((id, assignment) -> {
-            if (!id.equals(OneTable.id(id.number()))) return;
             run.fleet().processes().forEach(this::learnFrom);
+            if (hasMoved()) clients.moved();
+            if (hasMoved() || id.number() >= partitioning.count() || !id.equals(OneTable.id(id.number()))) return;
             clients.served(
                     id.number(),
                     assignment.epoch(),
                     newest.placements().find(id).orElseThrow().epoch());
         });
+    }
+
+    /// True once keys of `default` have moved. A new leader then says nothing about earlier requests.
+    private boolean hasMoved() {
+        Placements all = newest.placements();
+        return all.shareOf(OneTable.id(0)).isEmpty()
+                || all.byId().firstEntry().getValue().spans().shares().stream().anyMatch(share -> share.version() > 0);
     }
 
     private void learnFrom(NodeProcess process) {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The committed records of locks and of their fenced writes, checked as they are committed.
@@ -93,6 +94,14 @@ final class LockLog {
 
     private final Set<String> values = new TreeSet<>();
 
+    /// The records that are no part of a move, which copies and deletes rows without changing a key.
+    private final Set<String> own = new TreeSet<>();
+
+    private final Map<PartitionId, Integer> moveCounts = new TreeMap<>();
+
+    /// Numbers in the place of epochs, for all partitions. A move ends a reign, too.
+    private final Map<String, Long> reigns = new TreeMap<>();
+
     LockLog(ClusterRun<NodeProcess> run, boolean areClocksRight) {
         this.run = run;
         this.areClocksRight = areClocksRight;
@@ -115,10 +124,21 @@ final class LockLog {
 
     // ---- Records ----
 
+    private static String nameOf(WriteSet writes) {
+        return writes.time() + " "
+                + writes.changes().stream()
+                        .flatMap(change -> change instanceof WriteSet.Change.OfRow row
+                                        && row.key().kind() != RowKey.ORDER_SPACE
+                                ? Stream.of(row.key())
+                                : Stream.empty())
+                        .findFirst();
+    }
+
     /// A leader has executed a request. Its record may never be committed.
     ///
     /// @param waitingEpochs see [Executed#waitingEpoch]
     void executed(WriteSet writes, ToLongFunction<Lock> waitingEpochs) {
+        own.add(nameOf(writes));
         for (WriteSet.Change change : writes.changes()) {
             if (!(change instanceof WriteSet.Change.Put put)) continue;
             Lock lock = locks.get(put.key());
@@ -131,13 +151,19 @@ final class LockLog {
     private void committed(PartitionId partition, Entry entry) {
         if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
         WriteSet writes = WriteSet.decode(new ByteSource(entry.payload()));
+        if (!own.contains(nameOf(writes))) {
+            moveCounts.merge(partition, 1, Integer::sum);
+            return;
+        }
+        String reign = partition + " " + entry.epoch() + " " + moveCounts.get(partition);
         long stampMillis = HybridTime.millis(writes.time());
         for (WriteSet.Change change : writes.changes()) {
             if (!(change instanceof WriteSet.Change.OfRow row)) continue;
             Lock lock = locks.get(row.key());
             Lock fence = fencedKeys.get(row.key());
             if (change instanceof WriteSet.Change.Put put) {
-                if (lock != null) changed(lock, put.value(), stampMillis, entry.epoch());
+                if (lock != null)
+                    changed(lock, put.value(), stampMillis, reigns.computeIfAbsent(reign, _ -> reigns.size() + 1L));
                 if (fence != null) written(fence, Head.decode(put.value()).value());
             } else if (lock != null) {
                 forgotten(lock, stampMillis);

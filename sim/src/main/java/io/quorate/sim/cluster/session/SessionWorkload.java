@@ -61,8 +61,10 @@ public final class SessionWorkload implements ClusterWorkload {
     }
 
     /// Sessions in a table of their own, beside other workloads.
-    public SessionWorkload(ClusterRun<NodeProcess> run) {
-        this(run, "causal", run.chance().oneOf(OPTIONS));
+    ///
+    /// @param mayLose false if keys move: not every node can tell a loss from before a move
+    public SessionWorkload(ClusterRun<NodeProcess> run, boolean mayLose) {
+        this(run, "causal", mayLose ? run.chance().oneOf(OPTIONS) : OPTIONS.getFirst());
     }
 
     /// A cluster for sessions alone. Table `default` has `read=causal`, and further tables are created in the storm.

@@ -6,6 +6,7 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Pipelines;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import io.quorate.verify.history.History;

@@ -15,12 +15,11 @@ public final class CommitFaults implements ClusterWorkload {
     /// Time after a fault in which there is no other, so that transactions also succeed.
     private static final long REST_NANOS = 2_500_000_000L;
 
-    private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private long nextNanos;
 
     public CommitFaults(ClusterRun<NodeProcess> run) {
-        this.run = run;
+
         chance = run.chance().split();
         run.onStart(process -> process.onWrite(writes -> {
             boolean isStep = writes.changes().stream()
@@ -28,18 +27,23 @@ public final class CommitFaults implements ClusterWorkload {
                             change -> change instanceof WriteSet.Change.OfRow row && TransactionRows.isOne(row.key()));
             if (!isStep || run.nowNanos() < nextNanos || !chance.oneIn(20)) return;
             nextNanos = run.nowNanos() + REST_NANOS;
-            run.after(chance.oneIn(2) ? 0 : chance.between(0, 5_000_000), () -> strike(process));
+            run.after(
+                    chance.oneIn(2) ? 0 : chance.between(0, 5_000_000),
+                    () -> strike(run, chance, process.self().node(), STRUCK));
         }));
     }
 
     @Override
     public void begin() {}
 
-    private void strike(NodeProcess leader) {
-        NodeId id = chance.oneIn(4) ? run.fleet().any(chance) : leader.self().node();
+    /// Strikes a leader, or sometimes any node.
+    ///
+    /// @param event is counted if it does
+    public static void strike(ClusterRun<NodeProcess> run, Chance chance, NodeId leader, String event) {
+        NodeId id = chance.oneIn(4) ? run.fleet().any(chance) : leader;
         SimNode<NodeProcess> node = run.fleet().find(id).filter(SimNode::isUp).orElse(null);
         if (node == null || !run.isOpen()) return;
-        run.count(STRUCK);
+        run.count(event);
         long nanos = chance.between(500_000_000, 4_000_000_000L);
         switch (chance.below(5)) {
             case 0 -> {

@@ -5,6 +5,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Pipelines;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;

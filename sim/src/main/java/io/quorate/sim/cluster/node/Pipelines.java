@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.transactions;
+package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
@@ -7,7 +7,6 @@ import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
-import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Clients that send a few requests on a connection of their own, to any node, and look at all replies.
-final class Pipelines {
+public final class Pipelines {
     /// Longer than a node tries a transaction.
     private static final long TIMEOUT_NANOS = 12_000_000_000L;
 
@@ -44,7 +43,7 @@ final class Pipelines {
     private final Set<Pipeline> open = new LinkedHashSet<>();
     private long count;
 
-    Pipelines(ClusterRun<NodeProcess> run) {
+    public Pipelines(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
         run.onEnd(process -> List.copyOf(open).stream()
@@ -52,14 +51,14 @@ final class Pipelines {
                 .forEach(Pipeline::end));
     }
 
-    long count() {
+    public long count() {
         return count;
     }
 
     /// Adds a client that acts again and again while the storm lasts.
     ///
     /// @param act takes the task to run when the client is done
-    void repeat(long thinkNanosMax, Consumer<Runnable> act) {
+    public void repeat(long thinkNanosMax, Consumer<Runnable> act) {
         run.after(chance.between(1, thinkNanosMax), () -> {
             if (run.isOpen()) act.accept(() -> repeat(thinkNanosMax, act));
         });
@@ -69,7 +68,12 @@ final class Pipelines {
     ///
     /// @param lines a request each, with blanks between its words; `~` stands for a blank within a word
     /// @param then takes a reply for each request; `-UNCERTAIN` for those that have not come
-    void send(List<String> lines, Consumer<List<Reply>> then) {
+    public void send(List<String> lines, Consumer<List<Reply>> then) {
+        sendIn(0, lines, then);
+    }
+
+    /// As [#send], on a connection that has selected a database.
+    public void sendIn(int database, List<String> lines, Consumer<List<Reply>> then) {
         NodeProcess process = run.fleet()
                 .process(run.fleet().any(chance))
                 .filter(NodeProcess::admitsClients)
@@ -83,14 +87,14 @@ final class Pipelines {
         count++;
         var pipeline = new Pipeline(process, lines, replyCount, then);
         open.add(pipeline);
-        process.life().after(0, () -> pipeline.send(0));
+        process.life().after(0, () -> pipeline.connect(database));
         // A client that leaves early often does so in the middle of a commit.
         boolean isImpatient = run.isOpen() && chance.oneIn(40);
         run.after(isImpatient ? chance.between(1, 10_000_000) : TIMEOUT_NANOS, pipeline::end);
     }
 
     /// Sends requests in the calm, and returns their replies.
-    List<Reply> ask(String... lines) {
+    public List<Reply> ask(String... lines) {
         List<Reply> replies = new ArrayList<>();
         send(List.of(lines), replies::addAll);
         boolean _ = run.await(() -> !replies.isEmpty(), 2 * TIMEOUT_NANOS);
@@ -98,7 +102,7 @@ final class Pipelines {
     }
 
     /// Repeats requests in the calm until the last reply is no error, and returns that.
-    Reply insist(String... lines) {
+    public Reply insist(String... lines) {
         long until = run.nowNanos() + ClusterWorkload.PATIENCE_NANOS;
         while (true) {
             Reply last = ask(lines).getLast();
@@ -110,7 +114,7 @@ final class Pipelines {
     }
 
     /// Lets time pass until no client waits.
-    void awaitIdle() {
+    public void awaitIdle() {
         if (!run.await(open::isEmpty, ClusterWorkload.PATIENCE_NANOS)) run.violate("a client waits in the calm");
     }
 
@@ -129,9 +133,15 @@ final class Pipelines {
             this.then = then;
         }
 
-        void send(int from) {
+        void connect(int database) {
             if (!open.contains(this)) return;
-            if (connection == null) connection = process.shard().connect(this, Connection.Kind.PLAIN);
+            connection = process.shard().connect(this, Connection.Kind.PLAIN);
+            connection.select(database);
+            send(0);
+        }
+
+        private void send(int from) {
+            if (!open.contains(this) || connection == null) return;
             for (int i = from; i < lines.size(); i++) {
                 if (lines.get(i).equals("PAUSE")) {
                     int next = i + 1;

@@ -1,0 +1,184 @@
+package io.quorate.core.control;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rules;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Evens out the load that nodes lead and the bytes that they keep, where the ring alone does not. It pins single
+/// partitions to other nodes, and the [Controller] then moves their leaders and replicas.
+///
+/// It does not flap: it acts only on a clear difference that has lasted, only if a step narrows that difference, and
+/// leaves each partition alone for a while afterwards.
+public final class Balancer {
+    /// A node is too busy, or too full, at so many times the average.
+    private static final double TOLERANCE = 1.2;
+
+    /// Differences below these are never worth a move: requests a second, and bytes.
+    private static final int RATE_MIN = 200;
+
+    private static final int BYTES_MIN = 64 << 20;
+
+    /// Rounds for which a partition stays as it was pinned.
+    private static final int REST_ROUNDS = 60;
+
+    private static final int STEPS_MAX = 64;
+
+    /// The figures of a partition.
+    public record Load(long bytes, long rate) {}
+
+    /// A partition with the nodes that it should have, its leader first.
+    private record Placed(PartitionId id, Placement placement, List<NodeId> nodes, Load load) {}
+
+    private final Rules rules;
+    private final Map<PartitionId, Long> pinnedRounds = new TreeMap<>();
+    private long round;
+
+    /// Whether the last round has found a difference: in the load, and in the bytes.
+    private boolean wasBusy;
+
+    private boolean wasFull;
+
+    public Balancer(Rules rules) {
+        this.rules = rules;
+    }
+
+    /// The changes of one round; to be called every few seconds.
+    ///
+    /// @param loads those of all partitions, or nothing is changed
+    public List<Change> next(Metadata metadata, Map<PartitionId, Load> loads) {
+        round++;
+        pinnedRounds.values().removeIf(pinned -> round - pinned > REST_ROUNDS);
+        var ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
+        List<Placed> all = placed(metadata, ring, loads);
+        List<Change> changes = new ArrayList<>();
+        var busy = new Scale(metadata, all, true, rules.limit(RATE_MIN, 1));
+        var full = new Scale(metadata, all, false, rules.limit(BYTES_MIN, 1));
+        boolean isBusy = busy.heaviest().isPresent();
+        boolean isFull = full.heaviest().isPresent();
+        if (isBusy && wasBusy) busy.even(ring, changes);
+        if (isFull && wasFull) full.even(ring, changes);
+        wasBusy = isBusy;
+        wasFull = isFull;
+        return changes;
+    }
+
+    /// All partitions; none while replicas are moving, or figures are missing.
+    private static List<Placed> placed(Metadata metadata, Ring ring, Map<PartitionId, Load> loads) {
+        List<Placed> all = new ArrayList<>();
+        for (Placement placement : metadata.placements().byId().values()) {
+            for (Spans.Owner owner : placement.spans().owners()) {
+                var id = new PartitionId(placement.id(), owner.number());
+                PartitionState state = placement.partitions().get(owner.number());
+                List<NodeId> wanted = ring.replicas(placement, owner.number());
+                Load load = loads.get(id);
+                if (load == null || state.isChanging() || !ReplicaSet.of(wanted).equals(state.current()))
+                    return List.of();
+                all.add(new Placed(id, placement, wanted, load));
+            }
+        }
+        return all;
+    }
+
+    /// The sum of one figure for each node.
+    private final class Scale {
+        private final Members members;
+        private final boolean isOfLeaders;
+        private final long differenceMin;
+        private final Map<NodeId, Long> sums = new TreeMap<>();
+        private final Map<NodeId, List<Placed>> byNode = new TreeMap<>();
+        private final double average;
+
+        /// @param isOfLeaders true for the requests that a node leads; false for the bytes of its replicas
+        Scale(Metadata metadata, List<Placed> all, boolean isOfLeaders, long differenceMin) {
+            members = metadata.members();
+            this.isOfLeaders = isOfLeaders;
+            this.differenceMin = differenceMin;
+            for (Member member : members.takingPart()) sums.put(member.id(), 0L);
+            for (Placed each : all) {
+                for (NodeId node : isOfLeaders ? each.nodes().subList(0, 1) : each.nodes()) {
+                    sums.merge(node, sizeOf(each), Long::sum);
+                    byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(each);
+                }
+            }
+            average = (double) sums.values().stream().mapToLong(Long::longValue).sum()
+                    / sums.keySet().stream().mapToInt(this::weightOf).sum();
+        }
+
+        private long sizeOf(Placed partition) {
+            return isOfLeaders ? partition.load().rate() : partition.load().bytes();
+        }
+
+        private int weightOf(NodeId node) {
+            return members.find(node).orElseThrow().description().weight();
+        }
+
+        /// A node's sum for each unit of its weight, after a change.
+        private double level(NodeId node, long change) {
+            return (double) (sums.getOrDefault(node, 0L) + change) / weightOf(node);
+        }
+
+        /// The node that is furthest above the tolerance, among those that were not given up.
+        Optional<NodeId> heaviest() {
+            return byNode.keySet().stream()
+                    .max(Comparator.comparingDouble(node -> level(node, 0)))
+                    .filter(node ->
+                            level(node, 0) > TOLERANCE * average && level(node, 0) - average > (double) differenceMin);
+        }
+
+        void even(Ring ring, List<Change> changes) {
+            for (Optional<NodeId> from = heaviest();
+                    from.isPresent() && changes.size() < STEPS_MAX;
+                    from = heaviest()) {
+                Optional<Change> step = relieve(from.get(), ring);
+                if (step.isPresent()) changes.add(step.get());
+                else byNode.remove(from.get());
+            }
+        }
+
+        /// Gives away the largest partition that leaves its new node clearly below the present level of the old one.
+        private Optional<Change> relieve(NodeId from, Ring ring) {
+            List<NodeId> lightest = sums.keySet().stream()
+                    .sorted(Comparator.comparingDouble(node -> level(node, 0)))
+                    .toList();
+            List<Placed> own = new ArrayList<>(byNode.getOrDefault(from, List.of()));
+            own.sort(Comparator.comparingLong(this::sizeOf).reversed());
+            for (Placed each : own) {
+                long size = sizeOf(each);
+                if (size == 0 || pinnedRounds.containsKey(each.id())) continue;
+                for (NodeId to : lightest) {
+                    if (level(to, size + size / 4) >= level(from, 0)) break;
+                    List<NodeId> pins = pinsOf(each, from, to, ring);
+                    if (pins.isEmpty()) continue;
+                    sums.merge(from, -size, Long::sum);
+                    sums.merge(to, size, Long::sum);
+                    pinnedRounds.put(each.id(), round);
+                    return Optional.of(new Change.Pinned(each.id(), pins));
+                }
+            }
+            return Optional.empty();
+        }
+
+        /// The nodes of a partition with one in the place of another; none if the ring or the zones rule that out.
+        private List<NodeId> pinsOf(Placed partition, NodeId from, NodeId to, Ring ring) {
+            if (partition.nodes().contains(to) != isOfLeaders) return List.of();
+            List<NodeId> nodes = partition.nodes().stream()
+                    .map(node -> node.equals(from) ? to : node.equals(to) ? from : node)
+                    .toList();
+            Placement placement = partition.placement();
+            int number = partition.id().number();
+            for (List<NodeId> pins : List.of(nodes.subList(0, 1), nodes)) {
+                List<NodeId> after = ring.replicas(
+                        placement.with(
+                                number, placement.spans().shares().get(number).pinnedTo(pins)),
+                        number);
+                if (after.getFirst().equals(nodes.getFirst()) && after.containsAll(nodes)) return pins;
+            }
+            return List.of();
+        }
+    }
+}

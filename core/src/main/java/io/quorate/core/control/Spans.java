@@ -1,0 +1,172 @@
+package io.quorate.core.control;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.KeySpan;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The keys that each partition of a placement owns. The spans cover all keys, and none overlap.
+public final class Spans {
+    /// The share of one partition.
+    ///
+    /// @param span empty for a partition that is new, or was merged into its neighbour; a later split uses it
+    /// @param version the metadata's index when the partition last gained or lost keys; 0 if it never has
+    /// @param move the id of the [Move] that made this version; 0 if a move was given up
+    /// @param keptUntilMillis the time until which no merge removes a lower bound that somebody has asked for
+    /// @param pins nodes that come first in the partition's preference list
+    public record Share(Optional<KeySpan> span, long version, long move, long keptUntilMillis, List<NodeId> pins) {
+        public Share {
+            pins = List.copyOf(pins);
+        }
+
+        static Share of(Optional<KeySpan> span) {
+            return new Share(span, 0, 0, 0, List.of());
+        }
+
+        Share at(long index, long id) {
+            return new Share(span, index, id, keptUntilMillis, pins);
+        }
+
+        Share owning(Optional<KeySpan> other, long untilMillis) {
+            return new Share(other, version, move, untilMillis, pins);
+        }
+
+        Share pinnedTo(List<NodeId> nodes) {
+            return new Share(span, version, move, keptUntilMillis, nodes);
+        }
+
+        private void encode(ByteSink sink) {
+            Fields.put(sink, span, KeySpan::encode);
+            sink.putVarint(version);
+            sink.putLong(move);
+            sink.putVarint(keptUntilMillis);
+            Fields.put(sink, pins, NodeId::encode);
+        }
+
+        private static Share decode(ByteSource source) {
+            return new Share(
+                    Fields.optional(source, KeySpan::decode),
+                    source.getVarint(),
+                    source.getLong(),
+                    source.getVarint(),
+                    Fields.list(source, NodeId.BYTES, NodeId::decode));
+        }
+    }
+
+    /// A partition that owns keys.
+    public record Owner(int number, KeySpan span) {}
+
+    private final int bornCount;
+    private final List<Share> shares;
+
+    /// Made at the first lookup: most nodes apply many changes between two.
+    private @Nullable List<Owner> owners;
+
+    private Spans(int bornCount, List<Share> shares) {
+        this.bornCount = bornCount;
+        this.shares = List.copyOf(shares);
+    }
+
+    /// The slots in equal runs.
+    static Spans equal(int count) {
+        return new Spans(
+                count,
+                IntStream.range(0, count)
+                        .mapToObj(number -> Share.of(Optional.of(KeySpan.share(number, count))))
+                        .toList());
+    }
+
+    /// Number of partitions with which the placement began.
+    public int bornCount() {
+        return bornCount;
+    }
+
+    /// The shares by the numbers of their partitions.
+    public List<Share> shares() {
+        return shares;
+    }
+
+    /// The partitions that own keys, in the order of their spans.
+    public List<Owner> owners() {
+        if (owners != null) return owners;
+        List<Owner> all = new ArrayList<>();
+        for (int number = 0; number < shares.size(); number++) {
+            Optional<KeySpan> span = shares.get(number).span();
+            if (span.isPresent()) all.add(new Owner(number, span.get()));
+        }
+        all.sort(Comparator.comparing(Owner::span, KeySpan.ORDER));
+        owners = List.copyOf(all);
+        return owners;
+    }
+
+    /// @param key as a [KeySpan#bound]; any text unless the placement is divided by ranges
+    public Owner ownerOf(int slot, String key) {
+        return owners().get(placeOf(slot, key));
+    }
+
+    /// The partition whose range ends where another begins; empty for the first range of a bucket.
+    public Optional<Owner> before(KeySpan span) {
+        return span.from().isEmpty()
+                ? Optional.empty()
+                : Optional.of(owners().get(placeOf(span.firstSlot(), span.from()) - 1));
+    }
+
+    /// The partitions of a slot that may have keys between two bounds, in order.
+    ///
+    /// @param to not empty
+    public List<Owner> between(int slot, String from, String to) {
+        return owners().subList(placeOf(slot, from), placeOf(slot, to) + 1);
+    }
+
+    private int placeOf(int slot, String key) {
+        List<Owner> all = owners();
+        int low = 0;
+        int high = all.size() - 1;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int side = all.get(middle).span().place(slot, key);
+            if (side == 0) return middle;
+            if (side < 0) high = middle - 1;
+            else low = middle + 1;
+        }
+        return low;
+    }
+
+    /// The same spans with another share of a partition, or with one more partition.
+    Spans with(int number, Share share) {
+        var changed = new ArrayList<>(shares);
+        if (number == changed.size()) changed.add(share);
+        else changed.set(number, share);
+        return new Spans(bornCount, changed);
+    }
+
+    void encode(ByteSink sink) {
+        sink.putVarint(bornCount);
+        Fields.put(sink, shares, Share::encode);
+    }
+
+    static Spans decode(ByteSource source) {
+        return new Spans(Fields.smallNumber(source), Fields.list(source, Long.BYTES, Share::decode));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other || other instanceof Spans its && bornCount == its.bornCount && shares.equals(its.shares);
+    }
+
+    @Override
+    public int hashCode() {
+        return shares.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return owners().toString();
+    }
+}

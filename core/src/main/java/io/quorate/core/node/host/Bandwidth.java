@@ -1,0 +1,83 @@
+package io.quorate.core.node.host;
+
+import java.util.function.LongSupplier;
+
+/// The limit on the bytes that one node sends for moves: of spans, and of whole copies to new replicas. While clients
+/// keep the node busy, moves also rest after each step, because small rows cost more time than bandwidth.
+public final class Bandwidth {
+    /// A quarter of a link of 1 Gbit/s.
+    public static final long USUAL_BYTES_A_SECOND = 32L << 20;
+
+    /// Longest single wait, so that a higher limit takes effect soon.
+    private static final long WAIT_NANOS_MAX = 100_000_000;
+
+    private static final long REST_NANOS_MAX = 5_000_000_000L;
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final LongSupplier nowNanos;
+    private LongSupplier bytesASecond = () -> USUAL_BYTES_A_SECOND;
+
+    /// Bytes that were sent ahead of the limit, at the time beside it.
+    private double debt;
+
+    private long debtNanos;
+    private boolean isYielding;
+    private long restedNanos;
+
+    public Bandwidth(LongSupplier nowNanos) {
+        this.nowNanos = nowNanos;
+    }
+
+    /// Sets the source of the limit, which may change at any time; 0 stands for none.
+    public void follow(LongSupplier limit) {
+        bytesASecond = limit;
+    }
+
+    /// Says whether clients keep the node busy.
+    public void yieldToClients(boolean isBusy) {
+        isYielding = isBusy;
+    }
+
+    /// Learns of a step that has ended now.
+    ///
+    /// @param restFactor the rest that it earns, as a multiple of its time
+    public void worked(long beganNanos, int restFactor) {
+        if (!isYielding) return;
+        long now = nowNanos.getAsLong();
+        restedNanos = now + restNanos() + restFactor * Math.min(now - beganNanos, WAIT_NANOS_MAX);
+    }
+
+    /// The time for which a step that can wait should do so, beside [#waitNanos].
+    public long restNanos() {
+        long nanos = restedNanos - nowNanos.getAsLong();
+        return isYielding && nanos < REST_NANOS_MAX ? Math.max(0, nanos) : 0;
+    }
+
+    public void sent(long bytes) {
+        pay();
+        debt += (double) bytes;
+    }
+
+    /// The time after which to ask again; 0 if more may be sent now.
+    public long waitNanos() {
+        long limit = pay();
+        long nanos = limit == 0 ? 0 : (long) (debt * NANOS_PER_SECOND / (double) limit);
+        return nanos < WAIT_NANOS_MAX / 100 ? 0 : Math.min(nanos, WAIT_NANOS_MAX);
+    }
+
+    /// The most bytes of one piece: those of a tenth of a second, so that a slow move is never silent for long.
+    public int pieceBytes(int usual) {
+        long limit = bytesASecond.getAsLong();
+        return limit == 0 ? usual : Math.clamp(limit / 10, 1, usual);
+    }
+
+    private long pay() {
+        long now = nowNanos.getAsLong();
+        long limit = bytesASecond.getAsLong();
+        debt = limit == 0 || debt == 0
+                ? 0
+                : Math.max(0, debt - (double) (now - debtNanos) * (double) limit / NANOS_PER_SECOND);
+        debtNanos = now;
+        return limit;
+    }
+}

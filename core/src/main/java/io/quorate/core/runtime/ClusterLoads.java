@@ -1,0 +1,184 @@
+package io.quorate.core.runtime;
+
+import io.quorate.core.command.Layout;
+import io.quorate.core.control.Balancer;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Members;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.node.Node;
+import io.quorate.core.node.host.SnapshotTurns;
+import io.quorate.core.partition.KeySpan;
+import io.quorate.core.shard.ClusterShard;
+import io.quorate.core.shard.Shard;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.move.Moves;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.TableSite;
+import io.quorate.core.table.Distribution;
+import io.quorate.core.table.LoadReport;
+import io.quorate.core.table.Table;
+import io.quorate.core.table.TableCatalog;
+import io.quorate.core.table.TableName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/// The distribution of data and load in a cluster: shows it to clients and, while this node is the controller, has the
+/// [Balancer] even it out.
+public final class ClusterLoads implements Distribution {
+    private static final int ROUND_MILLIS = 5_000;
+
+    private final NodeId self;
+    private final Node node;
+    private final ShardEnv env;
+    private final Shard shard;
+    private final SnapshotTurns snapshots;
+    private final LoadSurvey survey;
+    private final Moves moves;
+    private final Balancer balancer;
+    private final long roundNanos;
+    private LongSupplier freeBytes = () -> Long.MAX_VALUE;
+
+    /// The figures of the last round of this node as the controller.
+    private Map<PartitionId, Balancer.Load> loads = new TreeMap<>();
+
+    ClusterLoads(ProcessId self, Node node, ClusterShard shard, SlotMap map) {
+        this.self = self.node();
+        this.node = node;
+        this.shard = shard.shard();
+        PartitionContext storage = this.shard.storage();
+        env = storage.env();
+        snapshots = shard.snapshots();
+        survey = new LoadSurvey(self, env, node, this::report);
+        moves = new Moves(
+                self,
+                new Moves.Surroundings(
+                        storage,
+                        map,
+                        node::metadata,
+                        node::propose,
+                        node::isAlive,
+                        survey::hasRoom,
+                        snapshots.bandwidth()),
+                node.replicas()::carry);
+        balancer = new Balancer(storage.rules());
+        roundNanos = storage.rules().limit(ROUND_MILLIS, 200) * 1_000_000L;
+        node.checkLearners(this::hasRoom);
+        env.scheduleTick(roundNanos, this::balance);
+    }
+
+    /// Sets the sources of two figures that may change at any time.
+    ///
+    /// @param bytesASecond the limit for all moves that this node sends; 0 for none
+    /// @param room the bytes that are free on its disk
+    public void follow(LongSupplier bytesASecond, LongSupplier room) {
+        snapshots.bandwidth().follow(bytesASecond);
+        freeBytes = room;
+    }
+
+    /// Learns of newer metadata.
+    void changed() {
+        moves.changed();
+    }
+
+    private LoadReport report(String table) {
+        List<LoadReport.Led> led = moves.loads();
+        List<LoadReport.Transfer> transfers = new ArrayList<>(moves.transfers());
+        for (SnapshotTurns.Transfer copy : snapshots.transfers()) {
+            long bytes = led.stream()
+                    .filter(its -> its.partition() == copy.partition())
+                    .mapToLong(LoadReport.Led::bytes)
+                    .sum();
+            transfers.add(new LoadReport.Transfer(
+                    "replica", copy.partition(), copy.bytes(), bytes, env.monotonicNanos() - copy.beganNanos()));
+        }
+        return new LoadReport(led, transfers, shard.hotKeys().report(table), freeBytes.getAsLong());
+    }
+
+    /// The figures of the newest leader of each partition.
+    private static Map<Integer, LoadReport.Led> byPartition(Collection<LoadReport> reports) {
+        Map<Integer, LoadReport.Led> all = new TreeMap<>();
+        for (LoadReport report : reports) {
+            for (LoadReport.Led led : report.led())
+                all.merge(led.partition(), led, (one, other) -> one.epoch() > other.epoch() ? one : other);
+        }
+        return all;
+    }
+
+    // ---- For the controller ----
+
+    private void balance() {
+        env.scheduleTick(roundNanos, this::balance);
+        if (node.metadata().level() < FeatureLevel.MOVES
+                || node.controller().filter(self::equals).isEmpty()) return;
+        // No table has this name, so no hot keys are sent.
+        survey.begin(TableName.SYSTEM, reports -> {
+            loads = new TreeMap<>();
+            byPartition(reports.values())
+                    .forEach((partition, led) ->
+                            loads.put(PartitionId.of(partition), new Balancer.Load(led.bytes(), led.rate())));
+            Metadata metadata = node.metadata();
+            if (!metadata.members().takingPart().stream().allMatch(member -> reports.containsKey(member.id()))) return;
+            balancer.next(metadata, loads).forEach(node::propose);
+        });
+    }
+
+    private boolean hasRoom(Change.LearnerAdded added) {
+        Balancer.Load load = loads.get(added.partition());
+        long bytes = load == null ? 0 : load.bytes();
+        boolean hasRoom = survey.hasRoom(added.node(), bytes);
+        if (hasRoom) survey.expect(added.node(), bytes);
+        return hasRoom;
+    }
+
+    // ---- For clients ----
+
+    @Override
+    public void survey(String table, Consumer<View> then) {
+        survey.begin(table, reports -> {
+            Members members = node.metadata().members();
+            List<Moving> moving = new ArrayList<>();
+            reports.forEach((from, report) -> report.transfers()
+                    .forEach(its -> moving.add(
+                            new Moving(PartitionId.of(its.partition()).toString(), members.nameOf(from), its))));
+            then.accept(new View(
+                    parts(table, byPartition(reports.values())),
+                    reports.values().stream().map(LoadReport::hot).reduce(LoadReport.Hot.NONE, LoadReport.Hot::plus),
+                    moving,
+                    members.present().stream()
+                            .filter(each -> !reports.containsKey(each))
+                            .map(members::nameOf)
+                            .toList()));
+        });
+    }
+
+    private List<Part> parts(String table, Map<Integer, LoadReport.Led> figures) {
+        SlotMap map = shard.partitions().map().orElseThrow();
+        List<Part> parts = new ArrayList<>();
+        for (Layout.Area area : map.siteOf(table).map(TableSite::areas).orElse(List.of())) {
+            int number = area.partition();
+            parts.add(new Part(
+                    PartitionId.of(number).toString(),
+                    map.spanOf(number).orElseGet(() -> KeySpan.ofSlots(area.firstSlot(), area.lastSlot() + 1)),
+                    map.leaderOf(number).map(map::nameOf),
+                    map.replicasOf(number).stream().map(map::nameOf).toList(),
+                    Optional.ofNullable(figures.get(number))));
+        }
+        return parts;
+    }
+
+    @Override
+    public void split(Table table, byte[] key, Consumer<TableCatalog.Outcome> then) {
+        new SplitRequest(node, moves, env, table, key, then).goOn();
+    }
+}

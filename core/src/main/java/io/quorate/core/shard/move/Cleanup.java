@@ -1,0 +1,89 @@
+package io.quorate.core.shard.move;
+
+import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Page;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.store.SpanRow;
+import io.quorate.core.store.StrayWrites;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Deletes the strays of a partition, a page at a time: keys that have left, or have come by a move that was given up.
+final class Cleanup {
+    private static final int PAGE_ROWS = 1_024;
+
+    /// Each deletion counts as so many bytes for the limit of bandwidth, since all replicas carry it out.
+    private static final int ROW_BYTES = 128;
+
+    private final Lead lead;
+    private final Runnable ended;
+
+    /// The database whose heads are searched; the locks follow the last.
+    private int database;
+
+    private RowKey from = Key.headsFrom(0, 0);
+    private Page page = new Page(List.of(), Optional.empty());
+
+    /// @param ended runs when the partition is clean, or its rows cannot be read
+    Cleanup(Lead lead, Runnable ended) {
+        this.lead = lead;
+        this.ended = ended;
+    }
+
+    void goOn() {
+        long nanos = lead.node.bandwidth().waitNanos();
+        if (nanos > 0) lead.env().schedule(nanos, this::goOn);
+        else step();
+    }
+
+    private void step() {
+        long beganNanos = lead.nowNanos();
+        lead.write(() -> true, this::record, offset -> written(offset, beganNanos));
+    }
+
+    private void rest(long beganNanos) {
+        lead.node.bandwidth().worked(beganNanos, Lead.REST_FACTOR);
+        lead.env().schedule(lead.node.bandwidth().restNanos(), this::goOn);
+    }
+
+    private boolean isAtLocks() {
+        return database == RowKey.DATABASES_MAX;
+    }
+
+    private @Nullable WriteSet record(Transaction transaction) {
+        page = transaction.scan(new Scan(
+                from,
+                isAtLocks() ? KeptRows.END_OF_LOCKS : Key.headsFrom(database, Key.PLACES),
+                PAGE_ROWS,
+                Scan.PREFIXES));
+        var writes = new StrayWrites(transaction, lead.id.isRanged());
+        for (Page.Row row : page.rows()) {
+            if (lead.partition.ownership().owns(Objects.requireNonNull(Key.bytesOfAny(row.key())))) continue;
+            if (isAtLocks()) writes.change(new WriteSet.Change.Delete(row.key()));
+            else writes.replace(Key.ofHead(row.key()), row, null);
+        }
+        WriteSet record = writes.writeSet();
+        lead.node.bandwidth().sent(-writes.counts().keys() * ROW_BYTES);
+        if (isAtLocks() && page.next().isEmpty())
+            return Lead.with(record, new SpanRow(lead.row().version(), false, 0, SpanRow.Counts.NONE));
+        return record.changes().isEmpty() ? null : record;
+    }
+
+    private void written(long offset, long beganNanos) {
+        if (offset < 0 || isAtLocks() && page.next().isEmpty()) {
+            ended.run();
+            return;
+        }
+        if (page.next().isEmpty()) database++;
+        from = page.next().orElseGet(() -> isAtLocks() ? KeptRows.FROM : Key.headsFrom(database, 0));
+        // A page with deletions waits for its commit, so that they never run ahead of the followers.
+        if (page.rows().isEmpty()) lead.env().schedule(0, this::goOn);
+        else lead.whenCommitted(_ -> rest(beganNanos));
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.core.shard.move;
+
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Placement;
+import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.Ring;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.HashSlot;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// Finds a partition without keys for a split, and has one added if all are in use by other splits.
+final class EmptyPartitions {
+    /// Time for which a partition that has refused a split is left to others.
+    private static final long BUSY_NANOS = 100_000_000;
+
+    /// Time for which only busy partitions are found before another one is added.
+    private static final long PATIENCE_NANOS = 1_000_000_000;
+
+    private static final long PROPOSE_NANOS = 200_000_000;
+
+    private final Lead lead;
+
+    /// When each partition has last refused a split.
+    private final Map<Integer, Long> busyNanos = new TreeMap<>();
+
+    /// Since when all attempts for one version of the span have been refused.
+    private long refusedNanos;
+
+    private long refusedVersion = -1;
+    private long proposedNanos;
+
+    EmptyPartitions(Lead lead) {
+        this.lead = lead;
+        proposedNanos = lead.nowNanos() - PROPOSE_NANOS;
+    }
+
+    void isBusy(PartitionId partition) {
+        busyNanos.put(partition.number(), lead.nowNanos());
+        if (refusedVersion != lead.row().version()) refusedNanos = lead.nowNanos();
+        refusedVersion = lead.row().version();
+    }
+
+    /// The partition to try; empty if there is none now.
+    ///
+    /// @param isPinnedHere whether a new one is to be led by this node
+    Optional<PartitionId> next(boolean isPinnedHere, NodeId self) {
+        Metadata metadata = lead.metadata();
+        Placement placement =
+                Objects.requireNonNull(metadata.placements().byId().get(lead.id.placement()));
+        List<Integer> all = IntStream.range(0, placement.partitions().size())
+                .filter(number -> placement.spans().shares().get(number).span().isEmpty())
+                .boxed()
+                .toList();
+        long now = lead.nowNanos();
+        Optional<Integer> next = all.stream()
+                .min(Comparator.comparingLong(number -> busyNanos.getOrDefault(number, now - PATIENCE_NANOS) - now));
+        boolean areAllBusy = next.filter(busyNanos::containsKey).isPresent()
+                && refusedVersion == lead.row().version()
+                && now - refusedNanos > PATIENCE_NANOS;
+        // A few more than there are nodes are enough for all splits that can run at once.
+        boolean isAdding = all.isEmpty()
+                || areAllBusy
+                        && all.size()
+                                < Moves.SENDING_MAX
+                                        * metadata.members().takingPart().size();
+        if (isAdding
+                && now - proposedNanos >= PROPOSE_NANOS
+                && placement.partitions().size() < HashSlot.COUNT) {
+            proposedNanos = now;
+            add(metadata, placement, isPinnedHere ? List.of(self) : List.of());
+        }
+        return next.filter(number -> now - busyNanos.getOrDefault(number, now - BUSY_NANOS) >= BUSY_NANOS)
+                .map(number -> new PartitionId(placement.id(), number));
+    }
+
+    private void add(Metadata metadata, Placement placement, List<NodeId> pins) {
+        List<Member> living = metadata.members().takingPart().stream()
+                .filter(member -> lead.node.isAlive().test(member.id()))
+                .toList();
+        if (living.isEmpty()) return;
+        ReplicaSet replicas = new Ring(living, metadata.partitioning()).replicasOfNext(placement, pins);
+        lead.node
+                .proposer()
+                .accept(new Change.PartitionAdded(
+                        new PartitionId(placement.id(), placement.partitions().size()), replicas, pins));
+    }
+}

@@ -1,0 +1,119 @@
+package io.quorate.core.shard.move;
+
+import io.quorate.core.commitlog.Room;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.load.Gauge;
+import io.quorate.core.shard.partition.OwnRun;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.store.SpanRow;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// A partition during one reign of this node, with the services that its moves need.
+final class Lead {
+    /// The terms of all records of moves, whatever the tables ask for.
+    static final Demand COMMITTED = new Demand(Ack.MAJORITY, true, true);
+
+    /// On a busy node, each step of a move is followed by a rest of so many times its length.
+    static final int REST_FACTOR = 7;
+
+    /// Delay before a record that has found no room is tried again.
+    private static final long ROOM_NANOS = 5_000_000;
+
+    final Partition partition;
+    final PartitionId id;
+    final long epoch;
+    final Moves.Surroundings node;
+    final Rules rules;
+    final Gauge gauge;
+    boolean isOver;
+
+    Lead(Partition partition, Moves.Surroundings node) {
+        this.partition = partition;
+        this.node = node;
+        id = PartitionId.of(partition.number());
+        epoch = partition.log().epoch();
+        rules = node.storage().rules();
+        gauge = new Gauge(partition, node.storage().env(), rules);
+    }
+
+    ShardEnv env() {
+        return node.storage().env();
+    }
+
+    long nowNanos() {
+        return env().monotonicNanos();
+    }
+
+    Metadata metadata() {
+        return node.metadata().get();
+    }
+
+    /// True if the partition may begin to send or to take keys.
+    boolean isReady() {
+        return partition.ownership().isClean()
+                && partition.locks().mark() >= 0
+                && partition.takesWrites()
+                && metadata()
+                        .placements()
+                        .find(id)
+                        .filter(state ->
+                                state.epoch() == epoch && state.remains().isEmpty())
+                        .isPresent();
+    }
+
+    /// Runs a step that writes, on the newest state with its strays, as soon as its rows are in memory and there is
+    /// room.
+    ///
+    /// @param step makes the record, or null for none; it may run several times
+    /// @param then receives the offset of the newest record right after the append; -1 if the rows cannot be read
+    void write(BooleanSupplier isWanted, Function<Transaction, @Nullable WriteSet> step, LongConsumer then) {
+        OwnRun.of(
+                partition,
+                () -> !isOver && isWanted.getAsBoolean(),
+                transaction -> {
+                    WriteSet record = partition.takesWrites() ? step.apply(transaction) : null;
+                    if (!partition.takesWrites()
+                            || record != null && node.storage().backpressure().room(record) != Room.READY) {
+                        env().schedule(ROOM_NANOS, () -> write(isWanted, step, then));
+                        return;
+                    }
+                    if (record != null) partition.appendQuietly(record, COMMITTED);
+                    then.accept(partition.rows().newestLsn());
+                },
+                () -> then.accept(-1));
+    }
+
+    /// A record with a new [SpanRow] behind its changes.
+    static WriteSet with(WriteSet record, SpanRow row) {
+        List<WriteSet.Change> changes = new ArrayList<>(record.changes());
+        changes.add(row.put());
+        return new WriteSet(record.time(), record.keyCountChange(), record.expiringCountChange(), changes);
+    }
+
+    SpanRow row() {
+        return Objects.requireNonNull(partition.ownership().row());
+    }
+
+    /// Runs a task once all records so far are committed.
+    ///
+    /// @param then receives false if that has taken too long; does not run after the reign
+    void whenCommitted(Consumer<Boolean> then) {
+        partition.log().acknowledge(COMMITTED, partition.rows().newestLsn(), 0, held -> {
+            if (!isOver) then.accept(held != null);
+        });
+    }
+}

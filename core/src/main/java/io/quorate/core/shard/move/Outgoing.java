@@ -1,0 +1,313 @@
+package io.quorate.core.shard.move;
+
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Move;
+import io.quorate.core.rpc.RequestId;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.hold.Hold;
+import io.quorate.core.shard.hold.LockTable;
+import io.quorate.core.shard.partition.OwnRun;
+import io.quorate.core.store.SpanRow;
+import io.quorate.core.store.WriteSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The source's side of one move. It sends one piece at a time, and only what is committed here.
+final class Outgoing {
+    /// The end of a move.
+    enum Outcome {
+        /// The metadata have taken it, or ruled it out.
+        DECIDED,
+
+        /// See [MoveMessage.Status#BUSY].
+        TARGET_BUSY,
+
+        /// The last piece took too long.
+        TOO_SLOW,
+
+        FAILED
+    }
+
+    /// Sends a piece to the leader of its target.
+    interface Sender {
+        /// @param then receives the answer; null if there is none in time
+        void send(Function<RequestId, MoveMessage.Piece> piece, Consumer<MoveMessage.@Nullable Taken> then);
+    }
+
+    /// Weight of a piece. Each replica applies it in one turn, which takes a millisecond or two.
+    private static final int PIECE_BYTES = 512 << 10;
+
+    /// Clients wait when so many pieces of their writes are not sent yet.
+    private static final int BACKLOG_PIECES = 16;
+
+    /// Most pages that are read for one piece: the target must hear of a source that finds few rows.
+    private static final int PAGES_MAX = 64;
+
+    private static final long PROPOSE_NANOS = 100_000_000;
+    private static final long LOOK_NANOS = 50_000_000;
+
+    /// A move that waits for longer sends a piece without rows, or the target would give it up.
+    private static final long SILENCE_NANOS_MAX = 2_000_000_000L;
+
+    final Move move;
+
+    /// The size of the span, roughly.
+    final long bytes;
+
+    final long beganNanos;
+    private final Lead lead;
+    private final Sender sender;
+    private final Consumer<Outcome> then;
+    private final SpanCopy copy;
+    private final int usualPieceBytes;
+    private final long freezeNanosMax;
+    private long sequence;
+    private long sentBytes;
+
+    /// When the last piece was begun, and until when the move rests after it.
+    private long stepNanos;
+
+    private long restedNanos;
+
+    /// True while the next piece is read, committed or under way.
+    private boolean isBusy;
+
+    /// True if the freeze only lets the pieces catch up with the writes.
+    private boolean isThrottling;
+
+    private boolean hasSentLast;
+    private boolean isProposed;
+    private boolean isOver;
+
+    /// Null unless the partition is frozen, or waits for its transactions to end.
+    private @Nullable Hold freeze;
+
+    /// When the last freeze began or ended, or the move was last proposed.
+    private long sinceNanos;
+
+    /// @param freezeNanosMax longest freeze before the proposal
+    Outgoing(Lead lead, Move move, long bytes, long freezeNanosMax, Sender sender, Consumer<Outcome> then) {
+        this.lead = lead;
+        this.move = move;
+        this.bytes = bytes;
+        this.freezeNanosMax = freezeNanosMax;
+        this.sender = sender;
+        this.then = then;
+        copy = new SpanCopy(MovedRows.of(move, lead.metadata()), lead.rules);
+        usualPieceBytes = lead.rules.limit(PIECE_BYTES, 256);
+        beganNanos = lead.nowNanos();
+        stepNanos = beganNanos;
+        sinceNanos = beganNanos - freezeNanosMax;
+    }
+
+    static boolean deletesAll(WriteSet record, Rules rules) {
+        return !record.changes().isEmpty()
+                && record.changes().getFirst() instanceof WriteSet.Change.DeleteRange
+                && rules.hold(Rule.FLUSH_CANCELS_MOVE);
+    }
+
+    long sentBytes() {
+        return sentBytes;
+    }
+
+    void begin() {
+        lead.partition.tap(this::wrote);
+        send(List.of(), 0);
+    }
+
+    private void wrote(WriteSet record) {
+        if (deletesAll(record, lead.rules)) {
+            // Not inside the append of a request.
+            isOver = true;
+            lead.env().schedule(0, () -> close(Outcome.FAILED));
+        }
+        if (isOver) return;
+        copy.wrote(record);
+        if (copy.queuedWeight() > (long) BACKLOG_PIECES * usualPieceBytes && freeze == null)
+            lead.env().schedule(0, this::freeze);
+    }
+
+    // ---- Pieces ----
+
+    private int pieceBytes() {
+        return isFrozen() ? usualPieceBytes : lead.node.bandwidth().pieceBytes(usualPieceBytes);
+    }
+
+    private void goOn() {
+        if (isOver || isBusy || hasSentLast) return;
+        isBusy = true;
+        long nanos = isFrozen() ? 0 : lead.node.bandwidth().waitNanos();
+        // The writes of clients must not pile up during a rest.
+        if (nanos == 0 && !isFrozen() && !copy.isRead() && copy.queuedWeight() < 2L * pieceBytes())
+            nanos = Math.min(restedNanos - lead.nowNanos(), LOOK_NANOS);
+        if (nanos <= 0) {
+            stepNanos = lead.nowNanos();
+            read(PAGES_MAX);
+        } else if (lead.nowNanos() - stepNanos > SILENCE_NANOS_MAX) {
+            stepNanos = lead.nowNanos();
+            send(List.of(), 0);
+        } else {
+            lead.env().schedule(nanos, () -> {
+                isBusy = false;
+                goOn();
+            });
+        }
+    }
+
+    private void read(int pagesLeft) {
+        // Each piece reads a page, or the writes of clients could keep the copy from ever ending.
+        boolean isFull = copy.queuedWeight() >= (pagesLeft == PAGES_MAX ? BACKLOG_PIECES / 2L : 1L) * pieceBytes();
+        if (copy.isRead() || pagesLeft == 0 || isFull) {
+            sendNext();
+            return;
+        }
+        int pageBytes = Math.max(1, pieceBytes() / 4);
+        OwnRun.of(
+                lead.partition,
+                () -> !isOver,
+                transaction -> {
+                    copy.readPage(transaction, pageBytes, this::mayHaveKeys);
+                    lead.env().schedule(0, () -> read(pagesLeft - 1));
+                },
+                () -> end(Outcome.FAILED));
+    }
+
+    private boolean mayHaveKeys(int database) {
+        return lead.partition
+                .counts()
+                .now()
+                .map(counts -> counts.keyCount(database) > 0)
+                .orElse(true);
+    }
+
+    private void sendNext() {
+        if (isOver) return;
+        if (copy.queuedWeight() <= pieceBytes()) {
+            if (copy.isRead()) freeze();
+            else if (isFrozen() && isThrottling) thaw();
+        }
+        isBusy = false;
+        if (isOver) return;
+        List<MoveMessage.Row> rows = copy.take(pieceBytes());
+        hasSentLast = isFrozen() && copy.isRead() && copy.queuedWeight() == 0;
+        if (rows.isEmpty() && copy.isRead() && !hasSentLast) return; // until the freeze is granted, or the next tick
+        isBusy = true;
+        long lastTime = hasSentLast ? Math.max(1, lead.partition.latestTime()) : 0;
+        // A token whose write is cut off afterwards must not reach the target, which would keep it.
+        lead.whenCommitted(isCommitted -> {
+            if (isCommitted) send(rows, lastTime);
+            else end(Outcome.FAILED);
+        });
+    }
+
+    private void send(List<MoveMessage.Row> rows, long lastTime) {
+        if (isOver) return;
+        isBusy = true;
+        for (MoveMessage.Row row : rows) {
+            sentBytes += row.bytes();
+            lead.node.bandwidth().sent(row.weight());
+        }
+        long number = sequence++;
+        sender.send(request -> new MoveMessage.Piece(request, move, number, bytes, lastTime, rows), this::taken);
+    }
+
+    private void taken(MoveMessage.@Nullable Taken answer) {
+        isBusy = false;
+        lead.node.bandwidth().worked(stepNanos, Lead.REST_FACTOR);
+        restedNanos = lead.nowNanos() + lead.node.bandwidth().restNanos();
+        if (answer == null || answer.status() == MoveMessage.Status.REFUSED) end(Outcome.FAILED);
+        else if (answer.status() == MoveMessage.Status.BUSY) end(Outcome.TARGET_BUSY);
+        else if (hasSentLast) prepare(answer.counts());
+        else goOn();
+    }
+
+    // ---- The freeze ----
+
+    private boolean isFrozen() {
+        return freeze != null && !freeze.isWaiting();
+    }
+
+    private void freeze() {
+        // Clients get at least as much time as a freeze may take from them.
+        if (isOver || freeze != null || lead.nowNanos() - sinceNanos < freezeNanosMax || lead.partition.isKept())
+            return;
+        LockTable locks = lead.partition.locks();
+        if (locks.isPausing()) return;
+        Hold hold = locks.open(Hold.Kind.FREEZE);
+        freeze = hold;
+        isThrottling = !copy.isRead();
+        sinceNanos = lead.nowNanos();
+        if (locks.claim(hold, List.of(), true, this::frozen) == LockTable.Outcome.GRANTED) frozen();
+    }
+
+    private void frozen() {
+        // A long script may have begun meanwhile, and passes no gate at its end.
+        if (lead.partition.isKept()) thaw();
+        lead.env().schedule(0, this::goOn);
+    }
+
+    private void thaw() {
+        Hold hold = freeze;
+        freeze = null;
+        // After a short freeze, the next one may come as soon.
+        sinceNanos = 2 * lead.nowNanos() - sinceNanos - freezeNanosMax;
+        if (hold != null && !lead.isOver) lead.partition.locks().close(hold, () -> {});
+    }
+
+    // ---- The decision ----
+
+    /// Commits the numbers of keys that leave, for whichever leader learns of the decision.
+    private void prepare(SpanRow.Counts counts) {
+        var row = new SpanRow(move.source().version(), false, move.id(), counts.negated());
+        lead.write(
+                () -> !isOver,
+                transaction -> Lead.with(transaction.writeSet(), row),
+                _ -> lead.whenCommitted(isCommitted -> {
+                    if (!isCommitted) end(Outcome.FAILED);
+                    if (isOver) return;
+                    isProposed = true;
+                    lead.partition.missedWrites();
+                    propose();
+                }));
+    }
+
+    private void propose() {
+        sinceNanos = lead.nowNanos();
+        lead.node.proposer().accept(new Change.SpanMoved(move));
+    }
+
+    /// To be called several times a second, and when the metadata have changed.
+    void tick() {
+        long nanos = lead.nowNanos() - sinceNanos;
+        if (!move.isPossible(lead.metadata(), lead.rules)) {
+            end(Outcome.DECIDED);
+        } else if (isProposed) {
+            if (nanos >= PROPOSE_NANOS) propose();
+        } else if (freeze != null && nanos > freezeNanosMax) {
+            if (hasSentLast) end(Outcome.TOO_SLOW);
+            else thaw();
+        } else if (freeze == null) {
+            goOn();
+        }
+    }
+
+    /// Ends the move. Once it is proposed, only the metadata or the end of the reign may do that.
+    void end(Outcome outcome) {
+        if (isOver) return;
+        isOver = true;
+        close(outcome);
+    }
+
+    private void close(Outcome outcome) {
+        if (!lead.isOver) lead.partition.tap(null);
+        thaw();
+        then.accept(outcome);
+    }
+
+    boolean isProposed() {
+        return isProposed;
+    }
+}

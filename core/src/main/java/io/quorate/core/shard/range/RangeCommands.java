@@ -1,0 +1,118 @@
+package io.quorate.core.shard.range;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Course;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Numbers;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.partition.KeySpan;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Table;
+import java.util.List;
+
+/// `RANGE`, and the page of one partition that another node asks for.
+///
+///     rangeof from to descending count values   ->  see RangePage#reply
+///
+/// @param bytesMax most memory of one reply
+public record RangeCommands(Partitions partitions, long bytesMax) {
+    private static final String PART = "rangeof";
+
+    public List<Command> commands() {
+        return List.of(
+                Command.named("range")
+                        .arity(-4)
+                        .flags(Command.Flag.READONLY, Command.Flag.NOSCRIPT, Command.Flag.NO_MULTI)
+                        .categories(Command.Category.KEYSPACE)
+                        .group("tables")
+                        .since("0.1.0")
+                        .complexity(
+                                "O(log(N) + M) where N is the number of keys of the table, and M the number of those returned")
+                        .summary(
+                                "Returns the keys of a range table between two bounds, in the order of their bytes. With `WITHVALUES` each is followed by its value, or by nil if it is no string.")
+                        .syntax("table min max [REV] [LIMIT count] [WITHVALUES]")
+                        .reach(arguments -> RangeRequest.of(arguments).reach())
+                        .apart((arguments, _, _) -> plan(RangeRequest.of(arguments)))
+                        .does(this::readAlone),
+                Command.named(PART)
+                        .arity(6)
+                        .flags(Command.Flag.READONLY, Command.Flag.NOSCRIPT, Command.Flag.NO_MULTI)
+                        .internal()
+                        .does(RangeCommands::readPart));
+    }
+
+    /// @throws Refusal unless the table can be read in order now
+    private void check(String name) {
+        Table table = partitions.tableOf(KeySpan.bytes(name + ':'));
+        if (!table.name().equals(name))
+            throw new Refusal("ERR there is no table '" + name + "': TABLE LIST lists all tables");
+        if (!table.placement().isRanged()) {
+            throw new Refusal(
+                    "ERR table '" + name
+                            + "' keeps its keys in no order: RANGE needs partition=range (see TABLE ALTER), and SCAN lists any keys");
+        }
+        if (!partitions.isOrdered(table))
+            throw new Refusal("TRYAGAIN the keys of table " + name + " are being put in order: nothing was done");
+    }
+
+    private Course plan(RangeRequest request) {
+        check(request.table());
+        return new RangePlan(request, partitions.map().orElseThrow().placementsOf(request.table()), bytesMax);
+    }
+
+    static byte[][] part(KeySpan span, RangeRequest request, int count) {
+        return new byte[][] {
+            KeySpan.bytes(PART),
+            KeySpan.bytes(span.from()),
+            KeySpan.bytes(span.to()),
+            Numbers.bytes(request.isDescending() ? 1 : 0),
+            Numbers.bytes(count),
+            Numbers.bytes(request.hasValues() ? 1 : 0)
+        };
+    }
+
+    private static Reply readPart(Execution execution) {
+        KeySpan span = KeySpan.ALL.between(KeySpan.bound(execution.argument(1)), KeySpan.bound(execution.argument(2)));
+        return RangePage.read(
+                        execution,
+                        span,
+                        execution.integer(3) == 1,
+                        (int) execution.integer(4),
+                        execution.integer(5) == 1)
+                .reply();
+    }
+
+    private Reply readAlone(Execution execution) {
+        RangeRequest request = RangeRequest.of(execution.arguments());
+        check(request.table());
+        var found = new RangeItems(request, bytesMax);
+        return request.span()
+                .filter(_ -> request.limit() > 0)
+                .map(span -> new Rest(request, found, span).run(execution))
+                .orElse(Reply.EMPTY_ARRAY);
+    }
+
+    /// The pages that a single node has yet to read, one in each turn.
+    private record Rest(RangeRequest request, RangeItems found, KeySpan span) implements Continuation {
+        @Override
+        public Reply run(Execution execution) {
+            RangePage page =
+                    RangePage.read(execution, span, request.isDescending(), found.wanted(), request.hasValues());
+            RangeItems more = found.with(page.items());
+            return page.rest().isEmpty() || more.wanted() == 0
+                    ? more.reply()
+                    : new Reply.Continued(new Rest(request, more, page.rest().get()));
+        }
+
+        @Override
+        public void wrote(WriteSet writeSet) {}
+
+        @Override
+        public boolean isExclusive() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.quorate.core.shard.salt;
+
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.Errors;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.scatter.Sums;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.KeySpan;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.table.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Routes and runs the commands about keys of tables with `salt`, and declares `COUNTER`.
+public final class Salt implements Execution.Interceptor {
+    static final String ADD = "counter|add";
+
+    private static final String HELP = """
+            ADD <key> <increment>
+                Add to a counter, and answer OK. In a table with salt, only one part of the key is touched.\
+            """;
+
+    /// Number of a counter's parts whose leaders are compared for each addition.
+    private static final int CHOICES = 4;
+
+    private final Partitions partitions;
+    private final Supplier<CommandTable> commands;
+
+    /// For each node the number of the last addition that was sent there.
+    private final Map<NodeId, Long> lastAdditions = new TreeMap<>();
+
+    private long additionCount;
+
+    public Salt(Partitions partitions, Supplier<CommandTable> commands) {
+        this.partitions = partitions;
+        this.commands = commands;
+    }
+
+    public Command command() {
+        return Command.named("counter")
+                .arity(-2)
+                .group("tables")
+                .since("0.1.0")
+                .complexity("Depends on subcommand.")
+                .summary("A container for commands about counters.")
+                .subcommand(Command.named(ADD)
+                        .arity(4)
+                        .flags(Command.Flag.WRITE, Command.Flag.DENYOOM, Command.Flag.FAST)
+                        .keys(KeyRange.one(2, KeyRange.Use.RW, KeyRange.Use.UPDATE))
+                        .categories(Command.Category.STRING)
+                        .group("tables")
+                        .since("0.1.0")
+                        .summary(
+                                "Adds to a counter as `INCRBY` does, but answers `OK`. So in a table with `salt` it touches only one part of the key.")
+                        .syntax("key increment")
+                        .does(this::addUnsalted))
+                .subcommand(HelpText.of("COUNTER", "tables", HELP, "0.1.0"))
+                .does(execution -> Reply.error(Errors.unknownSubcommand("counter", execution.argument(1))));
+    }
+
+    private Reply addUnsalted(Execution execution) {
+        byte[] name = KeySpan.bytes("incrby");
+        Execution part = execution.part(new byte[][] {name, execution.argument(2), execution.argument(3)});
+        Reply reply = Objects.requireNonNull(commands.get().find(name)).run(part);
+        execution.effect(part::takeEffect);
+        return reply instanceof Reply.Error ? reply : Reply.OK;
+    }
+
+    /// The table of a key if it has salt; else null.
+    private @Nullable Table saltedTableOf(byte[] key) {
+        Table table = partitions.tableOf(key);
+        if (!table.spread().isSalted()) return null;
+        if (Parts.isPart(key))
+            throw new Refusal(
+                    "ERR a key of a table with salt must not end with a zero byte and a hash tag of four bytes");
+        return table;
+    }
+
+    /// True for the keys that clients see: all but the parts of salted keys.
+    public boolean isShown(byte[] key) {
+        try {
+            return !Parts.isPart(key) || !partitions.tableOf(key).spread().isSalted();
+        } catch (Refusal _) {
+            return false; // its table is being dropped
+        }
+    }
+
+    // ---- The stage route ----
+
+    /// The target of a request: the partition of the one part that it needs, or several.
+    ///
+    /// @param target by the keys as the request names them
+    /// @throws Refusal if the command has no meaning for a salted key
+    public Target route(Request request, Target target) {
+        if (!partitions.hasSalt() || request.isExec() || request.command().runsScript())
+            return target; // these start again when they meet a part
+        Command command = request.command();
+        for (byte[] key : command.keysOf(request.arguments())) {
+            Table table = saltedTableOf(key);
+            Form form = table == null ? null : Form.of(command, table);
+            if (table == null || form == null || form.kind() == Form.Kind.ANCHOR || partitions.isAlone()) continue;
+            // A token or a fence lies with the key itself, so that every attempt finds it.
+            boolean isAlone = request.options().rows().isEmpty() && !target.spans();
+            byte[] part = isAlone
+                    ? onlyPart(request, form, new Parts(key, table.spread().salt()))
+                    : null;
+            if (part == null) return partitions.several(target);
+            Target its = partitions.targetOf(part);
+            return new Target(
+                    its.partition(),
+                    its.number(),
+                    target.demand(),
+                    target.mayWrite(),
+                    target.mayBeStale(),
+                    target.version(),
+                    target.tables(),
+                    target.isCausal());
+        }
+        return target;
+    }
+
+    private byte @Nullable [] onlyPart(Request request, Form form, Parts parts) {
+        if (form.kind() == Form.Kind.MEMBERS) {
+            SortedMap<Integer, List<Integer>> places = form.places(request.command(), request.arguments(), parts);
+            return places.size() == 1 ? parts.get(places.firstKey()) : null;
+        }
+        if (form.kind() != Form.Kind.ADDITION) return null;
+        if (!request.connection().isNode()) return nextPart(parts);
+        return parts.all().stream()
+                .filter(part -> partitions.isIn(request.partition(), part))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Of a few parts, the one whose leader has waited longest for an addition. So nodes get equal shares, however many
+    /// parts each leads.
+    private byte[] nextPart(Parts parts) {
+        SlotMap map = partitions.map().orElseThrow();
+        byte[] best = parts.key();
+        NodeId bestLeader = null;
+        long oldest = Long.MAX_VALUE;
+        for (int i = 0; i < Math.min(CHOICES, parts.count()); i++) {
+            byte[] part = parts.get((int) ((additionCount + i) % parts.count()));
+            NodeId leader = map.leaderOf(map.partitionOf(part)).orElse(null);
+            long last = leader == null ? additionCount : lastAdditions.getOrDefault(leader, 0L);
+            if (last >= oldest) continue;
+            best = part;
+            bestLeader = leader;
+            oldest = last;
+        }
+        additionCount++;
+        if (bestLeader != null) lastAdditions.put(bestLeader, additionCount);
+        return best;
+    }
+
+    // ---- The stage execute ----
+
+    @Override
+    public Reply run(Command command, Execution execution) {
+        refuseUnnamedKeys(command, execution);
+        List<byte[]> keys = command.runsScript() ? List.of() : command.keysOf(execution.arguments());
+        for (byte[] key : keys) {
+            Table table = saltedTableOf(key);
+            if (table == null) continue;
+            Form form = Form.of(command, table);
+            var salted = new SaltedKey(execution, partitions, commands.get(), table, key);
+            return command.run(execution, () -> switch (form.kind()) {
+                case ANCHOR -> command.body().execute(execution);
+                case MEMBERS -> salted.members(command, form);
+                case WHOLE -> salted.all(command, form);
+                case ADDITION -> salted.add(execution.integer(3));
+                case SUM -> salted.counter(command);
+                case EACH_KEY -> eachKey(command, execution, keys);
+            });
+        }
+        return command.run(execution);
+    }
+
+    /// A command that finds its keys itself would see anchors, and no parts.
+    private void refuseUnnamedKeys(Command command, Execution execution) {
+        boolean isOfAll = command.name().equals("swapdb");
+        List<Command.Pattern> patterns = command.patternsOf(execution.arguments());
+        if (!isOfAll && patterns.isEmpty()) return;
+        for (KnownTables.Entry entry : partitions.knownTables().tables()) {
+            String prefix = entry.table().name() + ":";
+            boolean mayMeet = isOfAll
+                    || patterns.stream()
+                            .map(pattern -> KeySpan.bound(pattern.bytes()).split("\\*", -1)[0])
+                            .anyMatch(start -> start.startsWith(prefix) || prefix.startsWith(start));
+            if (mayMeet && entry.table().spread().isSalted())
+                throw Form.unfit(entry.table(), "'" + command.name() + "' of its keys");
+        }
+    }
+
+    private Reply eachKey(Command command, Execution execution, List<byte[]> keys) {
+        List<Reply> replies = new ArrayList<>();
+        for (byte[] key : keys) {
+            Table table = saltedTableOf(key);
+            if (table == null) {
+                Reply reply = command.body().execute(execution.part(new byte[][] {execution.argument(0), key}));
+                replies.add(reply instanceof Reply.Array(List<Reply> one) ? one.getFirst() : reply);
+                continue;
+            }
+            var salted = new SaltedKey(execution, partitions, commands.get(), table, key);
+            replies.add(command.mayWrite() ? Reply.integer(salted.delete() ? 1 : 0) : salted.value());
+        }
+        return command.mayWrite()
+                ? Reply.integer(replies.stream().mapToLong(Sums::valueOf).sum())
+                : Reply.array(replies);
+    }
+}

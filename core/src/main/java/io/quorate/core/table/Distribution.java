@@ -1,0 +1,42 @@
+package io.quorate.core.table;
+
+import io.quorate.core.partition.KeySpan;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Shows where the data and the load of tables are, and splits their partitions. Called on the shard's thread only; no
+/// receiver runs inside a call.
+public interface Distribution {
+    /// A partition of a table.
+    ///
+    /// @param leader empty if it has none, or none is known
+    /// @param figures empty if its leader has not replied
+    record Part(
+            String name,
+            KeySpan span,
+            Optional<String> leader,
+            List<String> replicas,
+            Optional<LoadReport.Led> figures) {}
+
+    /// A move that is under way.
+    ///
+    /// @param partition the name of its source
+    /// @param node the name of the node that sends
+    record Moving(String partition, String node, LoadReport.Transfer transfer) {}
+
+    /// The measurements of all nodes.
+    ///
+    /// @param parts in the order of their spans; none if no table was named
+    /// @param moves those of all tables
+    /// @param unheard nodes that have not replied
+    record View(List<Part> parts, LoadReport.Hot hot, List<Moving> moves, List<String> unheard) {}
+
+    /// Gathers the measurements.
+    ///
+    /// @param table empty for all
+    void survey(String table, Consumer<View> then);
+
+    /// Splits a table in front of a key, or in front of its slot if the table is divided by hash.
+    void split(Table table, byte[] key, Consumer<TableCatalog.Outcome> then);
+}

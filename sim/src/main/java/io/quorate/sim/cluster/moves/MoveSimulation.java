@@ -1,0 +1,74 @@
+package io.quorate.sim.cluster.moves;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.lock.LockClients;
+import io.quorate.sim.cluster.node.Convergence;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.once.OnceClients;
+import io.quorate.sim.cluster.session.SessionWorkload;
+import io.quorate.sim.cluster.transactions.AppendWorkload;
+import io.quorate.sim.cluster.transactions.BankWorkload;
+import io.quorate.sim.cluster.transactions.MoveWorkload;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.SeedResult;
+import java.util.List;
+
+/// Runs seeds of a cluster whose keys keep moving between partitions, with faults at each step of a move.
+public final class MoveSimulation {
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = List.of(
+            Reshaping.SPLIT,
+            Reshaping.MERGED,
+            Reshaping.RELOCATED,
+            Reshaping.STRUCK,
+            RangeWorkload.LISTED,
+            RangeWorkload.FLUSHED,
+            SaltWorkload.SUMMED,
+            "a snapshot is switched in",
+            "the power of all nodes goes");
+
+    /// The rules that this simulation tests.
+    public static final List<Rule> RULES = Rule.of(Rule.Part.MOVE);
+
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
+    /// Time in which a cluster forms, and creates a table.
+    private static final long HEAD_START_NANOS = 4_000_000_000L;
+
+    private MoveSimulation() {}
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> cluster(run, run.faults().in(rules)))
+                .run(STORM_NANOS_MIN, 0);
+    }
+
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        Chance chance = run.chance().split();
+        var cluster = new NodeCluster(run, rules)
+                .with(new Reshaping(run))
+                .with(new Convergence(run))
+                .with(new RangeWorkload(run));
+        if (chance.oneIn(3)) cluster.with(new SaltWorkload(run));
+        if (chance.oneIn(3)) cluster.with(new AppendWorkload(run));
+        if (chance.oneIn(3)) cluster.with(new BankWorkload(run, true));
+        if (chance.oneIn(3)) cluster.with(new MoveWorkload(run));
+        if (chance.oneIn(3)) cluster.with(new OnceClients(run));
+        if (chance.oneIn(3)) cluster.with(new SessionWorkload(run, false));
+        if (chance.oneIn(3)) cluster.with(new LockClients(run, false, false));
+        return cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+    }
+}

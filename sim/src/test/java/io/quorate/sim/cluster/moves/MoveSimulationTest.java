@@ -1,0 +1,39 @@
+package io.quorate.sim.cluster.moves;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class MoveSimulationTest {
+    private static final int SEEDS = 3;
+
+    @Test
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(MoveSimulation.run(seed).violation())
+                    .as("./quorate sim --profile moves --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(MoveSimulation.run(1).traceHash())
+                .isEqualTo(MoveSimulation.run(1).traceHash());
+    }
+
+    static Stream<Rule> simulated() {
+        return MoveSimulation.RULES.stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("moves", rule, MoveSimulation::runWithout);
+    }
+}
