@@ -22,8 +22,12 @@ final class Plans {
         return isEventual ? request(selection, "EVENTUAL") : request(selection);
     }
 
-    private static Request request(Selection selection, String... options) {
-        List<String> arguments = new ArrayList<>(List.of("PLAN", "MATCH", selection.pattern()));
+    static Request boundedRequest(Selection selection, KeyRange bounds) {
+        return request(selection, bounds.option().toArray());
+    }
+
+    private static Request request(Selection selection, Object... options) {
+        List<Object> arguments = new ArrayList<>(List.of("PLAN", "MATCH", selection.pattern()));
         String table = selection.table();
         if (table != null) arguments.addAll(List.of("TABLE", table));
         arguments.addAll(List.of(options));

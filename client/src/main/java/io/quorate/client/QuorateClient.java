@@ -81,6 +81,11 @@ public final class QuorateClient implements AutoCloseable {
         return keys.isEmpty() ? List.of() : read(Request.of("MGET", keys)).list();
     }
 
+    /// The keys of a range table in order. Each iteration reads them anew, in pages.
+    public Iterable<RangeReader.Entry> range(KeyRange range) {
+        return () -> new RangeReader(range, this::read);
+    }
+
     /// Sends a command, and waits for its outcome. The command takes effect at most once.
     public Outcome write(Request request) {
         keyByKey.onRequest(request);
@@ -208,6 +213,11 @@ public final class QuorateClient implements AutoCloseable {
     /// @throws QuorateException if there is no such table, or a partition has no leader
     public ReadPlan plan(Selection selection, int splitCountMin) {
         return Plans.of(selection, read(Plans.request(selection, false)), splitCountMin, true);
+    }
+
+    /// As above, for the keys between the bounds of a range. Only the partitions with such keys are read.
+    public ReadPlan plan(Selection selection, KeyRange bounds, int splitCountMin) {
+        return Plans.of(selection, read(Plans.boundedRequest(selection, bounds)), splitCountMin, true);
     }
 
     /// As [#plan], for a snapshot: all splits show one moment of the cluster, and never half a transaction. Writes

@@ -63,6 +63,14 @@ public final class Tables {
                 .toList();
     }
 
+    /// The names of the tables with `partition=range`.
+    public List<String> ranged() {
+        return client.read("TABLE", "LIST").texts().stream()
+                .filter(line -> line.contains(" partition=range"))
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
+    }
+
     /// The state and the options of a table, by name.
     public Map<String, String> describe(String name) {
         Map<String, String> options = new LinkedHashMap<>();

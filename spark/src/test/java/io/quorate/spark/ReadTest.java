@@ -110,6 +110,25 @@ class ReadTest {
     }
 
     @Test
+    void boundsOfTheKeyChooseTheRangesAndTheirKeys() {
+        rig.run("TABLE", "CREATE", "ordered", "partition=range");
+        rig.client.writeAll(IntStream.range(100, 400)
+                .mapToObj(i -> Request.of("HSET", "ordered:" + i, "n", i))
+                .toList());
+        rig.run("TABLE", "SPLIT", "ordered", "ordered:200");
+        rig.run("TABLE", "SPLIT", "ordered", "ordered:300");
+        Dataset<Row> rows = rig.reader("ordered").schema("_key string, n int").load();
+
+        Dataset<Row> few = rows.where("_key > '198' and _key <= '201'").select("n");
+
+        assertThat(lines(few)).containsExactly("199", "200", "201");
+        assertThat(scan(few).inputPartitions().size()).isEqualTo(2);
+        assertThat(scan(few).metrics().apply("bytesRead").value()).isBetween(3L, 200L);
+        assertThat(rows.where("_key like '31%'").count()).isEqualTo(10);
+        assertThat(rows.where("_key < '1' and _key > '3'").count()).isZero();
+    }
+
+    @Test
     void partitionsFollowTheStoreAndAKeyIsReadFromOne() {
         rig.run("TABLE", "CREATE", "wide");
         rig.client.writeAll(IntStream.range(0, 500)

@@ -3,6 +3,7 @@ package io.quorate.spark.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lettuce.core.cluster.SlotHash;
+import io.quorate.client.KeyRange;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadPlan;
 import io.quorate.client.Selection;
@@ -10,8 +11,10 @@ import io.quorate.client.Split;
 import io.quorate.spark.store.Keys;
 import io.quorate.spark.store.Lease;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.catalyst.InternalRow;
@@ -25,6 +28,7 @@ import org.apache.spark.sql.connector.read.SupportsReportStatistics;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
+import org.apache.spark.unsafe.types.UTF8String;
 import org.jspecify.annotations.Nullable;
 
 /// Divides a query into pieces that follow the store's partitions, on the driver.
@@ -32,6 +36,8 @@ final class Scanning implements SupportsReportStatistics, Batch {
     /// Types whose values print as the keys that they come from.
     private static final List<DataType> PRINTED = List.of(
             DataTypes.StringType, DataTypes.LongType, DataTypes.IntegerType, DataTypes.ShortType, DataTypes.ByteType);
+
+    private static final Set<Condition.Test> BOUNDS = EnumSet.range(Condition.Test.LESS, Condition.Test.STARTS_WITH);
 
     private record Readers(Query query) implements PartitionReaderFactory {
         @Override
@@ -111,7 +117,7 @@ final class Scanning implements SupportsReportStatistics, Batch {
         var pieces = new ArrayList<Piece>();
         ReadPlan plan = isSnapshot
                 ? Snapshots.plan(client, query.options(), selection, splitCountMin)
-                : client.plan(selection, splitCountMin);
+                : plan(client, selection, splitCountMin);
         for (Split split : plan.splits()) {
             List<Split> parts = lookup.isPresent() ? narrow(split, lookup.get()) : List.of(split);
             if (!parts.isEmpty()) pieces.add(new Piece(parts));
@@ -119,6 +125,33 @@ final class Scanning implements SupportsReportStatistics, Batch {
         // Spark adds up the counts of the pieces, and the sum of none would be null.
         if (pieces.isEmpty()) pieces.add(new Piece(List.of()));
         return pieces;
+    }
+
+    /// In a range table, comparisons of a key that is a string choose the partitions and the keys to read.
+    private ReadPlan plan(QuorateClient client, Selection selection, int splitCountMin) {
+        Keys keys = query.options().keys();
+        List<Condition> bounds = query.conditions().stream()
+                .filter(each -> BOUNDS.contains(each.test())
+                        && each.column().equals(query.keyColumn())
+                        && query.schema().apply(each.column()).dataType().equals(DataTypes.StringType)
+                        && ((UTF8String) each.values().get(0)).isValid())
+                .toList();
+        String table = keys.start().split(":", -1)[0];
+        if (bounds.isEmpty()
+                || !keys.start().contains(":")
+                || !client.tables().ranged().contains(table)) return client.plan(selection, splitCountMin);
+        KeyRange range = KeyRange.of(table);
+        for (Condition bound : bounds) {
+            String key = keys.prefix() + bound.values().get(0);
+            range = switch (bound.test()) {
+                case LESS -> range.before(key);
+                case AT_MOST -> range.through(key);
+                case GREATER -> range.after(key);
+                case AT_LEAST -> range.from(key);
+                default -> range.startingWith(key);
+            };
+        }
+        return client.plan(selection, range, splitCountMin);
     }
 
     private Optional<Condition> onKey(Condition.Test test) {
