@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
+            ElasticCommand.class,
             BenchCommand.Batch.class,
             BenchCommand.Costs.class,
             BenchCommand.Aging.class,
@@ -380,20 +381,20 @@ final class BenchCommand implements Runnable {
         }
     }
 
-    private static Path folder(@Nullable Path given) throws IOException {
+    static Path folder(@Nullable Path given) throws IOException {
         return given == null
                 ? Path.of(System.getProperty("java.io.tmpdir"))
                 : Files.createDirectories(given.toAbsolutePath());
     }
 
-    private static String launcher() {
+    static String launcher() {
         return Optional.ofNullable(System.getProperty("quorate.launcher"))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the launcher is unknown: run this command with the script quorate (or bench single"
                                 + " with --quorate)"));
     }
 
-    private static Duration seconds(double seconds) {
+    static Duration seconds(double seconds) {
         return Duration.ofNanos((long) (seconds * 1e9));
     }
 }

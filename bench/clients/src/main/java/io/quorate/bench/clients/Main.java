@@ -58,8 +58,9 @@ public final class Main {
             case "cassandra-counter" ->
                 new CassandraClient(nodes, CassandraClient.Column.COUNTER, ConsistencyLevel.QUORUM);
             case "cassandra-set" -> new CassandraClient(nodes, CassandraClient.Column.SET, ConsistencyLevel.QUORUM);
-            case "etcd" -> new EtcdClient(nodes, false);
-            case "etcd-txn" -> new EtcdClient(nodes, true);
+            case "etcd" -> new EtcdClient(nodes, EtcdClient.Shape.ONE);
+            case "etcd-range" -> new EtcdClient(nodes, EtcdClient.Shape.RANGE);
+            case "etcd-txn" -> new EtcdClient(nodes, EtcdClient.Shape.PAIR);
             case "etcd-lock" -> new LockClient(new EtcdLocks(nodes));
             case "quorate-lock" -> new LockClient(new QuorateLocks(nodes));
             case "redisson-lock" -> new LockClient(new RedissonLocks(nodes));

@@ -1,0 +1,323 @@
+package io.quorate.bench.cluster;
+
+import io.quorate.bench.figures.Gauge;
+import io.quorate.bench.figures.Machine;
+import io.quorate.bench.load.Argument;
+import io.quorate.bench.load.ExpectedReply;
+import io.quorate.bench.load.KeySpace;
+import io.quorate.bench.load.LoadGenerator;
+import io.quorate.bench.load.LoadPlan;
+import io.quorate.bench.load.LoadResult;
+import io.quorate.bench.load.Request;
+import io.quorate.bench.load.Workload;
+import io.quorate.bench.peer.ServerProcess;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Measures range tables and the remedies for skew, and what clients notice of splits, merges, `TABLE ALTER` and nodes
+/// that come and go.
+public final class ElasticBenchmark {
+    private static final int CONNECTIONS = 48;
+    private static final int FILL_PIPELINE = 64;
+    private static final int RANGE_CONNECTIONS = 15;
+    private static final long RANGE_KEYS_MAX = 200_000;
+    private static final int TIMED_KEYS = 200_000;
+
+    /// Time without a move after which a change is over. A range is merged once it has been cold for 20 s.
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
+    private static final Duration COLD = Duration.ofSeconds(30);
+
+    private final Settings settings;
+    private final int repeats;
+    private final Duration window;
+    private final Duration warmUp;
+    private final Duration loadedMax;
+    private final PrintStream out;
+    private final KeySpace ranged;
+    private final KeySpace hashed;
+    private long seed;
+    private boolean isGood = true;
+
+    /// Half of the keys lie in a range table, and half in a table by hash.
+    ///
+    /// @param loadedMax longest measurement of a change; its rest runs without load, and so much faster
+    public ElasticBenchmark(ClusterOptions options, Duration loadedMax, PrintStream out) {
+        this.loadedMax = loadedMax;
+        this.out = out;
+        settings = new Settings(
+                options.launcher(),
+                options.nodes(),
+                0,
+                options.keys(),
+                options.valueBytes(),
+                options.folder(),
+                Optional.empty(),
+                Optional.empty());
+        repeats = options.repeats();
+        window = options.window();
+        warmUp = options.warmUp();
+        ranged = new KeySpace("ranged:", options.keys() / 2);
+        hashed = new KeySpace("hashed:", options.keys() / 2);
+    }
+
+    /// Prints each figure as soon as it is measured.
+    ///
+    /// @return whether no limit was missed
+    public boolean run(boolean hasPeers) throws IOException {
+        out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), settings.folder()));
+        try (var cluster = new ElasticCluster(settings)) {
+            skew(cluster);
+            if (hasPeers) ranges(cluster);
+            cluster.call("TABLE CREATE ranged partition=range");
+            cluster.call("TABLE CREATE hashed");
+            fill(cluster, ranged);
+            fill(cluster, hashed);
+            awaitRest(cluster, CompletableFuture.completedFuture(true));
+            compare(cluster, Request.get());
+            compare(cluster, Request.set(settings.valueBytes()));
+            changes(cluster);
+        }
+        return isGood;
+    }
+
+    private void judge(String name, double value, String unit, boolean isMet, String limit) {
+        out.printf(Locale.ROOT, "%-58s %9.2f %-2s %s %s%n", name, value, unit, limit, isMet ? "met" : "MISSED");
+        isGood &= isMet;
+    }
+
+    private LoadResult measure(
+            ElasticCluster cluster, KeySpace keys, Workload workload, int connections, Duration length)
+            throws IOException {
+        var plan = new LoadPlan(cluster.shares(keys), keys, workload, connections, 1, Duration.ZERO, length, ++seed);
+        return LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE);
+    }
+
+    private LoadResult clean(LoadResult result) {
+        if (!result.errors().isEmpty())
+            judge("errors " + result.errors(), (double) result.errorCount(), "", false, "= 0");
+        return result;
+    }
+
+    private void fill(ElasticCluster cluster, KeySpace keys) throws IOException {
+        LoadResult result = clean(LoadGenerator.fill(
+                cluster.shares(keys).getFirst(),
+                keys,
+                Request.set(settings.valueBytes()),
+                CONNECTIONS,
+                FILL_PIPELINE,
+                1));
+        out.printf(
+                Locale.ROOT,
+                "%,d keys %s written, %,.0f a second%n",
+                keys.count(),
+                keys.prefix(),
+                result.operationsPerSecond());
+    }
+
+    private static double median(List<Double> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
+    }
+
+    // ---- Tables ----
+
+    private void skew(ElasticCluster cluster) throws IOException {
+        cluster.call("TABLE CREATE salted salt=8");
+        var add = new Request(
+                "COUNTER ADD",
+                List.of(
+                        new Argument.Literal("COUNTER"),
+                        new Argument.Literal("ADD"),
+                        new Argument.Key(),
+                        new Argument.Literal("1")),
+                ExpectedReply.SIMPLE_STRING);
+        clean(measure(cluster, new KeySpace("salted:", 1), Workload.only(add), CONNECTIONS, warmUp.plus(window)));
+        busiest("one hot counter, salt=8", cluster.parts("salted"), ElasticCluster.Part::rate);
+        cluster.call("TABLE CREATE timed partition=range buckets=8");
+        fill(cluster, new KeySpace("timed:", Math.min(TIMED_KEYS, settings.keys())));
+        busiest("keys in order, buckets=8", cluster.parts("timed"), ElasticCluster.Part::keyCount);
+        cluster.call("TABLE DROP timed FORCE");
+    }
+
+    private void busiest(String load, List<ElasticCluster.Part> parts, ToLongFunction<ElasticCluster.Part> writes) {
+        Map<String, Long> byLeader = parts.stream()
+                .collect(Collectors.groupingBy(ElasticCluster.Part::leader, Collectors.summingLong(writes)));
+        double percent = 100.0
+                * (double) Collections.max(byLeader.values())
+                / (double) parts.stream().mapToLong(writes).sum();
+        judge("busiest node's share of the writes, " + load, percent, "%", percent <= 50, "<= 50");
+    }
+
+    private void ranges(ElasticCluster cluster) throws IOException {
+        if (!Contender.ETCD.isInstalled()) {
+            out.println("RANGE is left out, because etcd is not installed: " + Contender.ETCD.install());
+            return;
+        }
+        var keys = new KeySpace("few:", Math.min(RANGE_KEYS_MAX, settings.keys()));
+        cluster.call("TABLE CREATE few partition=range");
+        fill(cluster, keys);
+        List<Argument> words = new ArrayList<>(Stream.of("RANGE", "few", "+", "LIMIT", "100", "WITHVALUES")
+                .map(Argument.Literal::new)
+                .toList());
+        words.add(2, new Argument.Member("[few:", keys.count()));
+        Workload range = Workload.only(new Request("RANGE", words, ExpectedReply.AGGREGATE));
+        var its = new Settings(
+                settings.launcher(),
+                3,
+                0,
+                keys.count(),
+                settings.valueBytes(),
+                settings.folder(),
+                Optional.empty(),
+                Optional.empty());
+        List<Double> own = new ArrayList<>();
+        List<Double> others = new ArrayList<>();
+        try (Store etcd = EtcdNodes.start(its);
+                var client = new JavaClient(
+                        JavaClients.build(its.launcher()),
+                        "etcd-range",
+                        ServerProcess.addresses(etcd.servers()),
+                        keys.prefix(),
+                        its)) {
+            client.fill();
+            for (int i = 0; i <= repeats; i++) {
+                Duration length = i == 0 ? warmUp.plus(window) : window;
+                own.add(clean(measure(cluster, keys, range, RANGE_CONNECTIONS, length))
+                        .operationsPerSecond());
+                others.add(client.measure(false, RANGE_CONNECTIONS, Duration.ZERO, length, i, new Gauge(etcd.servers()))
+                        .perSecond());
+            }
+        }
+        ratio("RANGE of 100 with values, to etcd", own, others, 1);
+        cluster.call("TABLE DROP few FORCE");
+    }
+
+    private void compare(ElasticCluster cluster, Request request) throws IOException {
+        List<Double> own = new ArrayList<>();
+        List<Double> others = new ArrayList<>();
+        for (int i = 0; i <= repeats; i++) {
+            Duration length = i == 0 ? warmUp.plus(window).dividedBy(2) : window;
+            own.add(clean(measure(cluster, ranged, Workload.only(request), CONNECTIONS, length))
+                    .operationsPerSecond());
+            others.add(clean(measure(cluster, hashed, Workload.only(request), CONNECTIONS, length))
+                    .operationsPerSecond());
+        }
+        ratio(request.name() + " by range, to hash", own, others, 0.8);
+    }
+
+    /// The first window of each side is the warm-up.
+    private void ratio(String name, List<Double> own, List<Double> others, double least) {
+        double one = median(own.subList(1, own.size()));
+        double other = median(others.subList(1, others.size()));
+        judge(
+                String.format(Locale.ROOT, "%s (%,.0f and %,.0f)", name, one, other),
+                one / other,
+                "x",
+                one / other >= least,
+                ">= " + least);
+    }
+
+    // ---- Changes ----
+
+    private void changes(ElasticCluster cluster) throws IOException {
+        long bytes = ranged.count() * settings.valueBytes();
+        long smaller = Math.min(bytes / 8, 32 << 20);
+        during(cluster, "splits", ranged, QUIET, List.of("TABLE ALTER ranged split-bytes=" + smaller));
+        // Only cold ranges merge.
+        var first = new KeySpace(ranged.prefix(), Math.max(1, ranged.count() / 10));
+        during(cluster, "merges", first, COLD, List.of("TABLE ALTER ranged split-bytes=" + 8 * smaller));
+        during(cluster, "ALTER n=2", hashed, QUIET, List.of("TABLE ALTER hashed n=2"));
+        List<String> names = List.of(cluster.join(), cluster.join());
+        during(
+                cluster,
+                "3 to 5 nodes",
+                ranged,
+                QUIET,
+                names.stream().map(name -> "NODE ADD " + name).toList());
+        during(
+                cluster,
+                "5 to 3 nodes",
+                ranged,
+                QUIET,
+                names.stream().map(name -> "NODE REMOVE " + name).toList());
+    }
+
+    /// Reads and writes in equal parts, before a change and until it is over. Only the windows with a move count.
+    private void during(ElasticCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
+            throws IOException {
+        Workload mixed = Workload.mixed(Request.get(), Request.set(settings.valueBytes()), 0.5);
+        List<Double> before = new ArrayList<>();
+        for (int i = 0; i < repeats; i++)
+            before.add(measure(cluster, keys, mixed, CONNECTIONS, window).operationsPerSecond());
+        var change = new FutureTask<>(() -> {
+            for (String request : requests) cluster.call(request);
+            return requests;
+        });
+        Thread.ofPlatform().daemon().start(change);
+        List<LoadResult> all = new ArrayList<>();
+        List<LoadResult> busy = new ArrayList<>();
+        int count = cluster.parts("ranged").size();
+        for (Duration calm = Duration.ZERO;
+                calm.compareTo(quiet) < 0 && window.multipliedBy(busy.size()).compareTo(loadedMax) < 0; ) {
+            all.add(measure(cluster, keys, mixed, CONNECTIONS, window));
+            int now = cluster.parts("ranged").size();
+            boolean isBusy =
+                    busy.isEmpty() && quiet.equals(QUIET) || !change.isDone() || now != count || cluster.isMoving();
+            count = now;
+            if (isBusy) busy.add(all.getLast());
+            calm = isBusy ? Duration.ZERO : calm.plus(window);
+        }
+        awaitRest(cluster, change);
+        count = cluster.parts("ranged").size();
+        if (change.state() == Future.State.FAILED)
+            throw new IOException(name + ": " + change.exceptionNow().getMessage(), change.exceptionNow());
+        out.printf(
+                Locale.ROOT,
+                "%s: measured for %d s, %d ranges afterwards, %,.0f requests a second before%n",
+                name,
+                window.multipliedBy(busy.size()).toSeconds(),
+                count,
+                median(before));
+        report(
+                name,
+                all,
+                busy.stream()
+                                .mapToDouble(LoadResult::operationsPerSecond)
+                                .average()
+                                .orElse(Double.NaN)
+                        / median(before));
+    }
+
+    private static void awaitRest(ElasticCluster cluster, Future<?> change) throws IOException {
+        for (long calm = 0; calm < QUIET.toSeconds(); calm = change.isDone() && !cluster.isMoving() ? calm + 1 : 0)
+            Observation.sleep(Duration.ofSeconds(1));
+    }
+
+    private void report(String name, List<LoadResult> windows, double share) {
+        windows.stream().filter(result -> !result.errors().isEmpty()).forEach(result -> out.println(result.errors()));
+        long failed = windows.stream()
+                .mapToLong(result -> result.errorCount() + result.absent())
+                .sum();
+        double seconds = windows.stream()
+                        .mapToDouble(result -> result.latency().maxMicros())
+                        .max()
+                        .orElseThrow()
+                / 1e6;
+        judge("  failed requests during " + name, (double) failed, "", failed == 0, "= 0");
+        judge("  throughput meanwhile", share, "x", share >= 0.5, ">= 0.5");
+        judge("  longest request", seconds, "s", seconds <= 1, "<= 1");
+    }
+}

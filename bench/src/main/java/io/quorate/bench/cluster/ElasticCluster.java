@@ -1,0 +1,100 @@
+package io.quorate.bench.cluster;
+
+import io.quorate.bench.load.KeySpace;
+import io.quorate.bench.load.Share;
+import io.quorate.bench.peer.Durability;
+import io.quorate.bench.peer.Ports;
+import io.quorate.bench.peer.ServerCommand;
+import io.quorate.bench.peer.ServerProcess;
+import io.quorate.server.client.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Three nodes of Quorate with default settings, which grow and shrink. Clients use the plain ports of the first three.
+final class ElasticCluster implements AutoCloseable {
+    private static final int NODES = 3;
+    private static final int ANSWER_MILLIS = 3_600_000;
+    private static final int PORTS_A_NODE = 4;
+
+    /// A row of `TABLE PARTITIONS`.
+    record Part(String leader, long keyCount, long rate) {}
+
+    private final Settings settings;
+    private final List<ServerProcess> servers = new ArrayList<>();
+    private final String join;
+
+    ElasticCluster(Settings settings) throws IOException {
+        this.settings = settings;
+        List<Integer> ports = Ports.free(NODES * PORTS_A_NODE);
+        join = IntStream.range(0, NODES)
+                .mapToObj(i -> "127.0.0.1:" + ports.get(i * PORTS_A_NODE + 3))
+                .collect(Collectors.joining(","));
+        try {
+            for (int i = 0; i < NODES; i++) launch(ports.subList(i * PORTS_A_NODE, (i + 1) * PORTS_A_NODE));
+            for (ServerProcess server : servers) server.awaitReady(ServerProcess::isServing);
+        } catch (IOException | RuntimeException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    private void launch(List<Integer> ports) throws IOException {
+        var command = ServerCommand.member(
+                settings.launcher(), "n" + (servers.size() + 1), join, ports.get(1), ports.get(2), ports.get(3));
+        servers.add(ServerProcess.launch(command, Durability.FSYNC, settings.folder(), ports.getFirst()));
+    }
+
+    /// Starts a node that has no data yet, and returns its name.
+    String join() throws IOException {
+        launch(Ports.free(PORTS_A_NODE));
+        String name = "n" + servers.size();
+        Launch.await(
+                name + " to join", () -> String.valueOf(call("NODE REPORT")).contains('"' + name + '"'));
+        return name;
+    }
+
+    /// @param line a request with blanks between its words
+    @Nullable
+    Object call(String line) throws IOException {
+        try (var client = new RespClient(servers.getFirst().address(), ANSWER_MILLIS)) {
+            return client.call(line.split(" ", -1));
+        }
+    }
+
+    List<Part> parts(String table) throws IOException {
+        List<Part> parts = new ArrayList<>();
+        for (Object each : (List<?>) Objects.requireNonNull(call("TABLE PARTITIONS " + table))) {
+            List<?> pairs = (List<?>) each;
+            Function<String, Long> figure =
+                    name -> pairs.get(pairs.indexOf(name) + 1) instanceof Long number ? number : 0L;
+            parts.add(new Part(
+                    String.valueOf(pairs.get(pairs.indexOf("leader") + 1)),
+                    figure.apply("keys"),
+                    figure.apply("requests-per-second")));
+        }
+        return parts;
+    }
+
+    /// True while keys or replicas move.
+    boolean isMoving() throws IOException {
+        return !List.of().equals(call("TABLE MOVES"))
+                || String.valueOf(call("NODE REPORT")).replace(" ", "").contains("\"in-place\":false");
+    }
+
+    List<Share> shares(KeySpace keys) {
+        return servers.subList(0, NODES).stream()
+                .map(server -> Share.all(server.address(), keys))
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (ServerProcess server : servers) server.close();
+    }
+}

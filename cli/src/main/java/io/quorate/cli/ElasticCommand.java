@@ -1,0 +1,92 @@
+package io.quorate.cli;
+
+import io.quorate.bench.cluster.ClusterOptions;
+import io.quorate.bench.cluster.ElasticBenchmark;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `quorate bench elastic`.
+@Command(
+        name = "elastic",
+        description = {
+            "Measures range tables, salt and buckets on three nodes, and what clients notice of splits, merges, TABLE ALTER and nodes that come and go.",
+            "Status 1 if a target is missed."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+final class ElasticCommand implements Callable<Integer> {
+    private static final int KEYS_MIN = 10_000;
+
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            defaultValue = "10000000",
+            description = "Number of keys, half of them in a range table (default: ${DEFAULT-VALUE}).")
+    private long keys;
+
+    @Option(
+            names = "--repeats",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "Measured windows for each side of a comparison (default: ${DEFAULT-VALUE}).")
+    private int repeats;
+
+    @Option(
+            names = "--window",
+            paramLabel = "SECONDS",
+            defaultValue = "2",
+            description = "Length of a window (default: ${DEFAULT-VALUE} s).")
+    private double windowSeconds;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            defaultValue = "10",
+            description = "Load before the first window of a comparison (default: ${DEFAULT-VALUE} s).")
+    private double warmUpSeconds;
+
+    @Option(
+            names = "--change",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "Longest load during a change, which then ends without load (default: ${DEFAULT-VALUE} s).")
+    private double changeSeconds;
+
+    @Option(names = "--no-peers", description = "Leave out the comparison with etcd.")
+    private boolean withoutPeers;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "Folder for the nodes' data (default: a temporary folder).")
+    private @Nullable Path folder;
+
+    @Override
+    @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
+    public Integer call() throws IOException {
+        if (keys < KEYS_MIN)
+            throw new IllegalArgumentException("--keys: " + keys + " (must be at least " + KEYS_MIN + ")");
+        var options = new ClusterOptions(
+                BenchCommand.launcher(),
+                3,
+                0,
+                !withoutPeers,
+                repeats,
+                BenchCommand.seconds(windowSeconds),
+                BenchCommand.seconds(warmUpSeconds),
+                keys,
+                100,
+                List.of(),
+                1,
+                false,
+                BenchCommand.folder(folder));
+        return new ElasticBenchmark(options, BenchCommand.seconds(changeSeconds), System.out).run(options.peers())
+                ? 0
+                : 1;
+    }
+}
