@@ -23,7 +23,7 @@ final class Mover {
     private static final long FREEZE_NANOS_MAX = 4_000_000_000L;
 
     /// Delays before the next attempt.
-    private static final long BUSY_NANOS = 20_000_000;
+    private static final long BUSY_NANOS = 150_000_000;
 
     private static final long FAILED_NANOS = 1_000_000_000;
     private static final long MERGE_NANOS = 10_000_000_000L;
@@ -137,7 +137,8 @@ final class Mover {
         nextNanos = lead.nowNanos()
                 + switch (outcome) {
                     case DECIDED -> 0;
-                    case TARGET_BUSY -> BUSY_NANOS;
+                    // At random: two partitions that send to each other would meet again and again.
+                    case TARGET_BUSY -> Math.floorMod(lead.env().random(), BUSY_NANOS);
                     case TOO_SLOW, FAILED -> its.reason() == Planner.Reason.MERGE ? MERGE_NANOS : FAILED_NANOS;
                 };
     }

@@ -76,9 +76,8 @@ final class Planner {
         }
         if (namedBytes > 0) return namedBytes;
         Placement placement = lead.metadata().placements().byId().get(lead.id.placement());
-        int count = placement == null || lead.id.isRanged()
-                ? 0
-                : placement.partitions().size();
+        if (placement == null || lead.id.isRanged()) return Spread.USUAL_SPLIT_BYTES;
+        int count = placement.partitions().size();
         return Spread.USUAL_SPLIT_BYTES
                 * Math.max(
                         1,

@@ -83,7 +83,12 @@ public final class Salt implements Execution.Interceptor {
 
     /// The table of a key if it has salt; else null.
     private @Nullable Table saltedTableOf(byte[] key) {
-        Table table = partitions.tableOf(key);
+        Table table;
+        try {
+            table = partitions.tableOf(key);
+        } catch (Refusal _) {
+            return null; // its table is closed, so the request is refused as a whole, and not halfway through a script
+        }
         if (!table.spread().isSalted()) return null;
         if (Parts.isPart(key))
             throw new Refusal(
