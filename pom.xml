@@ -59,7 +59,8 @@
     <!-- Fields that picocli fills by injection. Its @Option fields are not among them: an option that is not
          given is null, so such a field needs an initial value or @Nullable. -->
     <nullaway.filled.fields>picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</nullaway.filled.fields>
-    <datasketches.version>9.1.0</datasketches.version>
+    <!-- That of Spark, so that a test can run both in one JVM. -->
+    <datasketches.version>6.2.0</datasketches.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>

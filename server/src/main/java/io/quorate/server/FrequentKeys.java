@@ -4,13 +4,13 @@ import io.quorate.core.shard.load.HotKeys;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.datasketches.frequencies.ErrorType;
-import org.apache.datasketches.frequencies.FrequentItemsSketch;
+import org.apache.datasketches.frequencies.ItemsSketch;
 
 /// The sketch behind `TABLE HOTKEYS`. It finds every key with more than 0.4 % of the requests.
 final class FrequentKeys implements HotKeys.Sketch {
     private static final int MAP_SIZE = 1_024;
 
-    private final FrequentItemsSketch<String> sketch = new FrequentItemsSketch<>(MAP_SIZE);
+    private final ItemsSketch<String> sketch = new ItemsSketch<>(MAP_SIZE);
 
     @Override
     public void add(String item, long weight) {

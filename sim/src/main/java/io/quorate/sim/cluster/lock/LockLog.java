@@ -12,6 +12,7 @@ import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.OwnRecords;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The committed records of locks and of their fenced writes, checked as they are committed.
@@ -94,8 +94,7 @@ final class LockLog {
 
     private final Set<String> values = new TreeSet<>();
 
-    /// The records that are no part of a move, which copies and deletes rows without changing a key.
-    private final Set<String> own = new TreeSet<>();
+    private final OwnRecords own;
 
     private final Map<PartitionId, Integer> moveCounts = new TreeMap<>();
 
@@ -104,6 +103,7 @@ final class LockLog {
 
     LockLog(ClusterRun<NodeProcess> run, boolean areClocksRight) {
         this.run = run;
+        own = new OwnRecords(run);
         this.areClocksRight = areClocksRight;
         for (Lock lock : Lock.values()) {
             states.put(lock, new State());
@@ -124,21 +124,10 @@ final class LockLog {
 
     // ---- Records ----
 
-    private static String nameOf(WriteSet writes) {
-        return writes.time() + " "
-                + writes.changes().stream()
-                        .flatMap(change -> change instanceof WriteSet.Change.OfRow row
-                                        && row.key().kind() != RowKey.ORDER_SPACE
-                                ? Stream.of(row.key())
-                                : Stream.empty())
-                        .findFirst();
-    }
-
     /// A leader has executed a request. Its record may never be committed.
     ///
     /// @param waitingEpochs see [Executed#waitingEpoch]
     void executed(WriteSet writes, ToLongFunction<Lock> waitingEpochs) {
-        own.add(nameOf(writes));
         for (WriteSet.Change change : writes.changes()) {
             if (!(change instanceof WriteSet.Change.Put put)) continue;
             Lock lock = locks.get(put.key());
@@ -151,7 +140,7 @@ final class LockLog {
     private void committed(PartitionId partition, Entry entry) {
         if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
         WriteSet writes = WriteSet.decode(new ByteSource(entry.payload()));
-        if (!own.contains(nameOf(writes))) {
+        if (!own.has(writes)) {
             moveCounts.merge(partition, 1, Integer::sum);
             return;
         }

@@ -14,6 +14,7 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeClient;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.OwnRecords;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,7 @@ public final class WatermarkClients implements ClusterWorkload {
             "ack=majority");
 
     private final ClusterRun<NodeProcess> run;
+    private final OwnRecords own;
     private final Chance chance;
     private final List<RowKey> rows = KEYS.stream()
             .map(key -> Key.of(key.getBytes(StandardCharsets.UTF_8)).head())
@@ -68,6 +70,7 @@ public final class WatermarkClients implements ClusterWorkload {
 
     public WatermarkClients(ClusterRun<NodeProcess> run) {
         this.run = run;
+        own = new OwnRecords(run);
         chance = run.chance().split();
         run.onCommit(this::committed);
     }
@@ -166,7 +169,7 @@ public final class WatermarkClients implements ClusterWorkload {
                 .flatMap(change -> change instanceof WriteSet.Change.OfRow row ? Stream.of(row.key()) : Stream.empty())
                 .filter(rows::contains)
                 .findFirst();
-        if (written.isEmpty()) return;
+        if (written.isEmpty() || !own.has(writes)) return;
         if (HybridTime.millis(writes.time()) <= watermarkMillis) {
             run.violate("a write stamped " + HybridTime.toString(writes.time()) + " is committed in partition "
                     + partition + " after the watermark " + watermarkMillis);
