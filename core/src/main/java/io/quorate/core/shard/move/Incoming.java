@@ -6,6 +6,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.gc.WaiterReplies;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.hold.LockTable;
+import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
@@ -111,6 +112,11 @@ final class Incoming {
             for (MoveMessage.Row row : piece.rows()) {
                 write(Generations.map(row.change(), number -> generationOf(number, transaction)), row.isNew(), writes);
             }
+            // The sweep of deleted collections looks into other databases only if this row exists.
+            boolean hasOthers =
+                    piece.rows().stream().anyMatch(row -> row.change().key().database() > 0);
+            if (hasOthers && transaction.row(DatabaseCounts.ROW).isEmpty())
+                writes.change(new WriteSet.Change.Put(DatabaseCounts.ROW, DatabaseCounts.NONE.encode()));
             after = counts.plus(writes.counts());
             if (lead.row().hasStrays() && !piece.isLast()) return writes.writeSet();
             return Lead.with(
