@@ -170,9 +170,11 @@ public final class Pipelines {
             if (replies.size() == replyCount) end();
         }
 
-        /// Errors that depend on the data, on tables that other workloads change, or on one that a node has yet to learn of.
+        /// Errors that depend on the data, or on tables that change, or are new to a node.
         private boolean isExpected(String error) {
-            return error.equals(Errors.NO_SUCH_KEY) || error.contains("plan again") || error.startsWith("ERR there is no table");
+            return error.equals(Errors.NO_SUCH_KEY)
+                    || error.contains("plan again")
+                    || error.startsWith("ERR there is no table");
         }
 
         @Override
