@@ -187,9 +187,9 @@ public final class TrackedKeys {
             Tracker tracker = each.getKey();
             Tracker.Reading reading = each.getValue();
             if (!reading.isOf(tracker)) return true;
-            if (!tracker.hasSettled(reading)) return false;
-            messages.add(tracker, key);
-            return true;
+            boolean hasSettled = tracker.hasSettled(reading);
+            if (hasSettled || tracker.hidesSettled(reading)) messages.add(tracker, key);
+            return hasSettled;
         }));
         toldEarly.values().removeIf(Map::isEmpty);
         messages.send(null);

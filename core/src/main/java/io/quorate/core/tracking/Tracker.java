@@ -113,6 +113,8 @@ public final class Tracker {
     private long replyCountAtBeat;
 
     private long settledCount;
+    /// True if a reply has settled with the last beat.
+    private boolean hasNewlySettled;
 
     public Tracker(Inbox inbox) {
         this.inbox = inbox;
@@ -202,6 +204,7 @@ public final class Tracker {
 
     /// Called at regular times.
     void beat() {
+        hasNewlySettled = replyCountAtBeat > settledCount;
         settledCount = replyCountAtBeat;
         replyCountAtBeat = replyCount;
     }
@@ -209,6 +212,11 @@ public final class Tracker {
     /// True if the reply left so long ago that the client has stored the value, or never will.
     boolean hasSettled(Reading reading) {
         return reading.reply() <= settledCount;
+    }
+
+    /// True if the request still waits, while a reply before it has just settled. That may have had the same key.
+    boolean hidesSettled(Reading reading) {
+        return hasNewlySettled && reading.reply() > replyCount;
     }
 
     /// Applies `CLIENT CACHING` to the next command.

@@ -160,6 +160,20 @@ class TrackedKeysTest {
     }
 
     @Test
+    void aValueThatIsStoredLateIsDroppedWhileALaterReadOfItsKeyHangs() {
+        keys.repeatEarly();
+        Client client = client();
+        read(client, "a");
+        ask(client, "a");
+        change("a");
+        keys.beat();
+        assertThat(client.told).containsExactly("a");
+        keys.beat();
+        keys.beat();
+        assertThat(client.told).containsExactly("a", "a");
+    }
+
+    @Test
     void aClientThatHasStoredAValueIsToldOnce() {
         keys.repeatEarly();
         Client client = client();
