@@ -48,9 +48,9 @@ final class Leases {
     }
 
     /// See [Sightings#applied].
-    void applied(RowKey row, LockRow lock, LongFunction<OptionalLong> ages) {
+    void applied(RowKey row, LockRow lock, long stampMillis, LongFunction<OptionalLong> ages) {
         long now = env.monotonicNanos();
-        sightings.applied(row, lock, now, ages.apply(now));
+        sightings.applied(row, lock, stampMillis, now, ages.apply(now));
     }
 
     /// The time for which a lock is still held; 0 if it is free.

@@ -56,7 +56,7 @@ public final class LockCommands {
     public void applied(WriteSet writeSet, LongFunction<OptionalLong> ages) {
         for (WriteSet.Change change : writeSet.changes()) {
             if (change instanceof WriteSet.Change.Put put && KeptRows.isLock(put.key())) {
-                leases.applied(put.key(), LockRow.decode(put.value()), ages);
+                leases.applied(put.key(), LockRow.decode(put.value()), HybridTime.millis(writeSet.time()), ages);
             }
         }
     }

@@ -25,14 +25,18 @@ final class Sightings {
 
     /// Learns of a lock's new row.
     ///
+    /// @param stampMillis the time of the record
     /// @param ageNanos the greatest possible age of the replica's state without that row; empty if it is unknown
-    void applied(RowKey row, LockRow lock, long nowNanos, OptionalLong ageNanos) {
+    void applied(RowKey row, LockRow lock, long stampMillis, long nowNanos, OptionalLong ageNanos) {
         Lease lease = lock.lease();
         if (lease == null) {
             byLock.remove(row);
             return;
         }
-        byLock.putLast(row, new Sighting(lease, nowNanos + lease.lengthMillis() * Leases.NANOS_PER_MILLI, ageNanos));
+        // A move copies a lease that began long before its record.
+        boolean isCopy = lease.endMillis() - lease.lengthMillis() < stampMillis;
+        long latestEndNanos = nowNanos + lease.lengthMillis() * Leases.NANOS_PER_MILLI;
+        byLock.putLast(row, new Sighting(lease, latestEndNanos, isCopy ? OptionalLong.empty() : ageNanos));
         if (byLock.size() > COUNT_MAX) byLock.pollFirstEntry();
     }
 
