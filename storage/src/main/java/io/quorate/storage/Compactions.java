@@ -27,6 +27,10 @@ final class Compactions implements AutoCloseable {
     static final long LOOK_MILLIS = 1_000;
     /// Looks without much new garbage after which the deletions count as over.
     static final int CALM_LOOKS_MIN = 2;
+    /// The same while the store takes many writes. Moves delete in steps, and each pause would cost a compaction.
+    static final int BUSY_LOOKS_MIN = 120;
+    /// Rows that are written between two looks, from which on the store is busy.
+    static final int BUSY_ROWS = 50;
 
     /// Once the deletions are over, a freed byte is worth so many rewritten ones. While they last it is worth one: the
     /// range would soon have to be compacted again.
@@ -57,7 +61,9 @@ final class Compactions implements AutoCloseable {
             .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
 
     private long seenBytes;
+    private long seenSequence;
     private int calmLooks;
+    private boolean areDeletionsOver;
     /// Worth of all garbage when no range was worth a compaction. An idle store does not weigh its ranges again.
     private long judgedWorth;
 
@@ -87,12 +93,16 @@ final class Compactions implements AutoCloseable {
 
     /// Compacts what is worth it now. Blocks meanwhile.
     synchronized void look() {
+        long sequence = db.getLatestSequenceNumber();
+        boolean isBusy = sequence - seenSequence >= BUSY_ROWS;
+        seenSequence = sequence;
         List<Span> spans = garbage.spans();
         Span all = spans.stream().reduce(Span::with).orElse(null);
         if (all == null) return;
         long addedBytes = garbage.addedBytes();
         boolean isCalm = (addedBytes - seenBytes) * CALM_SHARE <= all.bytes();
-        calmLooks = isCalm ? Math.min(calmLooks + 1, CALM_LOOKS_MIN) : 0;
+        calmLooks = isCalm ? Math.min(calmLooks + 1, BUSY_LOOKS_MIN) : 0;
+        areDeletionsOver = calmLooks >= (isBusy ? BUSY_LOOKS_MIN : CALM_LOOKS_MIN);
         seenBytes = addedBytes;
         if (Math.abs(worthOf(all) - judgedWorth) < COST_BYTES_MIN) return;
         judgedWorth = worthOf(all);
@@ -106,7 +116,7 @@ final class Compactions implements AutoCloseable {
     }
 
     private long worthOf(Span span) {
-        return span.bytes() * (calmLooks == CALM_LOOKS_MIN ? CALM_WORTH : 1) + span.steps() * STEP_BYTES;
+        return span.bytes() * (areDeletionsOver ? CALM_WORTH : 1) + span.steps() * STEP_BYTES;
     }
 
     /// The spans that are worth their own bytes, joined where they lie close together.

@@ -41,9 +41,11 @@ final class RocksDatabase implements AutoCloseable {
     private static final double FILTER_BITS_PER_ROW = 10;
     /// Files in level 0 at which writes stop until compaction catches up. A read may have to search each of them.
     private static final int LEVEL_0_FILES_MAX = 24;
-    /// Bytes in level 0 at which it is compacted, in 4 to 12 files. Each compaction rewrites the whole next level, so
-    /// it should bring many rows.
+    /// Bytes or files in level 0 at which it is compacted. Each compaction rewrites the whole next level, so it should
+    /// bring many rows.
     private static final long LEVEL_0_BYTES = 256L << 20;
+
+    private static final int LEVEL_0_FILES = 12;
     /// Lets the block cache adapt to the size of its blocks.
     private static final long ANY_ENTRY_BYTES = 0;
     /// Lets RocksDB choose the number of cache shards.
@@ -253,7 +255,8 @@ final class RocksDatabase implements AutoCloseable {
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(config.writeBufferBytes())
                 .setMaxWriteBufferNumber(config.writeBufferCount())
-                .setLevel0FileNumCompactionTrigger(Math.clamp(LEVEL_0_BYTES / config.writeBufferBytes(), 4, 12))
+                .setMaxBytesForLevelBase(LEVEL_0_BYTES)
+                .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
                 .setMaxBackgroundJobs(config.backgroundJobCount())
                 // Levels 0 and 1 are rewritten soon, so compressing them would not pay.
                 .setCompressionPerLevel(List.of(

@@ -156,6 +156,19 @@ class CompactionsTest {
     }
 
     @Test
+    void aBusyStoreWaitsLongerForFurtherDeletions() {
+        fill("k", ROWS, VALUE_BYTES);
+        delete("k", 3_000);
+        for (int look = 0; look <= Compactions.BUSY_LOOKS_MIN; look++) {
+            assertThat(fileBytes()).isGreaterThan(BYTES);
+            String prefix = "w" + look + "/";
+            apply(Compactions.BUSY_ROWS, number -> StoreDriver.put(prefix + number, new byte[1]));
+            driver.store.compactWhatIsDue();
+        }
+        assertThat(fileBytes()).isLessThan(BYTES / 2);
+    }
+
+    @Test
     void aCompactionWaitsWhileDeletionsGoOn() throws IOException {
         fill("k", ROWS, VALUE_BYTES);
         List<Path> before = files();
