@@ -59,7 +59,7 @@ public final class ClusterLoads implements Distribution {
         PartitionContext storage = this.shard.storage();
         env = storage.env();
         snapshots = shard.snapshots();
-        survey = new LoadSurvey(self, env, node, this::report);
+        survey = new LoadSurvey(self, env, node, this::report, snapshots.bandwidth());
         moves = new Moves(
                 self,
                 new Moves.Surroundings(

@@ -4,6 +4,7 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Node;
+import io.quorate.core.node.host.Bandwidth;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
@@ -22,11 +23,12 @@ import java.util.function.Function;
 /// Gathers the [LoadReport]s of all nodes.
 ///
 /// ```
-/// question:  | 1 u8 | request id | table | count | node | free bytes | ... |
+/// question:  | 1 u8 | request id | table | mean rate | count | node | free bytes | ... |
 /// answer:    | 2 u8 | request id | report |
 /// ```
 ///
-/// A question names the nodes with little room on their disks, so that no leader sends them a span.
+/// A question names the nodes with little room on their disks, so that no leader sends them a span. It also has
+/// the requests a second that a node leads on average.
 final class LoadSurvey implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
@@ -43,14 +45,18 @@ final class LoadSurvey implements PeerService {
     private final NodeId self;
     private final Node node;
     private final Function<String, LoadReport> own;
+    private final Bandwidth bandwidth;
     private final PeerChannel channel;
     private final PeerCalls<LoadReport> calls;
 
     /// The last known room of the nodes that have little.
     private final Map<NodeId, Long> freeBytes = new TreeMap<>();
 
+    private long meanRate;
+
     /// @param own makes this node's report, with the hot keys of a table
-    LoadSurvey(ProcessId self, Timers timers, Node node, Function<String, LoadReport> own) {
+    LoadSurvey(ProcessId self, Timers timers, Node node, Function<String, LoadReport> own, Bandwidth bandwidth) {
+        this.bandwidth = bandwidth;
         this.self = self.node();
         this.node = node;
         this.own = own;
@@ -74,6 +80,12 @@ final class LoadSurvey implements PeerService {
                     reports.put(self, own.apply(table));
                     reports.forEach((from, report) -> freeBytes.compute(
                             from, (_, _) -> report.freeBytes() < ROOMY_BYTES ? report.freeBytes() : null));
+                    meanRate = reports.values().stream()
+                                    .flatMap(report -> report.led().stream())
+                                    .mapToLong(LoadReport.Led::rate)
+                                    .sum()
+                            / reports.size();
+                    bandwidth.othersLead(meanRate);
                     then.accept(reports);
                 });
     }
@@ -92,6 +104,7 @@ final class LoadSurvey implements PeerService {
         sink.putByte(QUESTION);
         request.encode(sink);
         sink.putText(table);
+        sink.putVarint(meanRate);
         sink.putVarint(freeBytes.size());
         freeBytes.forEach((on, bytes) -> {
             on.encode(sink);
@@ -115,6 +128,7 @@ final class LoadSurvey implements PeerService {
         LoadReport report = own.apply(message.getText());
         // The controller asks all the time, and so knows best.
         if (node.controller().filter(from::equals).isPresent()) {
+            bandwidth.othersLead(message.getVarint());
             freeBytes.clear();
             for (int left = message.getCount(NodeId.BYTES); left > 0; left--)
                 freeBytes.put(NodeId.decode(message), message.getVarint());

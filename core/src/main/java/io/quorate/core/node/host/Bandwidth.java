@@ -3,13 +3,21 @@ package io.quorate.core.node.host;
 import java.util.function.LongSupplier;
 
 /// The limit on the bytes that one node sends for moves: of spans, and of whole copies to new replicas. While clients
-/// keep the node busy, moves also rest after each step, because small rows cost more time than bandwidth.
+/// keep the cluster busy, moves also rest after each step, because small rows cost more time than bandwidth.
 public final class Bandwidth {
     /// A quarter of a link of 1 Gbit/s.
     public static final long USUAL_BYTES_A_SECOND = 32L << 20;
 
     /// Longest single wait, so that a higher limit takes effect soon.
     private static final long WAIT_NANOS_MAX = 100_000_000;
+
+    /// Requests a second from which moves rest, and below which they no longer do. Moves lower the rate themselves.
+    private static final int BUSY_RATE = 250;
+
+    private static final int CALM_RATE = 50;
+
+    /// Each step is followed by a rest of so many times its length: it also causes compactions, on several nodes.
+    private static final int REST_FACTOR = 7;
 
     private static final long REST_NANOS_MAX = 5_000_000_000L;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -21,6 +29,7 @@ public final class Bandwidth {
     private double debt;
 
     private long debtNanos;
+    private long meanRate;
     private boolean isYielding;
     private long restedNanos;
 
@@ -33,18 +42,27 @@ public final class Bandwidth {
         bytesASecond = limit;
     }
 
-    /// Says whether clients keep the node busy.
-    public void yieldToClients(boolean isBusy) {
-        isYielding = isBusy;
+    /// Learns of the requests a second in the partitions that this node leads.
+    public void leads(long rate) {
+        isYielding = Math.max(rate, meanRate) >= (isYielding ? CALM_RATE : BUSY_RATE);
+    }
+
+    /// Learns of the requests a second that the nodes lead on average. A node that leads few still follows, and its
+    /// moves burden others.
+    public void othersLead(long rate) {
+        meanRate = rate;
+    }
+
+    /// True while clients keep the cluster busy.
+    boolean isYielding() {
+        return isYielding;
     }
 
     /// Learns of a step that has ended now.
-    ///
-    /// @param restFactor the rest that it earns, as a multiple of its time
-    public void worked(long beganNanos, int restFactor) {
+    public void worked(long beganNanos) {
         if (!isYielding) return;
         long now = nowNanos.getAsLong();
-        restedNanos = now + restNanos() + restFactor * Math.min(now - beganNanos, WAIT_NANOS_MAX);
+        restedNanos = now + restNanos() + REST_FACTOR * Math.min(now - beganNanos, WAIT_NANOS_MAX);
     }
 
     /// The time for which a step that can wait should do so, beside [#waitNanos].

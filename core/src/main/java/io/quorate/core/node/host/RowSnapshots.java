@@ -270,7 +270,9 @@ public final class RowSnapshots implements Snapshots {
     @Override
     public void install(Runnable then) {
         OrderedStore.Applied mark = receiving().whole();
-        change(done -> store.replace(partition, beside(), mark, done), mark, then);
+        // A replica that has had rows may be needed for a majority, or be about to lead.
+        boolean isUrgent = store.applied(partition).lsn() > 0;
+        change(done -> store.replace(partition, beside(), mark, done), mark, isUrgent, then);
     }
 
     @Override
@@ -283,14 +285,18 @@ public final class RowSnapshots implements Snapshots {
 
     @Override
     public void drop(Runnable then) {
-        change(done -> store.clear(partition, done), OrderedStore.Applied.NOTHING, then);
+        change(done -> store.clear(partition, done), OrderedStore.Applied.NOTHING, false, then);
     }
 
     /// Replaces the partition's state. The change is durable before the owner learns of it.
-    private void change(Consumer<Consumer<OrderedStore.Outcome>> change, OrderedStore.Applied mark, Runnable then) {
+    private void change(
+            Consumer<Consumer<OrderedStore.Outcome>> change,
+            OrderedStore.Applied mark,
+            boolean isUrgent,
+            Runnable then) {
         owner.suspend(() -> {
             ask(new Change(false, change, () -> {}));
-            ask(new Change(false, store::flush, () -> {
+            ask(new Change(false, isUrgent ? store::flush : done -> turns.flush(store, owner::schedule, done), () -> {
                 receipt = null;
                 owner.became(mark);
                 then.run();

@@ -6,7 +6,9 @@ import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.Traffic;
 import io.quorate.core.table.LoadReport;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +143,22 @@ public final class Gauge {
     /// The keys of some of the latest requests, all with the same weight.
     public List<Sample.Entry> requested() {
         return traffic.sample().stream().map(key -> new Sample.Entry(key, 1)).toList();
+    }
+
+    /// The key from which on new keys are appended; empty unless many of the latest requests lie above all keys of the
+    /// sample.
+    public Optional<byte[]> growingEnd() {
+        if (sample == null || partition.rows().keyCount() <= sample.keyCount() || !isGrowing()) return Optional.empty();
+        byte[] highest = stored().stream()
+                .map(Sample.Entry::key)
+                .max(Arrays::compareUnsigned)
+                .orElseThrow();
+        List<byte[]> above = traffic.sample().stream()
+                .filter(key -> Arrays.compareUnsigned(key, highest) > 0)
+                .toList();
+        return 8 * above.size() >= traffic.sample().size()
+                ? above.stream().min(Arrays::compareUnsigned)
+                : Optional.empty();
     }
 
     /// True if the latest requests are for many keys, nearly all of them at the upper end of the stored ones.

@@ -21,6 +21,9 @@ final class Cleanup {
     /// Each deletion counts as so many bytes for the limit of bandwidth, since all replicas carry it out.
     private static final int ROW_BYTES = 128;
 
+    /// Longest pause after a page without strays, which is otherwise as long as its search.
+    private static final long PAUSE_NANOS_MAX = 100_000_000;
+
     private final Lead lead;
     private final Runnable ended;
 
@@ -28,6 +31,7 @@ final class Cleanup {
     private int database;
 
     private RowKey from = Key.headsFrom(0, 0);
+    private boolean hasDeleted;
     private Page page = new Page(List.of(), Optional.empty());
 
     /// @param ended runs when the partition is clean, or its rows cannot be read
@@ -48,7 +52,7 @@ final class Cleanup {
     }
 
     private void rest(long beganNanos) {
-        lead.node.bandwidth().worked(beganNanos, Lead.REST_FACTOR);
+        lead.node.bandwidth().worked(beganNanos);
         lead.env().schedule(lead.node.bandwidth().restNanos(), this::goOn);
     }
 
@@ -69,10 +73,11 @@ final class Cleanup {
             else writes.replace(Key.ofHead(row.key()), row, null);
         }
         WriteSet record = writes.writeSet();
+        hasDeleted = !record.changes().isEmpty();
         lead.node.bandwidth().sent(-writes.counts().keys() * ROW_BYTES);
         if (isAtLocks() && page.next().isEmpty())
             return Lead.with(record, new SpanRow(lead.row().version(), false, 0, SpanRow.Counts.NONE));
-        return record.changes().isEmpty() ? null : record;
+        return hasDeleted ? record : null;
     }
 
     private void written(long offset, long beganNanos) {
@@ -83,7 +88,11 @@ final class Cleanup {
         if (page.next().isEmpty()) database++;
         from = page.next().orElseGet(() -> isAtLocks() ? KeptRows.FROM : Key.headsFrom(database, 0));
         // A page with deletions waits for its commit, so that they never run ahead of the followers.
-        if (page.rows().isEmpty()) lead.env().schedule(0, this::goOn);
-        else lead.whenCommitted(_ -> rest(beganNanos));
+        if (hasDeleted) lead.whenCommitted(_ -> rest(beganNanos));
+        else
+            lead.env()
+                    .schedule(
+                            page.rows().isEmpty() ? 0 : Math.min(lead.nowNanos() - beganNanos, PAUSE_NANOS_MAX),
+                            this::goOn);
     }
 }

@@ -27,9 +27,6 @@ final class Lead {
     /// The terms of all records of moves, whatever the tables ask for.
     static final Demand COMMITTED = new Demand(Ack.MAJORITY, true, true);
 
-    /// On a busy node, each step of a move is followed by a rest of so many times its length.
-    static final int REST_FACTOR = 7;
-
     /// Delay before a record that has found no room is tried again.
     private static final long ROOM_NANOS = 5_000_000;
 

@@ -42,9 +42,6 @@ public final class Moves implements PartitionObserver, PeerService {
     /// Least time between two sendings of a piece, for each of its bytes.
     private static final long BYTE_NANOS = 50;
 
-    /// Requests a second from which moves leave most of the time to clients.
-    private static final int BUSY_RATE = 500;
-
     /// Time for which a piece is sent again.
     private static final long PATIENCE_NANOS = 5_000_000_000L;
 
@@ -124,7 +121,7 @@ public final class Moves implements PartitionObserver, PeerService {
             rate += mover.lead.gauge.rate();
             if (mover.isSending()) sendingCount++;
         }
-        node.bandwidth().yieldToClients(rate >= BUSY_RATE);
+        node.bandwidth().leads(rate);
         for (Mover mover : all) {
             if (mover.isSending()) sendingCount--;
             mover.tick();

@@ -46,6 +46,9 @@ final class Outgoing {
     /// Most pages that are read for one piece: the target must hear of a source that finds few rows.
     private static final int PAGES_MAX = 64;
 
+    /// Below one of so many parts of a range, keys are looked up one by one.
+    private static final int SMALL_PARTS = 4;
+
     private static final long PROPOSE_NANOS = 100_000_000;
     private static final long LOOK_NANOS = 50_000_000;
 
@@ -66,6 +69,9 @@ final class Outgoing {
     private final long freezeNanosMax;
     private long sequence;
     private long sentBytes;
+
+    /// The weight of the queue before the last piece, if all pages were read by then.
+    private long tailWeight = Long.MAX_VALUE;
 
     /// When the last piece was begun, and until when the move rests after it.
     private long stepNanos;
@@ -96,7 +102,8 @@ final class Outgoing {
         this.freezeNanosMax = freezeNanosMax;
         this.sender = sender;
         this.then = then;
-        copy = new SpanCopy(MovedRows.of(move, lead.metadata()), lead.rules);
+        boolean isSmallRange = lead.id.isRanged() && move.table().isEmpty() && bytes < lead.gauge.bytes() / SMALL_PARTS;
+        copy = new SpanCopy(MovedRows.of(move, lead.metadata()), isSmallRange, lead.rules);
         usualPieceBytes = lead.rules.limit(PIECE_BYTES, 256);
         beganNanos = lead.nowNanos();
         stepNanos = beganNanos;
@@ -185,10 +192,11 @@ final class Outgoing {
 
     private void sendNext() {
         if (isOver) return;
-        if (copy.queuedWeight() <= pieceBytes()) {
-            if (copy.isRead()) freeze();
-            else if (isFrozen() && isThrottling) thaw();
-        }
+        boolean isShort = copy.queuedWeight() <= pieceBytes();
+        // Without a freeze, a queue that does not shrink would never end.
+        if (copy.isRead() && (isShort || copy.queuedWeight() >= tailWeight)) freeze();
+        else if (isShort && isFrozen() && isThrottling) thaw();
+        tailWeight = copy.isRead() ? copy.queuedWeight() : Long.MAX_VALUE;
         isBusy = false;
         if (isOver) return;
         List<MoveMessage.Row> rows = copy.take(pieceBytes());
@@ -216,8 +224,10 @@ final class Outgoing {
 
     private void taken(MoveMessage.@Nullable Taken answer) {
         isBusy = false;
-        lead.node.bandwidth().worked(stepNanos, Lead.REST_FACTOR);
-        restedNanos = lead.nowNanos() + lead.node.bandwidth().restNanos();
+        lead.node.bandwidth().worked(stepNanos);
+        // The first piece has no rows. Keys that are added before the first page would all have to be read.
+        restedNanos =
+                lead.nowNanos() + (sequence == 1 ? 0 : lead.node.bandwidth().restNanos());
         if (answer == null || answer.status() == MoveMessage.Status.REFUSED) end(Outcome.FAILED);
         else if (answer.status() == MoveMessage.Status.BUSY) end(Outcome.TARGET_BUSY);
         else if (hasSentLast) prepare(answer.counts());

@@ -8,10 +8,8 @@ import io.quorate.core.control.TableEntry;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.load.Gauge;
-import io.quorate.core.shard.load.Sample;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Spread;
-import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -129,13 +127,8 @@ final class Planner {
     private Optional<Plan> bySize(KeySpan span, Placement placement) {
         if (!gauge.isFresh()) return Optional.empty();
         // Keys that only grow leave a full range behind them. So the next one begins at the newest, and little moves.
-        if (lead.id.isRanged()
-                && gauge.bytes() > splitBytes() / 4 * 3
-                && gauge.bytes() <= splitBytes()
-                && gauge.isGrowing()) {
-            return gauge.requested().stream()
-                    .map(Sample.Entry::key)
-                    .max(Arrays::compareUnsigned)
+        if (lead.id.isRanged() && gauge.bytes() > splitBytes() / 4 * 3) {
+            Optional<Plan> plan = gauge.growingEnd()
                     .flatMap(key -> Cut.before(span, key, true))
                     .map(cut -> new Plan(
                             Reason.SPLIT_BY_SIZE,
@@ -144,6 +137,7 @@ final class Planner {
                             "",
                             bytesOf(cut.upperShare(gauge.stored())),
                             true));
+            if (plan.isPresent()) return plan;
         }
         boolean isForNodes = !lead.id.isRanged()
                 && gauge.bytes() >= SHARED_BYTES_MIN

@@ -74,7 +74,12 @@ final class SpanCopy {
     /// The start of the next page of these; null after the last.
     private @Nullable RowKey next;
 
-    SpanCopy(MovedRows moved, Rules rules) {
+    /// The reader of that database's heads; null if they are scanned.
+    private @Nullable IndexedHeads indexed;
+
+    /// @param isSmallRange whether the span is a small part of a range
+    SpanCopy(MovedRows moved, boolean isSmallRange, Rules rules) {
+        if (isSmallRange) indexed = new IndexedHeads(0, moved.span());
         this.moved = moved;
         this.rules = rules;
         next = Key.headsOfSlot(0, moved.span().firstSlot());
@@ -110,6 +115,10 @@ final class SpanCopy {
         Copied collection = unread.isEmpty() ? null : unread.iterator().next();
         RowKey from = collection == null ? next : collection.next;
         if (from == null) return;
+        if (collection == null && indexed != null) {
+            readIndexed(indexed, transaction, bytesMax, hasKeys);
+            return;
+        }
         Page page = transaction.scan(new Scan(from, endOf(collection), PAGE_ROWS_MAX, moved.inPagesOf(bytesMax)));
         for (Page.Row row : page.rows()) {
             var put = new WriteSet.Change.Put(row.key(), row.value());
@@ -125,6 +134,14 @@ final class SpanCopy {
         collection.next =
                 page.next().orElse(hasRanges ? collection.key.buried(collection.generation, new byte[1]) : null);
         if (collection.next == null) unread.remove(collection);
+    }
+
+    private void readIndexed(IndexedHeads heads, Transaction transaction, int bytesMax, IntPredicate hasKeys) {
+        for (Page.Row row : heads.readPage(transaction, bytesMax))
+            addHead(new WriteSet.Change.Put(row.key(), row.value()), true);
+        if (!heads.isRead()) return;
+        next = startOfNext(hasKeys);
+        indexed = database < RowKey.DATABASES_MAX ? new IndexedHeads(database, moved.span()) : null;
     }
 
     private RowKey endOf(@Nullable Copied collection) {
@@ -164,6 +181,7 @@ final class SpanCopy {
     }
 
     private boolean isPassed(RowKey head) {
+        if (indexed != null) return indexed.isPassed(head);
         return next == null || database >= RowKey.DATABASES_MAX || head.compareTo(next) < 0;
     }
 

@@ -65,6 +65,22 @@ class RowSnapshotsTest {
     }
 
     @Test
+    void inABusyClusterTheFlushWaitsForItsTime() {
+        turns.bandwidth().leads(1_000);
+        put(receiver, OLD, "old");
+        to.drop(() -> {});
+        runLater();
+        receiver.step();
+        assertThat(later).hasSize(1);
+        assertThat(became).isEmpty();
+        runLater();
+        work();
+        assertThat(became).containsExactly(OrderedStore.Applied.NOTHING);
+        receiver = receiver.afterCrash();
+        assertThat(has("old")).isFalse();
+    }
+
+    @Test
     void keysWithDeadlinesAreCounted() {
         put(sender, NEW, "a", "b");
         Key key = key("c");

@@ -1,0 +1,140 @@
+package io.quorate.sim.cluster.moves;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.control.ControlPlaneView;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.node.Callers;
+import io.quorate.sim.cluster.node.NodeClient;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.workload.Replies;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Stories of single moves, without faults. All times are simulated.
+class MoveStoryTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long PATIENCE_NANOS = 120 * SECOND;
+    private static final int KEYS = 200;
+    private static final String VALUE = "v".repeat(1_000);
+
+    private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> new NodeCluster(its, Rules.ALL));
+    private final ControlPlaneView<NodeProcess> view = new ControlPlaneView<>(run.fleet());
+    private final Callers callers = new Callers(run);
+    private long bytesASecond;
+    private long freeBytes = Long.MAX_VALUE;
+
+    @BeforeEach
+    void fillARangeTable() {
+        run.onStart(process -> process.runtime().loads().follow(() -> bytesASecond, () -> freeBytes));
+        run.fleet().nodes().forEach(node -> node.machine().heal());
+        run.fleet().nodes().forEach(run::start);
+        await(view::isServing);
+        callers.insist("TABLE", "CREATE", "t", "partition=range");
+        for (int i = 0; i < KEYS; i++) callers.insist("SET", "t:" + i, VALUE);
+    }
+
+    @Test
+    void aMoveThatWouldFillADiskWaitsForRoom() {
+        freeBytes = 0;
+        pass(20); // the nodes report their disks
+        callers.insist("TABLE", "ALTER", "t", "split-bytes=150kib");
+        pass(60);
+        assertThat(rangeCount()).isEqualTo(1);
+        assertThat(move("state")).isEqualTo(Optional.of("waits for room on a disk"));
+
+        freeBytes = Long.MAX_VALUE;
+        awaitSplit();
+    }
+
+    @Test
+    void aMoveObeysItsLimitHoweverLowAndFollowsANewOne() {
+        bytesASecond = 50;
+        callers.insist("TABLE", "ALTER", "t", "split-bytes=150kib");
+        await(() -> move("bytes-sent").isPresent());
+        pass(100); // a row takes longer than the target waits for a silent source
+        assertThat(rangeCount()).isEqualTo(1);
+        assertThat(Long.parseLong(move("bytes-sent").orElseThrow())).isBetween(3_000L, 100 * 50L + 2 * VALUE.length());
+
+        bytesASecond = 1 << 20;
+        awaitSplit();
+    }
+
+    @Test
+    void aSmallPartOfARangeMovesWithItsCollectionsAndTheWritesMeanwhile() {
+        bytesASecond = 2_000;
+        for (int i = 0; i < 10; i++) callers.insist("HSET", "t:z" + i, "first", VALUE);
+        NodeClient operator = callers.newClient();
+        callers.ask(operator, _ -> {}, "TABLE", "SPLIT", "t", "t:z");
+        await(() -> move("bytes-sent").filter(bytes -> !bytes.equals("0")).isPresent());
+        for (int i = 0; i < 20; i++) callers.insist("HSET", "t:z" + i, "second", "v");
+        callers.insist("DEL", "t:z0", "t:z9");
+        assertThat(rangeCount()).isEqualTo(1);
+
+        await(() -> rangeCount() == 2);
+        assertThat(IntStream.range(0, 20).mapToLong(i -> Replies.number(callers.insist("HLEN", "t:z" + i))))
+                .containsExactly(0L, 2L, 2L, 2L, 2L, 2L, 2L, 2L, 2L, 0L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L);
+        assertThat(Replies.number(callers.insist("DBSIZE"))).isEqualTo(KEYS + 18);
+    }
+
+    @Test
+    void keysThatOnlyGrowLeaveFullRangesBehind() {
+        callers.insist("TABLE", "ALTER", "t", "split-bytes=400kib");
+        for (int i = 1_000; i < 2_000; i++) {
+            callers.insist("SET", "t:z" + i, VALUE);
+            run.runUntil(run.nowNanos() + SECOND / 50);
+        }
+        List<Long> counts = Replies.elements(callers.insist("TABLE", "PARTITIONS", "t")).stream()
+                .map(part -> Long.valueOf(field(part, "keys")))
+                .toList();
+        assertThat(counts).hasSize(4);
+        assertThat(counts.subList(0, 3)).allSatisfy(count -> assertThat(count).isBetween(280L, 400L));
+    }
+
+    private void awaitSplit() {
+        await(() -> rangeCount() > 1);
+        assertThat(Replies.elements(callers.insist("RANGE", "t", "-", "+"))).hasSize(KEYS);
+    }
+
+    /// A field of the first move that is under way.
+    private Optional<String> move(String field) {
+        return Replies.elements(callers.insist("TABLE", "MOVES")).stream()
+                .findFirst()
+                .map(move -> field(move, field));
+    }
+
+    private static String field(Reply pairs, String name) {
+        List<String> words = ((Reply.Pairs) pairs)
+                .elements().stream()
+                        .map(each ->
+                                each instanceof Reply.Int(long number) ? Long.toString(number) : Replies.toString(each))
+                        .toList();
+        return words.get(words.indexOf(name) + 1);
+    }
+
+    private int rangeCount() {
+        Metadata now = view.newest();
+        return now.placements()
+                .of(now.tables().find("t").orElseThrow().table().placement())
+                .orElseThrow()
+                .spans()
+                .owners()
+                .size();
+    }
+
+    private void pass(int seconds) {
+        run.runUntil(run.nowNanos() + seconds * SECOND);
+    }
+
+    private void await(BooleanSupplier isSo) {
+        assertThat(run.await(isSo, PATIENCE_NANOS)).isTrue();
+    }
+}
