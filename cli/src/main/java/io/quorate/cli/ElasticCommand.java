@@ -53,9 +53,16 @@ final class ElasticCommand implements Callable<Integer> {
     @Option(
             names = "--change",
             paramLabel = "SECONDS",
-            defaultValue = "60",
+            defaultValue = "180",
             description = "Longest load during a change, which then ends without load (default: ${DEFAULT-VALUE} s).")
     private double changeSeconds;
+
+    @Option(
+            names = "--only",
+            paramLabel = "PART",
+            split = ",",
+            description = "Only some of tables, splits, merges, alter and nodes (default: all).")
+    private List<String> only = List.of();
 
     @Option(names = "--no-peers", description = "Leave out the comparison with etcd.")
     private boolean withoutPeers;
@@ -81,7 +88,7 @@ final class ElasticCommand implements Callable<Integer> {
                 BenchCommand.seconds(warmUpSeconds),
                 keys,
                 100,
-                List.of(),
+                only,
                 1,
                 false,
                 BenchCommand.folder(folder));

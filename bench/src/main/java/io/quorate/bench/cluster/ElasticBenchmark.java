@@ -41,6 +41,15 @@ public final class ElasticBenchmark {
 
     private static final Duration COLD = Duration.ofSeconds(30);
 
+    /// Processor time a second below which the nodes are idle.
+    private static final Duration IDLE_CPU = Duration.ofMillis(600);
+
+    private static final int IDLE_SECONDS_MAX = 300;
+
+    /// The parts of a run, in their order. `merges` needs the `splits` before it.
+    private static final List<String> PARTS = List.of("tables", "splits", "merges", "alter", "nodes");
+
+    private final List<String> parts;
     private final Settings settings;
     private final int repeats;
     private final Duration window;
@@ -56,6 +65,12 @@ public final class ElasticBenchmark {
     ///
     /// @param loadedMax longest measurement of a change; its rest runs without load, and so much faster
     public ElasticBenchmark(ClusterOptions options, Duration loadedMax, PrintStream out) {
+        for (String part : options.only()) {
+            if (!PARTS.contains(part))
+                throw new IllegalArgumentException(
+                        "--only: " + part + " (must be one of " + String.join(", ", PARTS) + ")");
+        }
+        parts = options.only().isEmpty() ? PARTS : options.only();
         this.loadedMax = loadedMax;
         this.out = out;
         settings = new Settings(
@@ -80,15 +95,19 @@ public final class ElasticBenchmark {
     public boolean run(boolean hasPeers) throws IOException {
         out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), settings.folder()));
         try (var cluster = new ElasticCluster(settings)) {
-            skew(cluster);
-            if (hasPeers) ranges(cluster);
+            boolean hasTables = parts.contains("tables");
+            if (hasTables) skew(cluster);
+            if (hasTables && hasPeers) ranges(cluster);
             cluster.call("TABLE CREATE ranged partition=range");
             cluster.call("TABLE CREATE hashed");
             fill(cluster, ranged);
             fill(cluster, hashed);
             awaitRest(cluster, CompletableFuture.completedFuture(true));
-            compare(cluster, Request.get());
-            compare(cluster, Request.set(settings.valueBytes()));
+            if (hasTables) {
+                awaitIdle(cluster);
+                compare(cluster, Request.get());
+                compare(cluster, Request.set(settings.valueBytes()));
+            }
             changes(cluster);
         }
         return isGood;
@@ -235,11 +254,14 @@ public final class ElasticBenchmark {
     private void changes(ElasticCluster cluster) throws IOException {
         long bytes = ranged.count() * settings.valueBytes();
         long smaller = Math.min(bytes / 8, 32 << 20);
-        during(cluster, "splits", ranged, QUIET, List.of("TABLE ALTER ranged split-bytes=" + smaller));
+        if (parts.contains("splits") || parts.contains("merges"))
+            during(cluster, "splits", ranged, QUIET, List.of("TABLE ALTER ranged split-bytes=" + smaller));
         // Only cold ranges merge.
         var first = new KeySpace(ranged.prefix(), Math.max(1, ranged.count() / 10));
-        during(cluster, "merges", first, COLD, List.of("TABLE ALTER ranged split-bytes=" + 8 * smaller));
-        during(cluster, "ALTER n=2", hashed, QUIET, List.of("TABLE ALTER hashed n=2"));
+        if (parts.contains("merges"))
+            during(cluster, "merges", first, COLD, List.of("TABLE ALTER ranged split-bytes=" + 8 * smaller));
+        if (parts.contains("alter")) during(cluster, "ALTER n=2", hashed, QUIET, List.of("TABLE ALTER hashed n=2"));
+        if (!parts.contains("nodes")) return;
         List<String> names = List.of(cluster.join(), cluster.join());
         during(
                 cluster,
@@ -259,6 +281,8 @@ public final class ElasticBenchmark {
     private void during(ElasticCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
             throws IOException {
         Workload mixed = Workload.mixed(Request.get(), Request.set(settings.valueBytes()), 0.5);
+        awaitIdle(cluster);
+        clean(measure(cluster, keys, mixed, CONNECTIONS, warmUp));
         List<Double> before = new ArrayList<>();
         for (int i = 0; i < repeats; i++)
             before.add(measure(cluster, keys, mixed, CONNECTIONS, window).operationsPerSecond());
@@ -304,6 +328,15 @@ public final class ElasticBenchmark {
     private static void awaitRest(ElasticCluster cluster, Future<?> change) throws IOException {
         for (long calm = 0; calm < QUIET.toSeconds(); calm = change.isDone() && !cluster.isMoving() ? calm + 1 : 0)
             Observation.sleep(Duration.ofSeconds(1));
+    }
+
+    /// Waits for the compactions that the last change has left behind: they would lower the figure before the next.
+    private static void awaitIdle(ElasticCluster cluster) throws IOException {
+        for (int calm = 0, seconds = 0; calm < QUIET.toSeconds() - 1 && seconds < IDLE_SECONDS_MAX; seconds++) {
+            Duration before = cluster.cpuTime();
+            Observation.sleep(Duration.ofSeconds(1));
+            calm = cluster.cpuTime().minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;
+        }
     }
 
     private void report(String name, List<LoadResult> windows, double share) {

@@ -8,6 +8,7 @@ import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,6 +86,13 @@ final class ElasticCluster implements AutoCloseable {
     boolean isMoving() throws IOException {
         return !List.of().equals(call("TABLE MOVES"))
                 || String.valueOf(call("NODE REPORT")).replace(" ", "").contains("\"in-place\":false");
+    }
+
+    /// The processor time of all nodes so far.
+    Duration cpuTime() throws IOException {
+        Duration sum = Duration.ZERO;
+        for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
+        return sum;
     }
 
     List<Share> shares(KeySpace keys) {
