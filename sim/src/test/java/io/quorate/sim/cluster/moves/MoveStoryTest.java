@@ -62,7 +62,7 @@ class MoveStoryTest {
         await(() -> move("bytes-sent").isPresent());
         pass(100); // a row takes longer than the target waits for a silent source
         assertThat(rangeCount()).isEqualTo(1);
-        assertThat(Long.parseLong(move("bytes-sent").orElseThrow())).isBetween(3_000L, 100 * 50L + 2 * VALUE.length());
+        assertThat(Long.parseLong(move("bytes-sent").orElseThrow())).isBetween(3_000L, 100 * 50L + 2L * VALUE.length());
 
         bytesASecond = 1 << 20;
         awaitSplit();
@@ -87,16 +87,16 @@ class MoveStoryTest {
 
     @Test
     void keysThatOnlyGrowLeaveFullRangesBehind() {
-        callers.insist("TABLE", "ALTER", "t", "split-bytes=400kib");
-        for (int i = 1_000; i < 2_000; i++) {
-            callers.insist("SET", "t:z" + i, VALUE);
-            run.runUntil(run.nowNanos() + SECOND / 50);
+        callers.insist("TABLE", "CREATE", "g", "partition=range", "split-bytes=400kib");
+        for (int i = 10_000; i < 15_000; i++) {
+            callers.insist("SET", "g:" + i, "v".repeat(100));
+            run.runUntil(run.nowNanos() + SECOND / 500);
         }
-        List<Long> counts = Replies.elements(callers.insist("TABLE", "PARTITIONS", "t")).stream()
-                .map(part -> Long.valueOf(field(part, "keys")))
+        List<Long> bytes = Replies.elements(callers.insist("TABLE", "PARTITIONS", "g")).stream()
+                .map(part -> Long.valueOf(field(part, "bytes")))
                 .toList();
-        assertThat(counts).hasSize(4);
-        assertThat(counts.subList(0, 3)).allSatisfy(count -> assertThat(count).isBetween(280L, 400L));
+        assertThat(bytes).hasSize(2);
+        assertThat(bytes.getFirst()).isBetween(280L << 10, 400L << 10);
     }
 
     private void awaitSplit() {
