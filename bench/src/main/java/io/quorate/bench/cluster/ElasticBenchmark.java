@@ -102,7 +102,7 @@ public final class ElasticBenchmark {
             cluster.call("TABLE CREATE hashed");
             fill(cluster, ranged);
             fill(cluster, hashed);
-            awaitRest(cluster, CompletableFuture.completedFuture(true));
+            awaitRest(cluster, CompletableFuture.completedFuture(true), QUIET);
             if (hasTables) {
                 awaitIdle(cluster);
                 compare(cluster, Request.get());
@@ -304,7 +304,7 @@ public final class ElasticBenchmark {
             if (isBusy) busy.add(all.getLast());
             calm = isBusy ? Duration.ZERO : calm.plus(window);
         }
-        awaitRest(cluster, change);
+        awaitRest(cluster, change, quiet);
         count = cluster.parts("ranged").size();
         if (change.state() == Future.State.FAILED)
             throw new IOException(name + ": " + change.exceptionNow().getMessage(), change.exceptionNow());
@@ -325,14 +325,19 @@ public final class ElasticBenchmark {
                         / median(before));
     }
 
-    private static void awaitRest(ElasticCluster cluster, Future<?> change) throws IOException {
-        for (long calm = 0; calm < QUIET.toSeconds(); calm = change.isDone() && !cluster.isMoving() ? calm + 1 : 0)
+    private static void awaitRest(ElasticCluster cluster, Future<?> change, Duration quiet) throws IOException {
+        for (long calm = 0; calm < quiet.toSeconds(); calm = change.isDone() && !cluster.isMoving() ? calm + 1 : 0)
             Observation.sleep(Duration.ofSeconds(1));
     }
 
     /// Waits for the compactions that the last change has left behind: they would lower the figure before the next.
-    private static void awaitIdle(ElasticCluster cluster) throws IOException {
-        for (int calm = 0, seconds = 0; calm < QUIET.toSeconds() - 1 && seconds < IDLE_SECONDS_MAX; seconds++) {
+    private void awaitIdle(ElasticCluster cluster) throws IOException {
+        for (int calm = 0, seconds = 0; calm < QUIET.toSeconds() - 1; seconds++) {
+            if (seconds == IDLE_SECONDS_MAX) {
+                out.println(
+                        "the nodes are not idle after " + seconds + " s: the next figure before a change is too low");
+                return;
+            }
             Duration before = cluster.cpuTime();
             Observation.sleep(Duration.ofSeconds(1));
             calm = cluster.cpuTime().minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;

@@ -271,8 +271,8 @@ public final class RowSnapshots implements Snapshots {
     public void install(Runnable then) {
         OrderedStore.Applied mark = receiving().whole();
         // A replica that has had rows may be needed for a majority, or be about to lead.
-        boolean isUrgent = store.applied(partition).lsn() > 0;
-        change(done -> store.replace(partition, beside(), mark, done), mark, isUrgent, then);
+        long periodNanos = store.applied(partition).lsn() > 0 ? 0 : SharedFlushes.NEW_COPY_NANOS;
+        change(done -> store.replace(partition, beside(), mark, done), mark, periodNanos, then);
     }
 
     @Override
@@ -285,18 +285,22 @@ public final class RowSnapshots implements Snapshots {
 
     @Override
     public void drop(Runnable then) {
-        change(done -> store.clear(partition, done), OrderedStore.Applied.NOTHING, false, then);
+        change(
+                done -> store.clear(partition, done),
+                OrderedStore.Applied.NOTHING,
+                SharedFlushes.DROPPED_COPY_NANOS,
+                then);
     }
 
     /// Replaces the partition's state. The change is durable before the owner learns of it.
     private void change(
             Consumer<Consumer<OrderedStore.Outcome>> change,
             OrderedStore.Applied mark,
-            boolean isUrgent,
+            long periodNanos,
             Runnable then) {
         owner.suspend(() -> {
             ask(new Change(false, change, () -> {}));
-            ask(new Change(false, isUrgent ? store::flush : done -> turns.flush(store, owner::schedule, done), () -> {
+            ask(new Change(false, done -> turns.flushes().flush(store, periodNanos, owner::schedule, done), () -> {
                 receipt = null;
                 owner.became(mark);
                 then.run();

@@ -1,11 +1,9 @@
 package io.quorate.core.node.host;
 
-import io.quorate.core.store.OrderedStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// Limits how many partitions of a node send snapshots at the same time. The others wait, so that each snapshot takes
@@ -14,14 +12,11 @@ public final class SnapshotTurns {
     /// Two: one is read from the store while the chunks of the other are on their way.
     private static final int COUNT_MAX = 2;
 
-    /// Time between the flushes for snapshots in a busy cluster.
-    private static final long FLUSH_NANOS = 4_000_000_000L;
-
-    private final List<Consumer<OrderedStore.Outcome>> unflushed = new ArrayList<>();
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private final List<Transfer> transfers = new ArrayList<>();
     private final LongSupplier nowNanos;
     private final Bandwidth bandwidth;
+    private final SharedFlushes flushes;
     private int count;
 
     /// A snapshot that is being sent.
@@ -53,6 +48,7 @@ public final class SnapshotTurns {
     public SnapshotTurns(LongSupplier nowNanos) {
         this.nowNanos = nowNanos;
         bandwidth = new Bandwidth(nowNanos);
+        flushes = new SharedFlushes(nowNanos, bandwidth);
     }
 
     /// The limit that snapshots share with moves of spans.
@@ -92,19 +88,8 @@ public final class SnapshotTurns {
         bandwidth.sent(bytes);
     }
 
-    /// Flushes the store behind a new copy, or a dropped one. In a busy cluster several of them share a flush:
-    /// each makes a small file, and a few files a large compaction.
-    void flush(OrderedStore store, BiConsumer<Long, Runnable> schedule, Consumer<OrderedStore.Outcome> then) {
-        if (!bandwidth.isYielding()) {
-            store.flush(then);
-            return;
-        }
-        unflushed.add(then);
-        schedule.accept(FLUSH_NANOS - Math.floorMod(nowNanos.getAsLong(), FLUSH_NANOS), () -> {
-            List<Consumer<OrderedStore.Outcome>> all = List.copyOf(unflushed);
-            unflushed.clear();
-            if (!all.isEmpty()) store.flush(outcome -> all.forEach(each -> each.accept(outcome)));
-        });
+    SharedFlushes flushes() {
+        return flushes;
     }
 
     /// @param begin runs when a turn is free, at once if possible; [#end] must follow
