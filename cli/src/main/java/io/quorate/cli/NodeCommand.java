@@ -23,13 +23,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         description = {
-            "Adds, replaces or removes nodes of a running cluster. A command can be interrupted and repeated: the"
+            "Adds, replaces, removes or maintains nodes of a running cluster. A command can be interrupted and repeated: the"
                     + " cluster continues the change by itself.",
             "Start a new node with --join and the addresses of the cluster. It has no data until one of these commands:"
         },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {NodeCommand.Add.class, NodeCommand.Replace.class, NodeCommand.Remove.class})
+        subcommands = {
+            NodeCommand.Add.class,
+            NodeCommand.Replace.class,
+            NodeCommand.Remove.class,
+            NodeCommand.Maintenance.class
+        })
 final class NodeCommand implements Runnable {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
@@ -46,6 +51,9 @@ final class NodeCommand implements Runnable {
         /// Looks without a finished move after which the progress is printed anyway.
         private static final int LOOKS_A_LINE = 10;
 
+        /// Looks without a lead that is handed over, after which the rest is taken to stay.
+        private static final int IDLE_LOOKS_MAX = 30;
+
         @CommandLine.Mixin
         private AskedNode node;
 
@@ -61,11 +69,8 @@ final class NodeCommand implements Runnable {
             }
         }
 
-        /// Requests a change, and prints its progress until it is complete.
-        ///
-        /// @param leaving the node that will be removed; empty if there is none
-        int carryOut(PrintWriter out, Optional<String> leaving, String... request)
-                throws IOException, InterruptedException {
+        /// Sends a request, and prints its answer.
+        private ClientPort request(PrintWriter out, String... request) throws IOException {
             ClientPort asked = node.port();
             try {
                 out.println(asked.ask(request));
@@ -73,6 +78,36 @@ final class NodeCommand implements Runnable {
                 throw AskedNode.unreachable(asked.toString(), nobody);
             }
             out.flush();
+            return asked;
+        }
+
+        /// Begins or ends the maintenance of a node, and waits until it has handed over what it can.
+        int maintain(PrintWriter out, String name, boolean isOn) throws IOException, InterruptedException {
+            ClientPort asked = request(out, "NODE", "MAINTENANCE", name, isOn ? "ON" : "OFF");
+            if (isNotWaiting || !isOn) return 0;
+            long least = Long.MAX_VALUE;
+            for (int idleCount = 0; idleCount < IDLE_LOOKS_MAX; idleCount++) {
+                long led = ClusterReport.ask(asked).ledBy(name);
+                if (led == 0) {
+                    out.println("done; " + name + " leads nothing. Afterwards: `" + CommandName.typed()
+                            + " node maintenance " + name + " --off`");
+                    return 0;
+                }
+                if (led < least) idleCount = 0;
+                least = Math.min(least, led);
+                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+            }
+            out.println(name + " still leads " + least + " partitions, which have no other fit replica now: see `"
+                    + CommandName.typed() + " status --partitions`");
+            return 1;
+        }
+
+        /// Requests a change, and prints its progress until it is complete.
+        ///
+        /// @param leaving the node that will be removed; empty if there is none
+        int carryOut(PrintWriter out, Optional<String> leaving, String... request)
+                throws IOException, InterruptedException {
+            ClientPort asked = request(out, request);
             if (isNotWaiting) return 0;
             int lookCount = 0;
             for (long told = -1; ; TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS)) {
@@ -225,6 +260,31 @@ final class NodeCommand implements Runnable {
             }
             return cluster.carryOut(
                     spec.commandLine().getOut(), Optional.of(name), removal.request("NODE", "REMOVE", name));
+        }
+    }
+
+    /// `quorate node maintenance`.
+    @Command(
+            name = "maintenance",
+            description = "Has a node hand its leads over, and keeps its replicas from being rebuilt while it is down.",
+            mixinStandardHelpOptions = true,
+            sortOptions = false)
+    static final class Maintenance implements Callable<Integer> {
+        @CommandLine.Spec
+        private CommandLine.Model.CommandSpec spec;
+
+        @CommandLine.Mixin
+        private Cluster cluster;
+
+        @Option(names = "--off", description = "End the maintenance.")
+        private boolean isOff;
+
+        @Parameters(paramLabel = "NAME", description = "The node.")
+        private String name;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return cluster.maintain(spec.commandLine().getOut(), name, !isOff);
         }
     }
 }

@@ -12,8 +12,10 @@ import io.quorate.server.log.LogLines;
 import io.quorate.server.tls.Hangup;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +56,12 @@ final class StartCommand implements Callable<Integer> {
             description =
                     "The nodes of the cluster, this one included: addresses, with :PORT if the peer port differs.")
     private @Nullable String join;
+
+    @Option(
+            names = "--expect",
+            paramLabel = "N",
+            description = "Number of nodes that form the cluster, if --join is one DNS name with all their addresses.")
+    private @Nullable String expect;
 
     @Option(
             names = "--partition",
@@ -115,14 +123,20 @@ final class StartCommand implements Callable<Integer> {
         Configuration configuration = configuration();
         Key<Long> mainPort = configuration.get(Keys.PORT) == Ports.NONE ? TlsKeys.PORT : Keys.PORT;
         LogLines.install(configuration.get(Keys.HOST) + ":" + configuration.print(mainPort));
-        var started = new CompletableFuture<Node>();
+        var started = new CompletableFuture<AtomicReference<Node>>();
         if (!configuration.get(TlsKeys.CERT_FILE).isEmpty())
-            Hangup.onEach(() -> started.join().credentials().reload());
-        var node = Node.start(configuration);
-        started.complete(node);
+            Hangup.onEach(() ->
+                    Objects.requireNonNull(started.join().get()).credentials().reload());
+        Node node = Node.start(configuration);
+        var running = new AtomicReference<>(node);
+        started.complete(running);
         // A JVM that is ended by a signal exits with 128 plus the signal's number, but a node that was stopped
         // properly must exit with 0. So the shutdown hook ends the process.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(Objects.requireNonNull(running.get())), "stop"));
+        while (node.awaitEnd() != 0 && node.hasGivenUpFolder()) {
+            node = Node.start(configuration);
+            running.set(node);
+        }
         return node.awaitEnd();
     }
 
@@ -140,6 +154,7 @@ final class StartCommand implements Callable<Integer> {
                 new Given(Keys.ADMIN_PORT, adminPort),
                 new Given(Keys.NAME, name),
                 new Given(Keys.JOIN, join),
+                new Given(Keys.EXPECT, expect),
                 new Given(Keys.PARTITION, partition),
                 new Given(Keys.ADVERTISE, advertise),
                 new Given(Keys.ZONE, zone),

@@ -16,6 +16,7 @@ import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.FaultLines;
 import io.quorate.server.cluster.Gathering;
 import io.quorate.server.cluster.OwnAddresses;
+import io.quorate.server.cluster.Seeds;
 import io.quorate.server.config.Build;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
@@ -49,6 +50,7 @@ final class ClusterPorts {
 
     private static final int WEIGHT = 1;
     private static final long GATHERING_TICK_MILLIS = 200;
+    private static final long LOOK_MILLIS = 500;
 
     private final EventLoop loop;
     private final OwnAddresses addresses;
@@ -57,6 +59,7 @@ final class ClusterPorts {
     private final Standing standing;
     private final PeerBridge network;
     private final Optional<PeerFaults> faults;
+    private final Seeds seeds;
     private @Nullable PeerListener listener;
     /// Division of the table `default`, if this node forms the cluster.
     private final Division division;
@@ -67,6 +70,7 @@ final class ClusterPorts {
     private volatile @Nullable ClusterNode served;
     private @Nullable Gathering gathering;
     private @Nullable ScheduledFuture<?> ticks;
+    private @Nullable ScheduledFuture<?> looks;
     private volatile String waitsFor = "";
 
     private ClusterPorts(
@@ -78,7 +82,9 @@ final class ClusterPorts {
             PeerBridge network,
             Division division,
             Partitioning initial,
-            Optional<PeerFaults> faults) {
+            Optional<PeerFaults> faults,
+            Seeds seeds) {
+        this.seeds = seeds;
         this.loop = loop;
         this.addresses = addresses;
         this.newcomer = newcomer;
@@ -108,6 +114,9 @@ final class ClusterPorts {
             Optional<Standing> known = storage.standing().read();
             boolean belongs = known.flatMap(Standing::cluster).isPresent();
             if (!belongs && configuration.get(Keys.JOIN).isBlank()) {
+                if (configuration.get(Keys.EXPECT) > 0)
+                    throw new ConfigurationException(
+                            "join: not set (expect needs the name that the nodes are found by)");
                 refuseFaultsOfOne(configuration);
                 return Optional.empty();
             }
@@ -134,7 +143,8 @@ final class ClusterPorts {
                     network,
                     configuration.get(Keys.PARTITION),
                     new Partitioning(Math.toIntExact(configuration.get(Keys.INITIAL_PARTITIONS))),
-                    faults));
+                    faults,
+                    new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers())));
         } catch (UnusableStoreException unusable) {
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
         } catch (IOException failure) {
@@ -238,9 +248,19 @@ final class ClusterPorts {
                 });
         gathering = its;
         listener = its;
+        seeds.discovery().ifPresent(discovery -> its.expect(discovery::founderCount));
         network.start(its.introduction(), new Relay());
-        network.seeds(addresses.list());
+        lookForCluster();
         ticks = loop.scheduleAtFixedRate(its::tick, 0, GATHERING_TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void lookForCluster() {
+        seeds.look(true);
+        looks = loop.scheduleAtFixedRate(
+                () -> seeds.look(served == null || !served.hasFoundCluster()),
+                LOOK_MILLIS,
+                LOOK_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     private void stopGathering() {
@@ -257,9 +277,8 @@ final class ClusterPorts {
             List<String> list =
                     addresses.list().stream().map(Endpoint::toString).toList();
             network.start(new Introduction(newcomer, list, settled.state(false)), new Relay());
+            lookForCluster();
         }
-        // Addresses to use until the metadata gives the current ones.
-        network.seeds(addresses.list());
     }
 
     /// Passes messages to the gathering first, and to the node once it serves.
@@ -338,12 +357,14 @@ final class ClusterPorts {
 
     /// Waits until the port for other nodes is closed. Not on an event loop.
     void awaitEnd() {
+        seeds.close();
         network.awaitEnd();
     }
 
     /// On the shard's thread.
     void close() {
         stopGathering();
+        if (looks != null) looks.cancel(false);
         network.close();
         NodeLog.info("cluster.left");
     }

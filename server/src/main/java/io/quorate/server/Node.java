@@ -81,18 +81,20 @@ public final class Node {
     private final EventLoop loop;
     private final Credentials credentials;
     private final Users users;
+    private volatile @Nullable Storage storage;
     private final AtomicReference<State> state = new AtomicReference<>(State.STARTING);
+    private final DamageWatch damage = new DamageWatch(() -> Objects.requireNonNull(storage));
     private final CountDownLatch served = new CountDownLatch(1);
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
 
     private @Nullable ClientPorts clientPorts;
-    private volatile @Nullable Storage storage;
     private @Nullable ClusterPorts cluster;
     private @Nullable Watch watch;
     private volatile @Nullable ShardHost host;
     private @Nullable AdminServer admin;
     private Audit audit = Audit.OFF;
     private volatile int status;
+    private volatile boolean hasGivenUpFolder;
 
     private Node(Transport transport, Credentials credentials, Users users) {
         this.users = users;
@@ -158,9 +160,11 @@ public final class Node {
         watching.start();
         credentials.logAlarms();
         watching.also(credentials::logAlarms);
+        watching.also(damage::look);
         Guard guard = openGuard(configuration);
         handshakes.auditTo(audit, Audit.Via.CLIENT);
         var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes, guard);
+        facts.alsoWarn(damage::alarms);
         cluster = ClusterPorts.open(loop, transport, numbers, credentials, audit, data, this::bug)
                 .orElse(null);
         readUsers(data);
@@ -277,7 +281,40 @@ public final class Node {
                         () -> watching.vitals().diskFreeBytes());
         ports.serve(node, settled);
         facts.alsoWarn(node::clockAlarm);
+        facts.alsoWarn(node::memberAlarms);
+        node.node().health().repairAfter(configuration.get(Keys.REPAIR_AFTER));
+        damage.introduce(node, settled);
+        watching.also(() -> onLoop(() -> lookForDamage(node)));
         return node;
+    }
+
+    private void lookForDamage(ClusterNode node) {
+        if (state.get() != State.SERVING || !damage.look(node) || hasGivenUpFolder) return;
+        hasGivenUpFolder =
+                DamageWatch.giveUp(Objects.requireNonNull(storage).rejoining(), "the other nodes have its data");
+        if (!hasGivenUpFolder) {
+            fail("the damaged data cannot be set aside: replace this node with `quorate node replace`");
+            return;
+        }
+        status = FAILED;
+        stop();
+    }
+
+    /// A store that meets damage in a compaction stops, and would do so again after each start.
+    private void giveUpIfDamaged(String why) {
+        Storage data = storage;
+        if (data == null
+                || cluster == null
+                || state.get() == State.STOPPING
+                || data.store().damage().isEmpty()) return;
+        if (cluster.served()
+                .filter(node -> node.node().health().seemsDispensable())
+                .isPresent()) hasGivenUpFolder = DamageWatch.giveUp(data.rejoining(), why);
+    }
+
+    /// True if the node has ended to give up its damaged folder. The next start joins the cluster with an empty one.
+    public boolean hasGivenUpFolder() {
+        return hasGivenUpFolder;
     }
 
     private void host(
@@ -299,6 +336,7 @@ public final class Node {
                 this::fail,
                 this::stop);
         host = shardHost;
+        data.store().startScrub(() -> hostConfiguration(configuration).get(Keys.SCRUB_RATE));
         if (cluster == null) facts.alsoWarn(shardHost.timekeeper()::alarms); // a cluster's node has them with its own
         shardHost.start(() -> {
             if (clientPorts != null) clientPorts.accept(shardHost.clients(), shardHost.shard());
@@ -480,6 +518,7 @@ public final class Node {
     private void fail(String why) {
         status = FAILED;
         NodeLog.error("node.failed", "why", why);
+        giveUpIfDamaged(why);
         served.countDown();
         if (state.getAndSet(State.STOPPING) == State.STOPPING) return;
         if (clientPorts != null) clientPorts.close();

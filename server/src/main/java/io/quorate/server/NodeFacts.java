@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /// Facts about the node's own process.
@@ -28,7 +29,7 @@ final class NodeFacts implements Facts {
     private final long startedMillis = System.currentTimeMillis();
     private final String runId;
 
-    private volatile Supplier<List<String>> more = List::of;
+    private final List<Supplier<List<String>>> more = new CopyOnWriteArrayList<>();
 
     NodeFacts(Watch watch, String transport, Ports ports, Credentials credentials, Handshakes handshakes, Guard guard) {
         this.guard = guard;
@@ -143,13 +144,13 @@ final class NodeFacts implements Facts {
 
     /// Adds a source of alarms, which any thread may ask.
     void alsoWarn(Supplier<List<String>> source) {
-        more = source;
+        more.add(source);
     }
 
     @Override
     public List<String> alarms() {
         List<String> all = new ArrayList<>(watch.alarms());
-        all.addAll(more.get());
+        for (Supplier<List<String>> source : more) all.addAll(source.get());
         all.addAll(credentials.alarms());
         all.addAll(guard.audit().alarms());
         return List.copyOf(all);

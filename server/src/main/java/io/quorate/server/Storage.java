@@ -6,6 +6,7 @@ import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Disk;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
+import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Standing;
 import io.quorate.core.node.host.Recycling;
 import io.quorate.core.rule.Rules;
@@ -14,12 +15,14 @@ import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.config.Processors;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.users.AccountsFile;
 import io.quorate.storage.DataFolder;
 import io.quorate.storage.DiskWitness;
 import io.quorate.storage.FileDisk;
 import io.quorate.storage.PrivateFolder;
+import io.quorate.storage.Rejoining;
 import io.quorate.storage.RocksConfig;
 import io.quorate.storage.RocksStore;
 import io.quorate.storage.StandingFile;
@@ -29,9 +32,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// A node's opened data: the store, and the commit log with the records that the store does not have yet.
 final class Storage implements AutoCloseable {
@@ -67,16 +73,27 @@ final class Storage implements AutoCloseable {
         this.standing = standing;
     }
 
-    /// Opens the data folder, and creates it if it is missing. Blocks on the disk.
+    /// Opens the data folder, and creates it if it is missing. A cluster's node sets damaged data aside. Blocks on the
+    /// disk.
     ///
     /// @param shard runs tasks on the shard's thread
     /// @throws StartException if the folder cannot be used
     static Storage open(Configuration configuration, Executor shard) throws StartException {
         Path path = Path.of(configuration.get(Keys.DATA)).toAbsolutePath().normalize();
         Deque<AutoCloseable> opened = new ArrayDeque<>();
+        @Nullable Rejoining rejoining = null;
         try {
             DataFolder folder = DataFolder.open(path);
             opened.push(folder);
+            rejoining = folder.rejoining();
+            rejoining
+                    .setAside()
+                    .ifPresent(aside -> NodeLog.warn(
+                            "data.set-aside",
+                            "folder",
+                            aside,
+                            "advice",
+                            "delete it once the node has its replicas again"));
             warnOfFileSystem(path);
             if (!PrivateFolder.close(path)) {
                 NodeLog.warn("data.open-to-others", "folder", path, "advice", "have its owner run chmod o-rwx on it");
@@ -85,6 +102,7 @@ final class Storage implements AutoCloseable {
             opened.push(store);
             store.readFromPageCache(System::nanoTime, new DiskWitness(Path.of("/proc/thread-self/io")));
             store.startCompactions();
+            store.paceCompactions(Processors::load);
             var disk = new MeasuredDisk(
                     inline -> {
                         FileDisk files = FileDisk.open(folder.log(), shard, inline);
@@ -98,11 +116,23 @@ final class Storage implements AutoCloseable {
             Recovered recovered = Recovery.run(disk, needless, Rules.ALL);
             return new Storage(path, folder, opened, store, disk, recovered, logConfig(configuration), standing);
         } catch (UnusableStoreException unusable) {
+            boolean isGivenUp =
+                    unusable.isDamage() && DamageWatch.giveUp(rejoining, String.valueOf(unusable.getMessage()));
             closeAll(opened);
+            if (isGivenUp) return open(configuration, shard);
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
         } catch (DamagedLogException damaged) {
+            boolean isGivenUp =
+                    damaged.isCertain() && DamageWatch.giveUp(rejoining, String.valueOf(damaged.getMessage()));
             closeAll(opened);
+            if (isGivenUp) return open(configuration, shard);
             throw new StartException("data folder " + path + ": " + damaged.getMessage(), damaged);
+        } catch (IOException failure) {
+            closeAll(opened);
+            throw new StartException(
+                    "the damaged data in " + path + " cannot be set aside: " + failure
+                            + "; see to the folder's permissions and its disk",
+                    failure);
         }
     }
 
@@ -207,6 +237,15 @@ final class Storage implements AutoCloseable {
     /// True if the folder has the users of a backup. Waits for the disk.
     boolean hasUsers() {
         return new AccountsFile(folder()).hasUsers();
+    }
+
+    Rejoining rejoining() {
+        return data.rejoining();
+    }
+
+    /// The addresses of the other members when the node last ran.
+    Collection<Endpoint> formerPeers() {
+        return rejoining().peers().map(peers -> peers.addresses().values()).orElse(List.of());
     }
 
     RocksStore store() {

@@ -23,7 +23,7 @@ public final class BackupWriter implements AutoCloseable {
         this.unfinished = unfinished;
         this.database = database;
         this.keptFreeBytes = keptFreeBytes;
-        writes = new DiskWrites(database.db(), database.applied(), new Garbage());
+        writes = new DiskWrites(database, new Garbage());
     }
 
     /// Begins a backup.

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// LOCK       locked by the process that uses the folder; holds its process id
 /// FORMAT     "quorate data " and the version of everything else
 /// NODE       the node's identity and its cluster, if it belongs to one ([StandingFile])
+/// PEERS      the addresses of the other members ([Rejoining])
 /// FUNCTIONS  the libraries of functions, if any were loaded
 /// ACCOUNTS   the ids of a single node's users, and the users of a restored backup
 /// USERS      empty; there if the node's cluster has users
@@ -145,6 +146,11 @@ public final class DataFolder implements AutoCloseable {
     /// The node's identity and its cluster.
     public StandingFile standing() {
         return new StandingFile(folder);
+    }
+
+    /// The way back into the node's cluster after damage.
+    public Rejoining rejoining() {
+        return new Rejoining(folder);
     }
 
     /// Folder of RocksDB's files.

@@ -27,6 +27,8 @@ final class DiskWrites implements AutoCloseable {
 
     private final RocksDB db;
     private final Garbage garbage;
+    private final CompactionPace pace;
+    private final Scrub scrub;
     private final ReadOptions uncached = new ReadOptions().setFillCache(false);
     /// RocksDB refuses a write when all write buffers are full. If it waited instead, a full disk, which keeps it
     /// from flushing one, would block the call without an error.
@@ -37,12 +39,13 @@ final class DiskWrites implements AutoCloseable {
     /// The latest mark of each partition. For the thread that applies.
     private final SortedMap<Integer, AppliedRow> marks;
 
-    /// @param marks those in the database
     /// @param garbage is told of the rows that writes leave dead
-    DiskWrites(RocksDB db, SortedMap<Integer, AppliedRow> marks, Garbage garbage) {
-        this.db = db;
+    DiskWrites(RocksDatabase database, Garbage garbage) {
+        db = database.db();
+        pace = database.pace();
+        scrub = database.scrub();
         this.garbage = garbage;
-        this.marks = new TreeMap<>(marks);
+        marks = new TreeMap<>(database.applied());
     }
 
     /// A snapshot between two batches, with the mark that one partition has in it.
@@ -131,6 +134,7 @@ final class DiskWrites implements AutoCloseable {
         try {
             while (!isTaken(rocksBatch)) LockSupport.parkNanos(STALL_PAUSE_NANOS);
             left.addTo(garbage);
+            pace.wrote(rocksBatch.getDataSize());
             return new OrderedStore.Outcome.Done();
         } catch (RocksDBException failure) {
             return outcome(failure);
@@ -145,6 +149,10 @@ final class DiskWrites implements AutoCloseable {
     ///
     /// @see <a href="https://github.com/facebook/rocksdb/pull/15132">RocksDB's own cure, in later versions</a>
     OrderedStore.Outcome flush() {
+        return pace.unlimited(this::flushNow);
+    }
+
+    private OrderedStore.Outcome flushNow() {
         try (var nothing = new WriteBatch()) {
             // Full write buffers, the other reason to refuse a batch, are no obstacle: the flush empties them.
             boolean _ = isTaken(nothing);
@@ -167,7 +175,8 @@ final class DiskWrites implements AutoCloseable {
         }
     }
 
-    private static OrderedStore.Outcome outcome(RocksDBException failure) {
+    private OrderedStore.Outcome outcome(RocksDBException failure) {
+        scrub.note(failure);
         String message = String.valueOf(failure.getMessage());
         Status status = failure.getStatus();
         boolean noSpace = status != null && status.getSubCode() == Status.SubCode.NoSpace;

@@ -40,7 +40,7 @@ final class RocksDatabase implements AutoCloseable {
     /// Bits of Bloom filter for each row: a false positive rate of about 1 %.
     private static final double FILTER_BITS_PER_ROW = 10;
     /// Files in level 0 at which writes stop until compaction catches up. A read may have to search each of them.
-    private static final int LEVEL_0_FILES_MAX = 24;
+    static final int LEVEL_0_FILES_MAX = 24;
     /// Bytes or files in level 0 at which it is compacted. Each compaction rewrites the whole next level, so it should
     /// bring many rows.
     private static final long LEVEL_0_BYTES = 256L << 20;
@@ -63,6 +63,8 @@ final class RocksDatabase implements AutoCloseable {
     private final HyperClockCache blockCache;
     private final BloomFilter filter;
     private final Options options;
+    private final CompactionPace pace;
+    private final Scrub scrub;
     private final SortedMap<Integer, AppliedRow> applied;
 
     private RocksDatabase(
@@ -70,7 +72,10 @@ final class RocksDatabase implements AutoCloseable {
             HyperClockCache blockCache,
             BloomFilter filter,
             Options options,
+            CompactionPace pace,
             SortedMap<Integer, AppliedRow> applied) {
+        this.pace = pace;
+        scrub = new Scrub(db);
         this.db = db;
         this.blockCache = blockCache;
         this.filter = filter;
@@ -86,23 +91,28 @@ final class RocksDatabase implements AutoCloseable {
         requireWhole(folder);
         var blockCache = new HyperClockCache(config.blockCacheBytes(), ANY_ENTRY_BYTES, ANY_SHARD_BITS, false);
         var filter = new BloomFilter(FILTER_BITS_PER_ROW);
-        Options options = options(config, blockCache, filter);
+        var pace = new CompactionPace();
+        Options options = options(config, blockCache, filter).setRateLimiter(pace.limiter());
         RocksDB db = null;
         try {
             db = RocksDB.open(options, folder.toString());
-            return new RocksDatabase(db, blockCache, filter, options, readApplied(db));
+            return new RocksDatabase(db, blockCache, filter, options, pace, readApplied(db));
         } catch (RocksDBException failure) {
             close(db, options, filter, blockCache);
+            pace.close();
             throw unusable(folder, message(failure), whatToDo(failure), failure);
         } catch (MalformedException failure) {
             close(db, options, filter, blockCache);
+            pace.close();
             String toDo = "start the version of Quorate that wrote them, or " + RESTORE;
             throw unusable(folder, String.valueOf(failure.getMessage()), toDo, failure);
         }
     }
 
     private static UnusableStoreException unusable(Path folder, String why, String toDo, @Nullable Throwable cause) {
-        return new UnusableStoreException("the rows in " + folder + " cannot be used: " + why + "; " + toDo, cause);
+        var unusable =
+                new UnusableStoreException("the rows in " + folder + " cannot be used: " + why + "; " + toDo, cause);
+        return toDo.equals(RESTORE) ? unusable.ofDamage() : unusable;
     }
 
     private static String whatToDo(RocksDBException failure) {
@@ -196,6 +206,14 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
+    CompactionPace pace() {
+        return pace;
+    }
+
+    Scrub scrub() {
+        return scrub;
+    }
+
     RocksDB db() {
         return db;
     }
@@ -225,6 +243,7 @@ final class RocksDatabase implements AutoCloseable {
     @Override
     public void close() {
         close(db, options, filter, blockCache);
+        pace.close();
     }
 
     /// Refuses a folder that lost its file CURRENT: RocksDB would take it for a new one and start empty.

@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +61,10 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final DiskWrites diskWrites;
     private final TokenFilter tokens;
     private final Compactions compactions;
-    private final ScheduledExecutorService compactor = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("rows-compact").daemon().factory());
+    /// A thread each for the compactions, their pace and the scrub: the first and the last block for long.
+    private final ScheduledExecutorService compactor = Executors.newScheduledThreadPool(
+            3, Thread.ofPlatform().name("rows-compact").daemon().factory());
+
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor ahead;
     /// A separate thread, so that reads of single rows do not wait for a long scan.
@@ -99,7 +102,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         var garbage = new Garbage();
         memoryReads = new MemoryReads(database.db(), garbage);
         diskReads = new DiskReads(database.db(), garbage);
-        diskWrites = new DiskWrites(database.db(), database.applied(), garbage);
+        diskWrites = new DiskWrites(database, garbage);
         compactions = new Compactions(database.db(), folder, garbage, diskWrites::flush);
         waitingReadsMax = config.waitingReadsMax();
         readers = threads("rows-read", config.readerCount(), waitingReadsMax);
@@ -156,10 +159,40 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         compactor.scheduleWithFixedDelay(this::compactWhatIsDue, millis, millis, TimeUnit.MILLISECONDS);
     }
 
+    /// Lets compactions give way to requests: see [CompactionPace].
+    ///
+    /// @param processorLoad the share of the time that the processors have worked since its last call
+    @SuppressWarnings("FutureReturnValueIgnored") // a bug is thrown on the shard's thread
+    public void paceCompactions(DoubleSupplier processorLoad) {
+        compactor.scheduleWithFixedDelay(
+                () -> guarded(() -> database.pace().look(database.db(), processorLoad)),
+                0,
+                CompactionPace.LOOK_MILLIS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    /// Starts to verify the files, one after the other: see [Scrub].
+    ///
+    /// @param bytesASecond may change at any time; 0 for no scrub
+    @SuppressWarnings("FutureReturnValueIgnored") // a bug is thrown on the shard's thread
+    public void startScrub(LongSupplier bytesASecond) {
+        compactor.scheduleWithFixedDelay(
+                () -> guarded(() -> database.scrub().step(bytesASecond.getAsLong())), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /// The first damage that the scrub, a read or a write has met; empty if there was none. Any thread may call.
+    public Optional<String> damage() {
+        return database.scrub().damage();
+    }
+
     /// One look of the compactions. Blocks.
     void compactWhatIsDue() {
+        guarded(compactions::look);
+    }
+
+    private void guarded(Runnable task) {
         try {
-            compactions.look();
+            task.run();
         } catch (RuntimeException bug) {
             tell(() -> {
                 throw bug;
@@ -339,7 +372,10 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public void close() {
         tokens.stop();
-        if (!compactor.isShutdown()) compactions.cancel();
+        if (!compactor.isShutdown()) {
+            compactions.cancel();
+            database.pace().end();
+        }
         compactor.close();
         for (ThreadPoolExecutor threads :
                 List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, tokenScans)) threads.close();
@@ -367,10 +403,11 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         }
     }
 
-    private static <T> Fetched<T> attempt(Read<T> read) {
+    private <T> Fetched<T> attempt(Read<T> read) {
         try {
             return new Fetched.Value<>(read.run());
         } catch (RocksDBException failure) {
+            database.scrub().note(failure);
             return new Fetched.Unreadable<>(String.valueOf(failure.getMessage()));
         }
     }

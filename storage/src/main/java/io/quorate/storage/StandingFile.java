@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
 ///
 /// The file is replaced atomically: a crash leaves either the old or the new version. All calls block on the disk.
 public final class StandingFile {
-    private static final String NAME = "NODE";
+    static final String NAME = "NODE";
     private static final String NEW_NAME = "NODE.new";
     private static final int BYTES_AT_FIRST = 256;
 
@@ -50,9 +50,10 @@ public final class StandingFile {
             throw new UnusableStoreException(file + " cannot be read: " + e.getMessage(), e);
         } catch (MalformedException e) {
             throw new UnusableStoreException(
-                    file + " is damaged: " + e.getMessage() + ". It identifies the node and its cluster, so"
-                            + " start with an empty folder: the node joins the cluster as a new one",
-                    e);
+                            file + " is damaged: " + e.getMessage() + ". It identifies the node and its cluster, so"
+                                    + " start with an empty folder: the node joins the cluster as a new one",
+                            e)
+                    .ofDamage();
         }
     }
 

@@ -8,11 +8,24 @@ import org.jspecify.annotations.Nullable;
 public final class UnusableStoreException extends Exception {
     private static final long serialVersionUID = 1;
 
+    private boolean isDamage;
+
     public UnusableStoreException(String message) {
         super(message);
     }
 
     public UnusableStoreException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /// Marks the cause as files that are corrupt or missing.
+    UnusableStoreException ofDamage() {
+        isDamage = true;
+        return this;
+    }
+
+    /// True if files are corrupt or missing, so that no setting and no other program would help.
+    public boolean isDamage() {
+        return isDamage;
     }
 }

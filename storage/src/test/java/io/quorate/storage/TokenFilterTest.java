@@ -37,7 +37,7 @@ final class TokenFilterTest {
     @BeforeEach
     void open(@TempDir Path folder) throws UnusableStoreException {
         database = RocksDatabase.open(folder, RocksConfig.DEFAULT);
-        writes = new DiskWrites(database.db(), database.applied(), new Garbage());
+        writes = new DiskWrites(database, new Garbage());
         filter = newFilter();
     }
 

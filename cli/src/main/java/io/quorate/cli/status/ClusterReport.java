@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// A node's view of its cluster, from the reply of `/cluster`.
 ///
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 /// @param level the cluster's feature level; empty if the node is too old to report it
 /// @param controller name of the controller, if known
 /// @param hearsMajority whether the node and the members that it hears are a majority
-/// @param clockAlarms the node's alarms about clocks
+/// @param alarms the node's alarms about clocks and members
 /// @param leaderlessOutOfPlace number of partitions without a leader whose replicas move, or have yet to move
 public record ClusterReport(
         String cluster,
@@ -27,13 +28,14 @@ public record ClusterReport(
         Optional<String> level,
         Optional<String> controller,
         boolean hearsMajority,
-        List<String> clockAlarms,
+        List<String> alarms,
         List<Member> members,
         List<Partition> partitions,
         int leaderlessOutOfPlace) {
 
     /// A member of the cluster.
     ///
+    /// @param condition `fit`, `slow`, `maintenance`, `damaged`, `dead` or `replaced`
     /// @param clients address for clients; that with TLS if the node has no other
     /// @param commit that of the member's program, as of its last start; empty if it is not reported
     /// @param level the feature level of that program; empty if it is not reported
@@ -45,13 +47,18 @@ public record ClusterReport(
             String name,
             String zone,
             String state,
+            String condition,
             String clients,
             Optional<String> commit,
             Optional<String> level,
             String sight,
             Duration seenSoFor,
             double phi,
-            List<String> heardBy) {}
+            List<String> heardBy) {
+        boolean isDead() {
+            return condition.equals("dead") || condition.equals("replaced");
+        }
+    }
 
     /// A partition.
     ///
@@ -102,7 +109,10 @@ public record ClusterReport(
                 text(said, "level"),
                 text(said, "controller"),
                 said.getBoolean("hears-majority"),
-                said.hasPath("clock-alarms") ? said.getStringList("clock-alarms") : List.of(),
+                Stream.of("clock-alarms", "member-alarms")
+                        .filter(said::hasPath)
+                        .flatMap(path -> said.getStringList(path).stream())
+                        .toList(),
                 said.getConfigList("members").stream()
                         .map(ClusterReport::member)
                         .toList(),
@@ -117,6 +127,7 @@ public record ClusterReport(
                 said.getString("name"),
                 said.getString("zone"),
                 said.getString("state"),
+                text(said, "condition").orElse("fit"),
                 text(said, "plain")
                         .filter(address -> !address.isEmpty())
                         .or(() -> text(said, "tls").map(address -> address + " (TLS)"))
@@ -201,8 +212,9 @@ public record ClusterReport(
                 .max()
                 .orElse(0);
         long left = members.stream()
-                .filter(member ->
-                        member.state().equals("member") && !member.name().equals(name))
+                .filter(member -> member.state().equals("member")
+                        && !member.isDead()
+                        && !member.name().equals(name))
                 .count();
         int after = (int) Math.min(copies, left);
         if ((after - 1) / 2 == (copies - 1) / 2) return Optional.empty();

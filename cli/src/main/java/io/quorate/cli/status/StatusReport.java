@@ -29,7 +29,7 @@ public final class StatusReport {
                     member.name(),
                     member.clients(),
                     member.zone(),
-                    state(member.state()),
+                    state(member.state()) + (member.condition().equals("fit") ? "" : ", " + member.condition()),
                     said.ledBy(member.name()),
                     lag(member.name()),
                     seen(member),
@@ -39,7 +39,7 @@ public final class StatusReport {
                 + said.controller().orElse("none is known") + "; change " + said.index() + " of its metadata";
         String noMajority =
                 said.hearsMajority() ? "" : "\n" + said.asked() + " hears no majority: what it knows is old";
-        String alarms = said.clockAlarms().stream()
+        String alarms = said.alarms().stream()
                 .map(alarm -> "\nalarm at " + said.asked() + ": " + alarm)
                 .collect(Collectors.joining());
         return head + "\n" + table + "\n" + epochs() + programs() + moves() + noMajority + alarms;

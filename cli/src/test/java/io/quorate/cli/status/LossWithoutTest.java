@@ -16,6 +16,7 @@ class LossWithoutTest {
                         name,
                         "default",
                         "member",
+                        "fit",
                         "127.0.0.1:1",
                         Optional.empty(),
                         Optional.empty(),

@@ -151,6 +151,11 @@ public final class CommitLog {
         markSynced();
     }
 
+    /// True while the disk has a sync to do.
+    public boolean isSyncing() {
+        return isWritingSynced || syncing != null;
+    }
+
     /// LSN of the last record; 0 before the first.
     public long appendedLsn() {
         return appendedLsn;

@@ -8,4 +8,13 @@ public final class DamagedLogException extends Exception {
     DamagedLogException(String message) {
         super(message);
     }
+
+    DamagedLogException(String message, Disk.UnreadableException cause) {
+        super(message, cause);
+    }
+
+    /// False if the disk has refused to read, so that the records themselves may be whole.
+    public boolean isCertain() {
+        return getCause() == null;
+    }
 }

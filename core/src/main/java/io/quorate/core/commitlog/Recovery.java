@@ -58,8 +58,10 @@ public final class Recovery {
         try {
             return new Recovery(disk, appliedLsn, rules).run();
         } catch (Disk.UnreadableException e) {
-            throw new DamagedLogException("the commit log cannot be read: " + e.getMessage()
-                    + "; repair the disk, or restore a backup with `quorate restore`");
+            throw new DamagedLogException(
+                    "the commit log cannot be read: " + e.getMessage()
+                            + "; repair the disk, or restore a backup with `quorate restore`",
+                    e);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /// Brings a node with an empty or single-node folder into a cluster: one that it forms with the other nodes of its
@@ -51,6 +52,7 @@ public final class Arrival {
     /// Answers of the cluster's nodes about its formation.
     private final SortedMap<NodeId, Optional<Change.Formed>> told = new TreeMap<>();
 
+    private Optional<IntSupplier> founderCount = Optional.empty();
     private Standing standing;
     private String waitsFor = "";
     private boolean isOver;
@@ -88,6 +90,13 @@ public final class Arrival {
         initialCount = initial.count();
     }
 
+    /// Takes the list for names with many addresses.
+    ///
+    /// @param count the least number of founders at any time; 0 if this node is only to join
+    public void expect(IntSupplier count) {
+        founderCount = Optional.of(count);
+    }
+
     /// The node's current introduction.
     public Introduction introduction() {
         return new Introduction(newcomer, list, standing.state(tables.isPresent()));
@@ -101,7 +110,10 @@ public final class Arrival {
     /// Takes the next step. To be called a few times a second, and after each message.
     public void tick() {
         if (isOver) return;
-        switch (Formation.next(introduction(), env.heard())) {
+        Formation.Step step = founderCount.isPresent()
+                ? Formation.next(introduction(), env.heard(), founderCount.get().getAsInt())
+                : Formation.next(introduction(), env.heard());
+        switch (step) {
             case Formation.Step.Wait(String reason) -> waitsFor = reason;
             case Formation.Step.Promise(NodeId former) -> {
                 if (keep(standing.pledgedTo(former))) env.introduce(introduction());

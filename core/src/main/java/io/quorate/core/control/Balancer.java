@@ -58,7 +58,10 @@ public final class Balancer {
         List<Change> changes = new ArrayList<>();
         var busy = new Scale(metadata, all, true, rules.limit(RATE_MIN, 1));
         var full = new Scale(metadata, all, false, rules.limit(BYTES_MIN, 1));
-        boolean isBusy = busy.heaviest().isPresent();
+        // The leads of a node that is not fit are elsewhere, whatever the pins say.
+        boolean isBusy = busy.heaviest().isPresent()
+                && metadata.members().takingPart().stream()
+                        .allMatch(member -> member.isDead() || member.condition() == Condition.FIT);
         boolean isFull = full.heaviest().isPresent();
         if (isBusy && wasBusy) busy.even(ring, changes);
         if (isFull && wasFull) full.even(ring, changes);
@@ -98,7 +101,7 @@ public final class Balancer {
             members = metadata.members();
             this.isOfLeaders = isOfLeaders;
             this.differenceMin = differenceMin;
-            for (Member member : members.takingPart()) sums.put(member.id(), 0L);
+            for (Member member : members.takingPart()) if (!member.isDead()) sums.put(member.id(), 0L);
             for (Placed each : all) {
                 for (NodeId node : isOfLeaders ? each.nodes().subList(0, 1) : each.nodes()) {
                     sums.merge(node, sizeOf(each), Long::sum);

@@ -251,12 +251,47 @@ public sealed interface Change extends Versioned {
     /// Gives a partition without a leader another replica set, which is filled first.
     ///
     /// @param version version of the replica sets that are changed
-    record SeatsChanged(PartitionId partition, long version, ReplicaSet next) implements Change {
+    /// @param absent the dead replicas that leave without being copied: see [Seating#absent]
+    record SeatsChanged(PartitionId partition, long version, ReplicaSet next, List<NodeId> absent) implements Change {
+        public SeatsChanged {
+            absent = List.copyOf(absent);
+        }
+
+        /// A change that waits for all replicas.
+        public SeatsChanged(PartitionId partition, long version, ReplicaSet next) {
+            this(partition, version, next, List.of());
+        }
+
         @Override
         public int levelNeeded() {
-            return FeatureLevel.LEADERLESS;
+            return absent.isEmpty() ? FeatureLevel.LEADERLESS : FeatureLevel.REPAIR;
         }
     }
+
+    /// A change that needs [FeatureLevel#REPAIR].
+    sealed interface OfRepair extends Change {
+        @Override
+        default int levelNeeded() {
+            return FeatureLevel.REPAIR;
+        }
+    }
+
+    /// A node has another condition from now on.
+    record Marked(NodeId node, Condition condition) implements OfRepair {}
+
+    /// A spare takes the seats of a dead member, which may still return.
+    record Substituted(NodeId node, NodeId by) implements OfRepair {}
+
+    /// A node whose files were damaged returns with an empty folder, and replaces its former identity.
+    record Reborn(Newcomer newcomer, NodeId former) implements OfRepair {}
+
+    /// Sets `repair-after` for the whole cluster; 0 for never.
+    record RepairTimeSet(long millis) implements OfRepair {}
+
+    /// An [absent][Seating#absent] replica has returned, and has given its rows to the present ones.
+    ///
+    /// @param version version of the replica sets that have them
+    record HandedOver(PartitionId partition, long version, NodeId node) implements OfRepair {}
 
     /// A replica of the next set has all rows that it needs.
     ///

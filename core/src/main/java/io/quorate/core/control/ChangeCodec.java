@@ -6,6 +6,7 @@ import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,6 +48,12 @@ public final class ChangeCodec {
     private static final int MOVE_GIVEN_UP = 37;
     private static final int PINNED = 38;
     private static final int FORMED_WITH_COUNT = 39;
+    private static final int SEATS_REPAIRED = 40;
+    private static final int MARKED = 41;
+    private static final int SUBSTITUTED = 42;
+    private static final int REBORN = 43;
+    private static final int REPAIR_TIME_SET = 44;
+    private static final int HANDED_OVER = 45;
 
     private ChangeCodec() {}
 
@@ -64,6 +71,7 @@ public final class ChangeCodec {
                 if (formed.initialCount() != 0) sink.putVarint(formed.initialCount());
             }
             case Change.OfMoves ofMoves -> encodeOfMoves(ofMoves, sink);
+            case Change.OfRepair ofRepair -> encodeOfRepair(ofRepair, sink);
             case Change.Joined joined -> {
                 sink.putByte(JOINED);
                 joined.newcomer().encode(sink);
@@ -156,10 +164,11 @@ public final class ChangeCodec {
                 Fields.put(sink, placed.replicas(), ReplicaSet::encode);
             }
             case Change.SeatsChanged changed -> {
-                sink.putByte(SEATS_CHANGED);
+                sink.putByte(changed.absent().isEmpty() ? SEATS_CHANGED : SEATS_REPAIRED);
                 changed.partition().encode(sink);
                 sink.putVarint(changed.version());
                 changed.next().encode(sink);
+                if (!changed.absent().isEmpty()) Fields.put(sink, changed.absent(), NodeId::encode);
             }
             case Change.SeatFilled filled -> {
                 sink.putByte(SEAT_FILLED);
@@ -236,6 +245,34 @@ public final class ChangeCodec {
         }
     }
 
+    private static void encodeOfRepair(Change.OfRepair change, ByteSink sink) {
+        switch (change) {
+            case Change.Marked marked -> {
+                node(MARKED, marked.node(), sink);
+                sink.putText(marked.condition().name());
+            }
+            case Change.Substituted substituted -> {
+                node(SUBSTITUTED, substituted.node(), sink);
+                substituted.by().encode(sink);
+            }
+            case Change.Reborn reborn -> {
+                sink.putByte(REBORN);
+                reborn.newcomer().encode(sink);
+                reborn.former().encode(sink);
+            }
+            case Change.RepairTimeSet set -> {
+                sink.putByte(REPAIR_TIME_SET);
+                sink.putVarint(set.millis());
+            }
+            case Change.HandedOver handed -> {
+                sink.putByte(HANDED_OVER);
+                handed.partition().encode(sink);
+                sink.putVarint(handed.version());
+                handed.node().encode(sink);
+            }
+        }
+    }
+
     /// Reads what [#encode(Change, ByteSink)] wrote.
     ///
     /// @throws MalformedException if the bytes are not a change
@@ -304,8 +341,18 @@ public final class ChangeCodec {
             case TABLE_ABANDONED -> new Change.TableAbandoned(source.getText(), source.getVarint());
             case LEADERLESS_PLACED ->
                 new Change.LeaderlessPlaced(source.getText(), Fields.list(source, NodeId.BYTES, ReplicaSet::decode));
-            case SEATS_CHANGED ->
-                new Change.SeatsChanged(PartitionId.decode(source), source.getVarint(), ReplicaSet.decode(source));
+            case SEATS_CHANGED, SEATS_REPAIRED ->
+                new Change.SeatsChanged(
+                        PartitionId.decode(source),
+                        source.getVarint(),
+                        ReplicaSet.decode(source),
+                        kind == SEATS_CHANGED ? List.of() : Fields.list(source, NodeId.BYTES, NodeId::decode));
+            case MARKED -> new Change.Marked(NodeId.decode(source), source.getOneOf(Condition.values()));
+            case SUBSTITUTED -> new Change.Substituted(NodeId.decode(source), NodeId.decode(source));
+            case REBORN -> new Change.Reborn(Newcomer.decode(source), NodeId.decode(source));
+            case REPAIR_TIME_SET -> new Change.RepairTimeSet(source.getVarint());
+            case HANDED_OVER ->
+                new Change.HandedOver(PartitionId.decode(source), source.getVarint(), NodeId.decode(source));
             case SEAT_FILLED ->
                 new Change.SeatFilled(PartitionId.decode(source), source.getVarint(), NodeId.decode(source));
             case USERS_CHANGED ->

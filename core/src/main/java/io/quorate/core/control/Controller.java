@@ -1,13 +1,17 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Fault;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PlacementClass;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,12 +26,16 @@ import java.util.TreeMap;
 ///
 /// Not thread-safe. The cost of a decision grows with the number of partitions times their replicas.
 public final class Controller {
+    /// A node that is not fit hands over so many times as many leads at once: its clients suffer meanwhile.
+    private static final int HURRY = 8;
+
     private final ControllerConfig config;
     private final Rules rules;
     private final Trust trust;
     private final Reigns reigns = new Reigns();
     private final Preparations preparations = new Preparations();
     private final Disuse disuse = new Disuse();
+    private final Conditions conditions;
 
     /// The ring of `ringMembers`, cached because these seldom change.
     private Ring ring = new Ring(List.of(), Partitioning.DEFAULT);
@@ -39,6 +47,7 @@ public final class Controller {
         this.config = config;
         this.rules = rules;
         this.trust = new Trust(config, nowNanos);
+        conditions = new Conditions(config, trust, rules);
     }
 
     /// Makes the next decisions. Call it again once all changes of the last call were made or refused, and when
@@ -62,6 +71,17 @@ public final class Controller {
     /// last one. A leader that served then has served until now.
     public void skip(long nowNanos) {
         reigns.observeSame(nowNanos);
+    }
+
+    /// The next changes of the members' conditions, based on what the last decision has seen.
+    ///
+    /// @param delays the newest delay that each node has measured, in nanoseconds
+    /// @param repairAfterNanos the silence after which a member is dead; 0 for never
+    public List<Change> nextConditions(
+            long nowNanos, Metadata metadata, Map<NodeId, Long> delays, long repairAfterNanos) {
+        return metadata.level() < FeatureLevel.REPAIR
+                ? List.of()
+                : conditions.next(nowNanos, metadata.members(), delays, repairAfterNanos);
     }
 
     /// The next change to the voters on the log of `system`, based on what the last decision has seen. The aim is
@@ -104,13 +124,22 @@ public final class Controller {
             // Removals come before additions; otherwise a full cluster would hold an extra copy of everything for a
             // long time.
             List.copyOf(quiet.keySet()).forEach(this::remove);
-            List.copyOf(quiet.keySet()).forEach(this::add);
+            byNeed().forEach(this::add);
             // A node that stops may be the controller, whose end would leave requests parked in a hand-over.
             if (seen.suspected().containsAll(seen.stopping())) quiet.keySet().forEach(this::handOver);
             membership();
             placements();
             leaderless();
             return new Decisions(changes, handOvers);
+        }
+
+        /// The quiet partitions, those with the fewest living replicas first.
+        private List<PartitionId> byNeed() {
+            List<PartitionId> all = new ArrayList<>(quiet.keySet());
+            if (seen.suspected().isEmpty() || !rules.hold(Rule.FEWEST_COPIES_FIRST)) return all;
+            all.sort(Comparator.comparingInt(
+                    partition -> choice.living(state(partition).established()).size()));
+            return all;
         }
 
         /// Finds a leader if there is none, and completes earlier steps.
@@ -175,10 +204,12 @@ public final class Controller {
 
         private void handOver(PartitionId partition) {
             PartitionState state = state(partition);
-            if (leavingCount >= config.handOversMax() || state.isChanging()) return;
             NodeId leader = state.leader().orElseThrow().node();
-            (wanted(partition).contains(leader) ? better(partition, state, leader) : other(partition, state))
-                    .filter(node -> !node.equals(leader))
+            boolean isFit = choice.isFit(leader) || !rules.hold(Rule.UNFIT_NODE_HANDS_OVER);
+            if (leavingCount >= config.handOversMax() * (isFit ? 1 : HURRY) || state.isChanging()) return;
+            boolean stays = wanted(partition).contains(leader);
+            (stays && isFit ? better(partition, state, leader) : other(partition, state))
+                    .filter(node -> !node.equals(leader) && (!stays || choice.isFit(node)))
                     .ifPresent(node -> {
                         handOvers.add(new Decisions.HandOver(partition, state.epoch(), node));
                         leavingCount++;
@@ -189,7 +220,7 @@ public final class Controller {
         private Optional<NodeId> better(PartitionId partition, PartitionState state, NodeId leader) {
             return preference(partition).stream()
                     .takeWhile(node -> !node.equals(leader))
-                    .filter(node -> state.current().contains(node) && trust.isProven(node))
+                    .filter(node -> state.current().contains(node) && trust.isProven(node) && choice.isFit(node))
                     .findFirst()
                     .filter(node -> report(partition).caughtUp().contains(node))
                     .filter(node -> choice.hasRoom(placement(partition), node)
@@ -201,7 +232,7 @@ public final class Controller {
                                     .contains(node));
         }
 
-        /// Another replica that will stay, because the leader will not.
+        /// Another replica that will stay, because the leader will not, or is not fit.
         private Optional<NodeId> other(PartitionId partition, PartitionState state) {
             List<NodeId> staying = wanted(partition).stream()
                     .filter(state.current()::contains)
@@ -214,7 +245,10 @@ public final class Controller {
         private void membership() {
             for (Member member : metadata.members().byId().values()) {
                 NodeId id = member.id();
-                if (member.is(Member.State.LEAVING) && !metadata.isInvolved(id)) changes.add(new Change.Removed(id));
+                if (!member.is(Member.State.LEAVING) || metadata.isInvolved(id)) continue;
+                boolean mayHandOver =
+                        metadata.leaderless().await(id) && trust.silentNanos(id) < config.calmAfterNanos();
+                if (!mayHandOver) changes.add(new Change.Removed(id));
             }
             boolean isRaising = metadata.level() < config.level()
                     && config.level() <= metadata.members().level();

@@ -1,6 +1,7 @@
 package io.quorate.core.control;
 
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -103,6 +104,13 @@ public record Description(String name, List<String> addresses, String zone, int 
                 .filter(entry -> entry.startsWith(COMMIT))
                 .map(entry -> entry.substring(COMMIT.length()))
                 .findFirst();
+    }
+
+    /// The description of a node that has given up its damaged folder, and with it its name.
+    Description ofDamaged(NodeId id) {
+        String suffix = "-damaged-" + Long.toHexString(id.value() & 0xffff);
+        String kept = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX - suffix.length()));
+        return new Description(kept + suffix, addresses, zone, weight);
     }
 
     boolean bringsUsers() {

@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides how nodes that know only each other's addresses form one cluster, and never two.
 ///
@@ -76,6 +77,29 @@ public final class Formation {
         // The node with data comes first, so that no other node forms the cluster.
         present.sort(Comparator.comparing(Introduction::hasData).reversed().thenComparing(Introduction::place));
         return self.isFormer() ? form(self, present) : pledge(self, present);
+    }
+
+    /// As above, for a list of names behind which the nodes find each other. All nodes that are heard form the cluster,
+    /// once they are enough. Two clusters are still never formed, if that is the number of all nodes.
+    ///
+    /// @param count the least number of founders; 0 if this node is only to join
+    public static Step next(Introduction self, Collection<Introduction> heard, int count) {
+        List<String> places = Stream.concat(Stream.of(self), heard.stream())
+                .map(Introduction::place)
+                .toList();
+        List<Introduction> others = heard.stream()
+                .map(other ->
+                        new TreeSet<>(other.list()).equals(new TreeSet<>(self.list())) ? other.listing(places) : other)
+                .toList();
+        Step step = next(self.listing(places), others);
+        if (step instanceof Step.Join || step instanceof Step.Refuse || count > 0 && places.size() >= count)
+            return step;
+        String names = String.join(", ", self.list());
+        return new Step.Wait(
+                count == 0
+                        ? "finds no cluster at " + names + ": to form one, start all its nodes with --expect N"
+                        : "has found " + places.size() + " of " + count + " nodes at " + names
+                                + ": all must be up to form a cluster");
     }
 
     private static Step settled(

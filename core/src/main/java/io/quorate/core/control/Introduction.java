@@ -37,6 +37,10 @@ public record Introduction(Newcomer newcomer, List<String> list, State state) {
         record Settled(long clusterId) implements State {}
     }
 
+    Introduction listing(List<String> places) {
+        return new Introduction(newcomer, places, state);
+    }
+
     String name() {
         return newcomer.description().name();
     }

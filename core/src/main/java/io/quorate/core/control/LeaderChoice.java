@@ -36,7 +36,7 @@ final class LeaderChoice {
                 .forEach((partition, state) ->
                         state.leader().ifPresent(leader -> count(partition.placement(), leader.node(), 1)));
         livingWeight = members.takingPart().stream()
-                .filter(member -> !trust.isUnfitToLead(member.id()))
+                .filter(member -> !trust.isUnfitToLead(member.id()) && isFit(member.id()))
                 .mapToInt(member -> member.seats().size())
                 .sum();
     }
@@ -44,6 +44,11 @@ final class LeaderChoice {
     /// True if a node belongs to the cluster and has not failed.
     boolean isLiving(NodeId node) {
         return members.isPresent(node) && !trust.isUnfitToLead(node);
+    }
+
+    /// False for a node that should lead only where no other can: see [Condition].
+    boolean isFit(NodeId node) {
+        return members.conditionOf(node) == Condition.FIT;
     }
 
     /// The living nodes of a replica set.
@@ -62,6 +67,7 @@ final class LeaderChoice {
         ordered.retainAll(candidates);
         for (NodeId candidate : candidates) if (!ordered.contains(candidate)) ordered.add(candidate);
         ordered.removeIf(candidate -> !isLiving(candidate));
+        if (ordered.stream().anyMatch(this::isFit)) ordered.removeIf(candidate -> !isFit(candidate));
         // A node with recent trouble leads only if no other can: it may be about to fail again.
         List<NodeId> steady = ordered.stream().filter(trust::isSteady).toList();
         List<NodeId> fit = steady.isEmpty() ? ordered : steady;

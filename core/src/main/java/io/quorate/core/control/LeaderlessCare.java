@@ -50,10 +50,31 @@ final class LeaderlessCare {
             // Partitions that are about to end stay where they are, unless they would wait for ever.
             if (getsLeaders && seating.last().nodes().stream().allMatch(this::mayAnswer)) continue;
             ReplicaSet wanted = ReplicaSet.of(ring.replicas(number, table.placement()));
-            if (wanted.equals(seating.last()) || !areLiving(seating, wanted)) continue;
+            List<NodeId> dead = deadOf(seating, wanted);
+            if (wanted.equals(seating.last()) && dead.stream().allMatch(seating::isAbsent)) continue;
+            if (!areLiving(seating, wanted) || wanted.nodes().stream().anyMatch(seating::mustHandOver)) continue;
+            if (!dead.isEmpty() && !isRepairable(table, seating)) continue;
             if (!seating.isChanging() && changingCount++ >= changesMax) continue;
-            changes.add(new Change.SeatsChanged(new PartitionId(placement.id(), number), seating.version(), wanted));
+            changes.add(
+                    new Change.SeatsChanged(new PartitionId(placement.id(), number), seating.version(), wanted, dead));
         }
+    }
+
+    private boolean isRepairable(Table table, Seating seating) {
+        long silentCount = Seating.nodes(seating.current()).stream()
+                .filter(node -> !choice.isLiving(node))
+                .count();
+        return Outage.isRepairable(table, seating.current().size(), (int) silentCount);
+    }
+
+    /// The replicas that are to leave because their nodes are dead, or have given up their folders.
+    private List<NodeId> deadOf(Seating seating, ReplicaSet wanted) {
+        return Seating.nodes(seating.current()).stream()
+                .filter(node -> metadata.members().takesPart(node)
+                        ? metadata.members().conditionOf(node).isDead()
+                        : metadata.members().conditionOf(node) == Condition.DAMAGED)
+                .filter(node -> !wanted.contains(node) && !choice.isLiving(node))
+                .toList();
     }
 
     /// False for a node that is removed, or that is silent and leaves: nobody will start it again.

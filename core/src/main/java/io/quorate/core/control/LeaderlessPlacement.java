@@ -22,14 +22,16 @@ public record LeaderlessPlacement(int id, String table, List<Seating> partitions
         return new LeaderlessPlacement(id, table, changed);
     }
 
-    void encode(ByteSink sink) {
+    void encode(ByteSink sink, boolean hasAbsent) {
         sink.putVarint(id);
         sink.putText(table);
-        Fields.put(sink, partitions, Seating::encode);
+        Fields.put(sink, partitions, (seating, to) -> seating.encode(to, hasAbsent));
     }
 
-    static LeaderlessPlacement decode(ByteSource source) {
+    static LeaderlessPlacement decode(ByteSource source, boolean hasAbsent) {
         return new LeaderlessPlacement(
-                Fields.smallNumber(source), source.getText(), Fields.list(source, Seating.BYTES_MIN, Seating::decode));
+                Fields.smallNumber(source),
+                source.getText(),
+                Fields.list(source, Seating.BYTES_MIN, from -> Seating.decode(from, hasAbsent)));
     }
 }

@@ -110,15 +110,35 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
                 lastId, Sorted.with(byId, placement.id(), placement.with(id.number(), change.apply(seating))));
     }
 
-    void encode(ByteSink sink) {
-        sink.putVarint(lastId);
-        Fields.put(sink, byId.values(), LeaderlessPlacement::encode);
+    /// True if a node is an [absent][Seating#absent] replica of any partition.
+    boolean await(NodeId node) {
+        return byId.values().stream()
+                .flatMap(placement -> placement.partitions().stream())
+                .anyMatch(seating -> seating.isAbsent(node));
     }
 
-    static LeaderlessPlacements decode(ByteSource source) {
+    /// The same partitions, which no longer wait for the rows of a removed node.
+    LeaderlessPlacements givenUp(NodeId node) {
+        SortedMap<Integer, LeaderlessPlacement> changed = new TreeMap<>(byId);
+        changed.replaceAll((id, placement) -> new LeaderlessPlacement(
+                id,
+                placement.table(),
+                placement.partitions().stream()
+                        .map(seating -> seating.isAbsent(node) ? seating.withoutAbsent(node) : seating)
+                        .toList()));
+        return new LeaderlessPlacements(lastId, changed);
+    }
+
+    void encode(ByteSink sink, boolean hasAbsent) {
+        sink.putVarint(lastId);
+        Fields.put(sink, byId.values(), (placement, to) -> placement.encode(to, hasAbsent));
+    }
+
+    static LeaderlessPlacements decode(ByteSource source, boolean hasAbsent) {
         int lastId = Fields.smallNumber(source);
         SortedMap<Integer, LeaderlessPlacement> byId = new TreeMap<>();
-        for (LeaderlessPlacement each : Fields.list(source, BYTES_MIN, LeaderlessPlacement::decode)) {
+        for (LeaderlessPlacement each :
+                Fields.list(source, BYTES_MIN, from -> LeaderlessPlacement.decode(from, hasAbsent))) {
             byId.put(each.id(), each);
         }
         return new LeaderlessPlacements(lastId, byId);

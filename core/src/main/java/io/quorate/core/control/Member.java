@@ -15,7 +15,9 @@ import java.util.TreeSet;
 /// @param state whether the node may be given data
 /// @param seats the node's places on the ring, ascending: one per unit of weight; none while it has no share of the
 ///     data
-public record Member(NodeId id, Description description, long start, State state, List<Integer> seats) {
+/// @param condition [Condition#FIT] below [io.quorate.core.identity.FeatureLevel#REPAIR]
+public record Member(
+        NodeId id, Description description, long start, State state, List<Integer> seats, Condition condition) {
     /// The names of the values are part of the encoding.
     public enum State {
         /// The node has introduced itself. It is given nothing until an operator gives it a share of the data,
@@ -35,6 +37,11 @@ public record Member(NodeId id, Description description, long start, State state
         if (start < 1) throw new IllegalArgumentException("start " + start + " of node " + id);
     }
 
+    /// A fit member.
+    public Member(NodeId id, Description description, long start, State state, List<Integer> seats) {
+        this(id, description, start, state, seats, Condition.FIT);
+    }
+
     public ProcessId process() {
         return new ProcessId(id, start);
     }
@@ -44,7 +51,15 @@ public record Member(NodeId id, Description description, long start, State state
     }
 
     Member with(State next, List<Integer> itsSeats) {
-        return new Member(id, description, start, next, itsSeats);
+        return new Member(id, description, start, next, itsSeats, next == State.REMOVED ? Condition.FIT : condition);
+    }
+
+    Member in(Condition next) {
+        return new Member(id, description, start, state, seats, next);
+    }
+
+    public boolean isDead() {
+        return condition.isDead();
     }
 
     void encode(ByteSink sink) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 /// All nodes that ever belonged to the cluster, with the rules by which they join, restart and leave.
 ///
 /// @param byId includes removed nodes
-public record Members(SortedMap<NodeId, Member> byId) {
-    static final Members NONE = new Members(Collections.emptySortedMap());
+/// @param repairAfterMillis the silence after which a member is dead, 0 for never; empty while the controller's own
+///     setting holds
+public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMillis) {
+    static final Members NONE = new Members(Collections.emptySortedMap(), OptionalLong.empty());
 
     public Members {
         byId = Sorted.copyOf(byId);
@@ -51,6 +54,18 @@ public record Members(SortedMap<NodeId, Member> byId) {
         SortedSet<NodeId> spares = new TreeSet<>();
         for (Member member : byId.values()) if (member.is(SPARE)) spares.add(member.id());
         return spares;
+    }
+
+    /// The nodes that may stay silent without harm: spares, and dead members.
+    public SortedSet<NodeId> dispensable() {
+        SortedSet<NodeId> nodes = spares();
+        for (Member member : byId.values()) if (member.isDead()) nodes.add(member.id());
+        return nodes;
+    }
+
+    /// The condition of a node; fit if it never belonged to the cluster.
+    public Condition conditionOf(NodeId id) {
+        return find(id).map(Member::condition).orElse(Condition.FIT);
     }
 
     /// The name of a node, for people; its id if it never belonged to the cluster.
@@ -105,7 +120,7 @@ public record Members(SortedMap<NodeId, Member> byId) {
                 "node " + member.id() + ": start " + process.start() + " is not after start " + member.start());
         unlessNamed(description.name(), member.id());
         List<Integer> seats = member.is(MEMBER) ? seats(member.seats(), description.weight()) : member.seats();
-        return with(new Member(member.id(), description, process.start(), member.state(), seats));
+        return with(new Member(member.id(), description, process.start(), member.state(), seats, member.condition()));
     }
 
     Members admitted(NodeId id) {
@@ -131,6 +146,45 @@ public record Members(SortedMap<NodeId, Member> byId) {
         return without.with(successor.with(MEMBER, seats));
     }
 
+    Members marked(NodeId id, Condition condition) {
+        Member member = known(id);
+        unless(!member.is(REMOVED), "node " + id + " was removed");
+        unless(member.condition() != condition, "node " + id + " is " + condition + " already");
+        unless(
+                condition != Condition.DAMAGED
+                        || present().stream().noneMatch(other -> conditionOf(other) == Condition.DAMAGED),
+                "one damaged node is rebuilt at a time");
+        return with(member.in(condition));
+    }
+
+    /// Gives the seats of a dead member to a spare. The dead member gets new ones, which count if it returns.
+    Members substituted(NodeId id, NodeId by) {
+        unless(known(id).is(MEMBER) && known(id).isDead(), "node " + id + " is no dead member");
+        return replaced(id, by).admitted(id).in(id, Condition.REPLACED);
+    }
+
+    private Members in(NodeId id, Condition condition) {
+        return with(known(id).in(condition));
+    }
+
+    /// Puts a new node in the place of its former identity, whose files are damaged. That one leaves under another
+    /// name.
+    Members reborn(Newcomer newcomer, NodeId former, Rules rules) {
+        Member old = known(former);
+        if (old.is(REMOVED)) return joined(newcomer, SPARE, rules);
+        Member renamed = new Member(
+                former, old.description().ofDamaged(former), old.start(), old.state(), old.seats(), Condition.DAMAGED);
+        Members both = with(renamed).joined(newcomer, SPARE, rules);
+        return old.is(MEMBER)
+                ? both.replaced(former, newcomer.process().node())
+                : both.with(renamed.with(LEAVING, old.seats()));
+    }
+
+    Members repairingAfter(long millis) {
+        unless(millis >= 0, "repair after " + millis + " ms");
+        return new Members(byId, OptionalLong.of(millis));
+    }
+
     Members leaving(NodeId id) {
         Member member = known(id);
         unless(member.is(MEMBER) || member.is(SPARE), "node " + id + " is " + member.state() + " and cannot leave");
@@ -150,7 +204,7 @@ public record Members(SortedMap<NodeId, Member> byId) {
     }
 
     /// True if a node may be given replicas.
-    boolean takesPart(NodeId id) {
+    public boolean takesPart(NodeId id) {
         return find(id).filter(member -> member.is(MEMBER)).isPresent();
     }
 
@@ -203,16 +257,22 @@ public record Members(SortedMap<NodeId, Member> byId) {
     }
 
     private Members with(Member member) {
-        return new Members(Sorted.with(byId, member.id(), member));
+        return new Members(Sorted.with(byId, member.id(), member), repairAfterMillis);
     }
 
-    void encode(ByteSink sink) {
+    void encode(ByteSink sink, boolean hasConditions) {
         Fields.put(sink, byId.values(), Member::encode);
+        if (!hasConditions) return;
+        for (Member member : byId.values()) sink.putText(member.condition().name());
+        sink.putVarint(repairAfterMillis.orElse(-1) + 1);
     }
 
-    static Members decode(ByteSource source) {
+    static Members decode(ByteSource source, boolean hasConditions) {
         SortedMap<NodeId, Member> byId = new TreeMap<>();
         for (Member member : Fields.list(source, NodeId.BYTES, Member::decode)) byId.put(member.id(), member);
-        return new Members(byId);
+        if (!hasConditions) return new Members(byId, OptionalLong.empty());
+        byId.replaceAll((_, member) -> member.in(source.getOneOf(Condition.values())));
+        long millis = source.getVarint() - 1;
+        return new Members(byId, millis < 0 ? OptionalLong.empty() : OptionalLong.of(millis));
     }
 }

@@ -61,6 +61,9 @@ public record Metadata(
     /// The version from [FeatureLevel#MOVES] on, whose placements have spans.
     private static final int WITH_SPANS = 2;
 
+    /// The version from [FeatureLevel#REPAIR] on, with the conditions of members and with absent replicas.
+    private static final int WITH_CONDITIONS = 3;
+
     /// Result of applying a change.
     public sealed interface Outcome {
         /// The change was made.
@@ -103,7 +106,18 @@ public record Metadata(
             case Change.Admitted admitted -> with(members.admitted(admitted.node()));
             case Change.Replaced replaced -> with(members.replaced(replaced.node(), replaced.by()));
             case Change.Leaving leaving -> with(members.leaving(leaving.node()));
-            case Change.Removed removed -> with(members.removed(removed.node()));
+            case Change.Removed(NodeId node) ->
+                with(members.removed(node)).atLevel(index, level).with(leaderless.givenUp(node));
+            case Change.Marked marked -> with(members.marked(marked.node(), marked.condition()));
+            case Change.Substituted substituted -> with(members.substituted(substituted.node(), substituted.by()));
+            case Change.Reborn reborn -> {
+                unlessOutdated(reborn.newcomer());
+                yield with(members.reborn(reborn.newcomer(), reborn.former(), rules));
+            }
+            case Change.RepairTimeSet set -> with(members.repairingAfter(set.millis()));
+            case Change.HandedOver handed ->
+                with(leaderless.changed(
+                        handed.partition(), seating -> seating.handedOver(handed.version(), handed.node())));
             case Change.PlacementAdded added ->
                 with(placements.added(added.of(), added.replicas(), partitioning, members, index + 1));
             case Change.PlacementDropped dropped -> placementDropped(dropped.placement());
@@ -259,7 +273,7 @@ public record Metadata(
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
         int known = founders.level() >= FeatureLevel.TRANSACTIONS
-                ? Math.min(founders.level(), FeatureLevel.MOVES)
+                ? Math.min(founders.level(), FeatureLevel.REPAIR)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
         return new Metadata(
                 index + 1,
@@ -302,7 +316,8 @@ public record Metadata(
 
     private Metadata seatsChanged(Change.SeatsChanged seats) {
         seats.next().nodes().forEach(members::unlessTakesPart);
-        return with(leaderless.changed(seats.partition(), seating -> seating.changed(seats.version(), seats.next())));
+        return with(leaderless.changed(
+                seats.partition(), seating -> seating.changed(seats.version(), seats.next(), seats.absent())));
     }
 
     /// If a table is alone in its partitions, these change their placement class, and the controller then adapts
@@ -429,11 +444,12 @@ public record Metadata(
 
     /// Appends the encoded metadata to a sink.
     public void encode(ByteSink sink) {
-        sink.putByte(level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
+        boolean hasConditions = level >= FeatureLevel.REPAIR;
+        sink.putByte(hasConditions ? WITH_CONDITIONS : level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
         sink.putVarint(index);
         sink.putLong(clusterId);
         sink.putVarint(partitioning.count());
-        members.encode(sink);
+        members.encode(sink, hasConditions);
         tables.encode(sink);
         placements.encode(sink, level >= FeatureLevel.MOVES);
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
@@ -441,7 +457,7 @@ public record Metadata(
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
         boolean hasTimes =
                 libraries.hasState() || users.isUsed() || !tables.times().equals(TableTimes.NONE);
-        if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink);
+        if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink, hasConditions);
         if (hasTimes) tables.times().encode(sink);
         // From this level on a flag says whether there are users, so that more can follow them.
         if (hasTimes && level >= FeatureLevel.LIBRARIES) sink.putByte(users.isUsed() ? 1 : 0);
@@ -454,18 +470,19 @@ public record Metadata(
     /// @throws MalformedException if the bytes are not metadata, or have an unknown version
     public static Metadata decode(ByteSource source) {
         int version = source.getByte();
-        if (version != VERSION && version != WITH_SPANS)
+        if (version < VERSION || version > WITH_CONDITIONS)
             throw new MalformedException("metadata of unknown version " + version);
         try {
             long index = source.getVarint();
             long clusterId = source.getLong();
             var partitioning = new Partitioning(Fields.smallNumber(source));
-            Members members = Members.decode(source);
+            Members members = Members.decode(source, version >= WITH_CONDITIONS);
             Tables tables = Tables.decode(source);
-            Placements placements = Placements.decode(source, version == WITH_SPANS);
+            Placements placements = Placements.decode(source, version >= WITH_SPANS);
             int level = source.remaining() > 0 ? Fields.smallNumber(source) : FeatureLevel.FIRST;
-            LeaderlessPlacements leaderless =
-                    source.remaining() > 0 ? LeaderlessPlacements.decode(source) : LeaderlessPlacements.NONE;
+            LeaderlessPlacements leaderless = source.remaining() > 0
+                    ? LeaderlessPlacements.decode(source, version >= WITH_CONDITIONS)
+                    : LeaderlessPlacements.NONE;
             if (source.remaining() > 0) tables = tables.with(TableTimes.decode(source));
             boolean hasUsers = source.remaining() > 0 && (level < FeatureLevel.LIBRARIES || Fields.flag(source));
             UserList users = hasUsers ? UserList.decode(source) : UserList.NONE;

@@ -42,6 +42,31 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
         return table.quorum().map(options -> table.replicas(options.w())).orElse(1);
     }
 
+    /// True if new replicas of a leaderless table keep its promises, although some of the old ones are not copied.
+    ///
+    /// Where reads or writes meet every earlier write, the living replicas must have all of these, and the dead
+    /// ones must be too few for a quorum of their own. In other tables one living replica is enough.
+    static boolean isRepairable(Table table, int size, int deadCount) {
+        int r = readers(table);
+        int w = writers(table);
+        int majority = size / 2 + 1;
+        if (r + w > size) return deadCount < Math.min(Math.min(r, w), majority);
+        return deadCount < (w >= majority ? majority : size);
+    }
+
+    /// True if the living replicas are enough to rebuild all others.
+    public boolean isRepairable() {
+        return partitions().stream().noneMatch(this::isBeyondRepair);
+    }
+
+    /// True if a partition has silent replicas that cannot be rebuilt from the others.
+    boolean isBeyondRepair(PartitionId partition) {
+        if (!partition.isLeaderless()) return has(partition);
+        List<NodeId> replicas = replicasOf(partition);
+        int silentCount = (int) replicas.stream().filter(isAlive.negate()).count();
+        return tablesOf(partition).stream().anyMatch(table -> !isRepairable(table, replicas.size(), silentCount));
+    }
+
     /// True if a table's pending definition waits only for partitions in this outage.
     public boolean blocks(TableEntry entry) {
         Optional<Integer> placement = metadata.placementOf(metadata.tables().closing(entry));
@@ -53,7 +78,12 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
 
     /// The tables in this outage, the nodes that they wait for, and the ways out; empty if there is no outage.
     public Optional<String> explanation() {
-        List<PartitionId> out = partitions().stream().filter(this::has).toList();
+        return explanation(this::has);
+    }
+
+    /// As above, for some of the partitions.
+    Optional<String> explanation(Predicate<PartitionId> isOut) {
+        List<PartitionId> out = partitions().stream().filter(isOut).toList();
         if (out.isEmpty()) return Optional.empty();
         SortedSet<NodeId> silent = silent(out);
         if (silent.isEmpty()) return Optional.of("partitions of " + tables(out) + " are being rebuilt");
@@ -66,6 +96,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
         String start = "Start " + names(silent) + ". If that is impossible, ";
         List<Member> members = metadata.members().byId().values().stream()
                 .filter(member -> member.is(Member.State.MEMBER) || member.is(Member.State.LEAVING))
+                .filter(member -> !member.isDead())
                 .toList();
         if (2 * members.stream().map(Member::id).filter(isAlive).count() <= members.size()) {
             return start + "and most nodes are lost, stop a survivor and run `quorate recover FOLDER` on it";

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -42,6 +43,12 @@ public sealed interface Rearrangement {
     /// @param by the spare node that takes its place; empty if its replicas go to the other members
     record GiveUp(String node, Optional<String> by) implements Rearrangement {}
 
+    /// A node hands its leads over, and is not repaired while it is silent; or that ends.
+    record Maintain(String node, boolean isOn) implements Rearrangement {}
+
+    /// Sets the silence after which a member is dead; 0 for never.
+    record RepairAfter(long millis) implements Rearrangement {}
+
     /// The judgement on a request.
     sealed interface Answer {
         /// Make this change.
@@ -67,6 +74,8 @@ public sealed interface Rearrangement {
                     replace(metadata, named(metadata, node), named(metadata, by), isAlive);
                 case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis), isAlive);
                 case FinishUpgrade _ -> finishUpgrade(metadata, isAlive);
+                case Maintain(String node, boolean isOn) -> maintain(metadata, named(metadata, node), isOn);
+                case RepairAfter(long millis) -> repairAfter(metadata, millis);
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
                 case GiveUp(String node, Optional<String> by) ->
                     giveUp(metadata, named(metadata, node), by.map(name -> named(metadata, name)), isAlive);
@@ -88,6 +97,35 @@ public sealed interface Rearrangement {
                 "the upgrade is finished: requests may have keys of any partitions, partitions split, and older releases are refused";
         if (metadata.level() >= FeatureLevel.NEWEST) return new Answer.Begun(words);
         return new Answer.Make(raising(metadata, FeatureLevel.NEWEST, isAlive, "the end of an upgrade"), words);
+    }
+
+    private static Answer maintain(Metadata metadata, Member member, boolean isOn) {
+        unlessRepairs(metadata);
+        String name = member.description().name();
+        String words = isOn
+                ? name + " is in maintenance: it hands its leads over, and keeps its replicas while it is down"
+                : name + " is not in maintenance";
+        if (isOn == (member.condition() == Condition.MAINTENANCE)) return new Answer.Begun(words);
+        RefusedException.unless(
+                !member.isDead() && member.condition() != Condition.DAMAGED,
+                "the replicas of " + name
+                        + " are being rebuilt already: start it and wait until it is fit, or remove it");
+        var change = new Change.Marked(member.id(), isOn ? Condition.MAINTENANCE : Condition.FIT);
+        after(metadata, change);
+        return new Answer.Make(change, words);
+    }
+
+    private static Answer repairAfter(Metadata metadata, long millis) {
+        unlessRepairs(metadata);
+        return metadata.members().repairAfterMillis().equals(OptionalLong.of(millis))
+                ? new Answer.Begun("OK")
+                : new Answer.Make(new Change.RepairTimeSet(millis), "OK");
+    }
+
+    private static void unlessRepairs(Metadata metadata) {
+        RefusedException.unless(
+                metadata.level() >= FeatureLevel.REPAIR,
+                "nothing was done: upgrade all nodes, and run `quorate upgrade finish` first");
     }
 
     /// @param purpose for a refusal
@@ -136,6 +174,7 @@ public sealed interface Rearrangement {
     private static Answer replace(Metadata metadata, Member old, Member by, Predicate<NodeId> isAlive) {
         String words = by.description().name() + " takes the place of "
                 + old.description().name();
+        if (old.condition() == Condition.REPLACED && by.is(Member.State.MEMBER)) return remove(metadata, old, isAlive);
         if (isReplaced(old, by)) return begun(metadata, old, words, isAlive);
         Change change = replacement(old, by, isAlive);
         unlessMajoritiesLive(metadata, after(metadata, change), isAlive);
@@ -144,6 +183,7 @@ public sealed interface Rearrangement {
 
     private static boolean isReplaced(Member old, Member by) {
         boolean isGoing = old.is(Member.State.REMOVED)
+                || old.condition() == Condition.REPLACED
                 || old.is(Member.State.LEAVING) && old.seats().isEmpty();
         return isGoing && by.is(Member.State.MEMBER);
     }
@@ -261,6 +301,14 @@ public sealed interface Rearrangement {
             Placement placement = after.placements().byId().get(partition.placement());
             if (placement == null) continue;
             List<NodeId> replicas = ring.replicas(placement, partition.number());
+            for (NodeId node : replicas) {
+                String name = after.members().nameOf(node);
+                RefusedException.unless(
+                        !after.members().conditionOf(node).isDead()
+                                || outage.replicasOf(partition).contains(node),
+                        "some keys would have to move to " + name + ", which is dead: start or remove " + name
+                                + " first, or add another node");
+            }
             List<NodeId> silent = replicas.stream().filter(isAlive.negate()).toList();
             if (replicas.size() - silent.size() >= replicas.size() / 2 + 1) continue;
             throw new RefusedException("some keys then lie on " + outage.names(replicas) + ", and of these "

@@ -10,8 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Decides where replicas should be: a consistent-hash ring, as a pure function of the members.
@@ -20,6 +22,8 @@ import java.util.stream.IntStream;
 /// that take one node from each zone. The partition's replicas are the first nodes of the list, for every placement
 /// class. A node that joins takes its share from all others, and nothing moves between these; the reverse holds for a
 /// node that leaves.
+///
+/// Dead members come last, so they keep only the replicas for which there are no other nodes, or no other zones.
 ///
 /// @see <a href="https://doi.org/10.1145/258533.258660">Karger et al. 1997, Consistent hashing and random
 ///     trees</a>
@@ -43,6 +47,7 @@ public final class Ring {
 
     private record Made(List<NodeId> pins, List<NodeId> list) {}
 
+    private final Set<NodeId> dead = new TreeSet<>();
     private final int nodeCount;
     private final int zoneCount;
 
@@ -50,6 +55,7 @@ public final class Ring {
     public Ring(Collection<Member> members, Partitioning partitioning) {
         this.partitioning = partitioning;
         for (Member member : members) for (int seat : member.seats()) bySeat.put(seat, member);
+        for (Member member : members) if (member.isDead()) dead.add(member.id());
         nodeCount = members.size();
         zoneCount = (int) members.stream()
                 .map(member -> member.description().zone())
@@ -63,6 +69,16 @@ public final class Ring {
     /// The best nodes for a partition with a leader, best first: its pins, then those of its arc. In a cluster with
     /// more seats than arcs, the partitions of one arc differ in their further seats.
     public List<NodeId> preferenceList(Placement placement, int number) {
+        return deadLast(listOf(placement, number), placement.of());
+    }
+
+    /// In the lists a dead node is the last of its zone. Unless each replica needs its own zone, it is the last of all.
+    private List<NodeId> deadLast(List<NodeId> list, PlacementClass of) {
+        if (dead.isEmpty() || of.zones() == Zones.SPREAD) return list;
+        return list.stream().sorted(Comparator.comparing(dead::contains)).toList();
+    }
+
+    private List<NodeId> listOf(Placement placement, int number) {
         int born = placement.spans().bornCount();
         boolean isBorn = number < born && !placement.of().isRanged();
         int arc = isBorn ? number * SeatOrder.ARCS / born : (number * ARC_STEP + placement.id()) % SeatOrder.ARCS;
@@ -106,7 +122,7 @@ public final class Ring {
 
     /// The nodes that should hold a partition of a class, best first; no more than there are nodes.
     public List<NodeId> replicas(int partition, PlacementClass placement) {
-        return preferenceList(partition).subList(0, replicaCount(placement));
+        return deadLast(preferenceList(partition), placement).subList(0, replicaCount(placement));
     }
 
     /// Number of replicas that a class gets: the number that it wants, limited by the number of nodes, or of zones
@@ -123,8 +139,8 @@ public final class Ring {
         int count = Placement.bornCount(placement, partitioning);
         List<ReplicaSet> sets = new ArrayList<>(count);
         for (int partition = 0; partition < count; partition++) {
-            sets.add(ReplicaSet.of(
-                    preferenceLists.get(partition * SeatOrder.ARCS / count).subList(0, replicaCount(placement))));
+            sets.add(ReplicaSet.of(deadLast(preferenceLists.get(partition * SeatOrder.ARCS / count), placement)
+                    .subList(0, replicaCount(placement))));
         }
         return sets;
     }
@@ -183,7 +199,8 @@ public final class Ring {
         record Place(int round, int position, NodeId node) {}
         Map<String, Integer> rounds = new TreeMap<>();
         List<Place> places = new ArrayList<>(clockwise.size());
-        for (Member member : clockwise) {
+        for (Member member :
+                clockwise.stream().sorted(Comparator.comparing(Member::isDead)).toList()) {
             int round = rounds.merge(member.description().zone(), 1, Integer::sum);
             places.add(new Place(round, places.size(), member.id()));
         }

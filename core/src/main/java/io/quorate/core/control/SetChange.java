@@ -65,7 +65,7 @@ final class SetChange {
             PartitionId partition, PartitionState state, PartitionReport report, List<NodeId> wanted) {
         boolean isComplete = state.established().size() > wanted.size();
         if (state.isChanging() || !report.isServing() || isComplete) return Optional.empty();
-        // A node with recent trouble is given a replica only if another node is leaving or gone.
+        // A node with recent trouble is given a replica only if another node is leaving, gone or dead.
         boolean isUrgent = state.established().nodes().stream().anyMatch(this::isGoing);
         return wanted.stream()
                 .filter(node -> !state.established().contains(node) && choice.isLiving(node))
@@ -78,7 +78,7 @@ final class SetChange {
     private boolean isGoing(NodeId node) {
         return metadata.members()
                 .find(node)
-                .filter(member -> member.is(Member.State.MEMBER))
+                .filter(member -> member.is(Member.State.MEMBER) && !member.isDead())
                 .isEmpty();
     }
 

@@ -117,6 +117,12 @@ final class Trust {
         return record.suspectedSinceNanos != NEVER && nowNanos - record.suspectedSinceNanos >= waitNanos;
     }
 
+    /// The time for which a node has been suspected without a break; 0 if it is not.
+    long silentNanos(NodeId node) {
+        Record record = records.get(node);
+        return record == null || record.suspectedSinceNanos == NEVER ? 0 : nowNanos - record.suspectedSinceNanos;
+    }
+
     /// True if a node cannot lead. There is no point in waiting for a process that has ended: its successor does not
     /// lead.
     boolean isUnfitToLead(NodeId node) {

@@ -43,7 +43,10 @@ final class Voters {
 
     private static List<NodeId> wanted(Predicate<NodeId> isVoting, Members members, Predicate<NodeId> isFailed) {
         List<Member> candidates = new ArrayList<>(members.takingPart());
-        int count = count(candidates.size());
+        // Dead voters are only kept to make three.
+        int livingCount =
+                (int) candidates.stream().filter(member -> !member.isDead()).count();
+        int count = count(Math.max(livingCount, Math.min(3, candidates.size())));
         List<NodeId> wanted = new ArrayList<>(count);
         Map<String, Integer> inZone = new TreeMap<>();
         while (wanted.size() < count) {

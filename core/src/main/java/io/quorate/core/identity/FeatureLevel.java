@@ -14,7 +14,7 @@ package io.quorate.core.identity;
 /// | 3 | the second, with locks | locks, `ONCE` and its option, sessions, measured clocks, users |
 /// | 4 | the third | the additions whose constants below are 4 |
 /// | 5 | the fourth | the additions whose constants below are 5 |
-/// | 6 | the fifth | the additions whose constants below are 6 |
+/// | 6 to 8 | the fifth | the additions whose constants below are 6 to 8 |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -24,7 +24,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -79,6 +79,10 @@ public final class FeatureLevel {
 
     /// Spans of keys move between partitions: range tables, splits, salt, and changes of tables that have keys.
     public static final int MOVES = 7;
+
+    /// Nodes have a condition: dead and damaged ones are repaired, and slow ones and those in maintenance lose their
+    /// leads. A new cluster has this level; `quorate upgrade finish` raises others.
+    public static final int REPAIR = 8;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

@@ -81,7 +81,7 @@ public final class Membership {
         version++;
     }
 
-    /// Names the members whose clocks do not count in a majority: spares, of which any number may be down.
+    /// Names the members of which any number may be down: spares and dead ones. Their clocks count in no majority.
     public void setSpares(SortedSet<NodeId> nodes) {
         spares = new TreeSet<>(nodes);
     }
@@ -158,7 +158,20 @@ public final class Membership {
         long heard = peers.values().stream()
                 .filter(peer -> peer.sight() == Sight.HEARD)
                 .count();
-        return 2 * (heard + 1) > peers.size() + 1;
+        long excused = peers.values().stream()
+                .filter(peer -> peer.sight() != Sight.HEARD && isSpare(peer.id()))
+                .count();
+        return 2 * (heard + 1) > peers.size() - excused + 1;
+    }
+
+    /// The round trip in which the nearer half of the peers mostly answers; 0 if none is measured.
+    public long roundTripNanos() {
+        long now = env.monotonicNanos();
+        long[] all = peers.values().stream()
+                .flatMapToLong(peer -> peer.roundTrips().highNanos(now).stream())
+                .sorted()
+                .toArray();
+        return all.length == 0 ? 0 : all[(all.length - 1) / 2];
     }
 
     /// The table of which nodes hear each other: this node's own row, then the newest known row of each other node.

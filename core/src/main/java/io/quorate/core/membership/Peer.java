@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// State of one peer. It makes no decisions; [Membership] does.
 final class Peer {
+    private static final int ROUND_TRIPS_MAX = 40;
+
     private final NodeId id;
     private final MembershipConfig config;
     private PhiDetector detector;
@@ -29,6 +31,7 @@ final class Peer {
 
     private Optional<ClockOffset> clockOffset = Optional.empty();
     private final ClockHistory clockHistory = new ClockHistory();
+    private final RecentDelays roundTrips = new RecentDelays(ROUND_TRIPS_MAX);
     /// The wall clock in the newest heartbeat.
     private Optional<PeerClocks.Span> wallClock = Optional.empty();
 
@@ -69,6 +72,10 @@ final class Peer {
 
     Optional<ClockOffset> clockOffset() {
         return clockOffset;
+    }
+
+    RecentDelays roundTrips() {
+        return roundTrips;
     }
 
     ClockHistory clockHistory() {
@@ -175,6 +182,7 @@ final class Peer {
         long roundTripNanos = nowNanos - echo.sentNanos() - echo.heldNanos();
         // Drifting clocks can make a very short round trip appear negative.
         long boundedNanos = Math.max(0, roundTripNanos);
+        roundTrips.add(nowNanos, boundedNanos);
         var newer = ClockOffset.measured(stamps.wallMicros(), wallMicros, boundedNanos, echo.heldNanos(), nowNanos);
         clockOffset =
                 Optional.of(clockOffset.map(known -> known.improvedBy(newer)).orElse(newer));

@@ -1,6 +1,7 @@
 package io.quorate.core.node;
 
 import io.quorate.core.control.Change;
+import io.quorate.core.control.Condition;
 import io.quorate.core.control.LeaderlessPlacements;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
@@ -80,6 +81,7 @@ final class ControlPlane {
     private final FigureSurvey figures;
     private final ControlLoop.Messenger messenger;
     private final Retirees retirees;
+    private final Health health;
     /// Partitions whose leaders here were asked to hand over, and are not ready yet.
     private final SortedSet<PartitionId> leaving = new TreeSet<>();
 
@@ -116,7 +118,14 @@ final class ControlPlane {
         this.messenger = messenger;
         membership = new Membership(
                 self.node(), self.start(), membershipEnv, setup.config().membership(), rules);
-        loop = new ControlLoop(setup.config(), rules, system, messenger, this::level);
+        health = new Health(self.node(), env, system, replicas, membership, messenger, this::propose, this::isAlive);
+        loop = new ControlLoop(
+                setup.config(),
+                rules,
+                system,
+                messenger,
+                this::level,
+                () -> health.repairAfter().toNanos());
         sender = new ReportSender(self.start());
         reporter = new Reporter(setup.config());
         losses = new LossSurvey(self, env, replicas, system::metadata, messenger::send);
@@ -218,6 +227,10 @@ final class ControlPlane {
         return membership;
     }
 
+    Health health() {
+        return health;
+    }
+
     private int level(NodeId node) {
         return node.equals(self.node()) ? FeatureLevel.NEWEST : env.level(node);
     }
@@ -245,6 +258,7 @@ final class ControlPlane {
 
     private void tickMembership() {
         membership.tick();
+        health.tick(setup.config().membership().tickInterval().toNanos());
         replicas.endTurnSoon();
         env.scheduleTick(setup.config().membership().tickInterval().toNanos(), this::tickMembership);
     }
@@ -314,7 +328,7 @@ final class ControlPlane {
     private void introduce() {
         Optional<Member> known = system.metadata().members().find(self.node());
         if (system.metadata().index() == 0 && system.founding().isPresent()) return;
-        if (known.isEmpty()) propose(new Change.Joined(setup.newcomer()));
+        if (known.isEmpty()) propose(health.arrival(setup.newcomer()));
         else if (known.get().start() < self.start()) propose(new Change.Started(setup.newcomer()));
     }
 
@@ -370,6 +384,7 @@ final class ControlPlane {
                 replicas.endTurnSoon();
             }
             case ControlMessage.Noted noted -> sender.noted(noted);
+            case ControlMessage.Delayed(long nanos) -> loop.delayed(from, nanos);
             case ControlMessage.MarksAsked question -> marks.asked(from, question);
             case ControlMessage.MarksTold told -> {
                 marks.told(from, told);
@@ -428,8 +443,11 @@ final class ControlPlane {
         }
     }
 
-    /// False for a table that only its proposer finds blocked: that node may have been cut off itself.
+    /// False for a table that only its proposer finds blocked: that node may have been cut off itself. False also for a
+    /// damaged node that is still needed.
     private boolean isDue(Change change) {
+        if (change instanceof Change.Marked marked && marked.condition() == Condition.DAMAGED)
+            return health.canDoWithout(marked.node()) || !rules.hold(Rule.NEEDED_FOLDER_IS_KEPT);
         if (!(change instanceof Change.TableAbandoned abandoned)) return true;
         var outage = new Outage(system.metadata(), this::isAlive);
         return system.metadata()
@@ -487,7 +505,9 @@ final class ControlPlane {
     /// Notes since when nodes are silent that are to leave.
     private void watchLeaving() {
         for (Member member : system.metadata().members().byId().values()) {
-            if (member.is(Member.State.MEMBER) || isAlive(member.id())) silentSince.remove(member.id());
+            // No operator has given a damaged node up, so the controller decides whether its rows are needed.
+            boolean isAwaited = member.is(Member.State.MEMBER) || member.condition() == Condition.DAMAGED;
+            if (isAwaited || isAlive(member.id())) silentSince.remove(member.id());
             else silentSince.putIfAbsent(member.id(), env.monotonicNanos());
         }
     }
@@ -513,7 +533,7 @@ final class ControlPlane {
         after.leaderless().forEach((id, seating) -> {
             boolean isNews =
                     before.leaderless().find(id).filter(seating::equals).isEmpty();
-            if (!isNews || seating.of(self.node()).isEmpty()) return;
+            if (!isNews || seating.keptBy(self.node()).isEmpty()) return;
             if (replicas.host(id.code()) instanceof LeaderlessCopy copy) copy.seated(seating);
         });
         dismiss();
@@ -528,7 +548,7 @@ final class ControlPlane {
         replicas.partitions().forEach((code, hosted) -> {
             PartitionId id = PartitionId.of(code);
             if (!(hosted instanceof LeaderlessCopy copy)) return;
-            if (leaderless.find(id).flatMap(its -> its.of(self.node())).isPresent()) return;
+            if (leaderless.find(id).flatMap(its -> its.keptBy(self.node())).isPresent()) return;
             if (!leaderless.hasEnded(id) && !system.hasAllUntil(beganNanos)) return;
             copy.dismiss();
             if (leaderless.hasEnded(id) && copy.isEnded()) gone.add(code);
@@ -538,7 +558,7 @@ final class ControlPlane {
 
     private void meet(SortedSet<NodeId> members) {
         membership.setMembers(members);
-        membership.setSpares(system.metadata().members().spares());
+        membership.setSpares(system.metadata().members().dispensable());
         system.setLearners(List.copyOf(members));
     }
 

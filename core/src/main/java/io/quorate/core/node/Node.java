@@ -233,6 +233,11 @@ public final class Node {
         return system.voters();
     }
 
+    /// The health of this node and of the others.
+    public Health health() {
+        return control.health();
+    }
+
     /// The failure detector.
     public Membership membership() {
         return control.membership();

@@ -77,6 +77,12 @@ final class Closing {
             end(still("its replicas are being moved", null));
             return;
         }
+        if (!seats.absent().isEmpty()) {
+            end(still(
+                    "it has not handed over the writes that no other replica may have",
+                    seats.absent().getFirst()));
+            return;
+        }
         List<NodeId> nodes = new ArrayList<>();
         for (NodeId node : seats.current()) {
             if (node.equals(site.node()) || site.env.isReachable(node)) {

@@ -66,10 +66,11 @@ final class Filling {
         return informed.size() >= Math.min(refusing, thereCount());
     }
 
-    /// Number of replicas of the current set that are not given up.
+    /// Number of replicas of the current set that are neither given up nor absent.
     private long thereCount() {
         return site.seats().current().stream()
-                .filter(node -> copied.contains(node) || !site.env.isGone(node))
+                .filter(node -> copied.contains(node)
+                        || !site.env.isGone(node) && !site.seats().absent().contains(node))
                 .count();
     }
 

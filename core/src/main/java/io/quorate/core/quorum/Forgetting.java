@@ -8,7 +8,7 @@ import io.quorate.core.rule.Rule;
 /// above T. Then this node compares its rows with those of each other replica, twice: after the first time it has
 /// everything that is stamped at or below T, after the second time everyone has. All sync. From then on no replica
 /// sends rows that lack a removal stamped at or below T, and rows that were sent before are refused. A replica that
-/// does not answer holds this up.
+/// does not answer, or is absent, holds this up.
 final class Forgetting {
     private final Site site;
     private final Ranges ranges;
@@ -28,6 +28,7 @@ final class Forgetting {
         Seats seats = site.seats();
         boolean isFirst =
                 seats.current().getFirst().equals(site.node()) && seats.next().isEmpty();
+        if (!seats.absent().isEmpty() && site.rules.hold(Rule.TOMBSTONES_WAIT_FOR_ABSENT)) return;
         if (isUnderWay || !isDue || !isFirst || !site.rows.leaves().isAnyPrunable()) return;
         lastNanos = now;
         isUnderWay = true;

@@ -34,6 +34,7 @@ public final class QuorumReplica {
     private final ConcurrentWrites concurrent;
     private final Forgetting forgetting;
     private final Closing closing;
+    private final HandOver handOver;
     private int readers;
     private int writers;
 
@@ -83,6 +84,7 @@ public final class QuorumReplica {
         hints = new Hints(site);
         forgetting = new Forgetting(site, ranges);
         closing = new Closing(site, ranges);
+        handOver = new HandOver(site, ranges);
         comparedNanos = env.monotonicNanos();
     }
 
@@ -113,7 +115,7 @@ public final class QuorumReplica {
         Seats seats = site.seats();
         if (!isLoaded || seats.version() < refusedBelow) return;
         if (!seats.isNewcomer(site.node())) {
-            isReady = true;
+            isReady = !seats.mustHandOver(site.node());
             site.uninformed(false);
         }
         if (seats.mustFill(site.node())) fill();
@@ -145,6 +147,11 @@ public final class QuorumReplica {
         return filling != null && filling.version() == version && filling.isComplete();
     }
 
+    /// True if this absent replica has given its rows to a version of the replica sets.
+    public boolean hasHandedOver(long version) {
+        return handOver.isDone(version);
+    }
+
     /// True if clients' operations are carried out here.
     public boolean isReady() {
         return isReady;
@@ -167,6 +174,7 @@ public final class QuorumReplica {
         forgetting.tick();
         closing.tick();
         if (filling != null) filling.tick();
+        if (isLoaded && !isReady && open.isEmpty() && site.seats().mustHandOver(site.node())) handOver.tick();
         if (isReady) compareWithNext(); // before, the marks of the others are not known
     }
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The steps that one replica takes with all others for a time T: see [Forgetting] and [Closing].
+/// The steps that one replica takes with all others for a time T: see [Forgetting], [Closing] and [HandOver].
 ///
 /// Each step visits one replica after the other. The round fails at the first one that does not do its part, and when
 /// the replica set changes.
@@ -28,7 +28,7 @@ final class Round {
     private long time;
     private NodeId visited;
 
-    /// @param nodes the replicas that take part, this one among them
+    /// @param nodes the replicas that take part: this one among them, unless it is absent
     /// @param failed takes the reason, which is about [#visited()]
     Round(Site site, Ranges ranges, List<NodeId> nodes, long time, Consumer<String> failed) {
         this.site = site;

@@ -11,11 +11,23 @@ import java.util.TreeSet;
 /// @param version grows with every change; a replica refuses requests with a version older than its own
 /// @param current the replicas of the current set
 /// @param next the replicas of the next set; empty while nothing changes
-public record Seats(long version, List<NodeId> current, List<NodeId> next) {
+/// @param absent replicas that leave, or have left, without being copied: see [HandOver]
+public record Seats(long version, List<NodeId> current, List<NodeId> next, List<NodeId> absent) {
     public Seats {
         if (current.isEmpty()) throw new IllegalArgumentException("no replicas in version " + version);
         current = List.copyOf(current);
         next = List.copyOf(next);
+        absent = List.copyOf(absent);
+    }
+
+    /// Replica sets without absent replicas.
+    public Seats(long version, List<NodeId> current, List<NodeId> next) {
+        this(version, current, next, List.of());
+    }
+
+    /// True for an absent replica that is in no set any more.
+    boolean mustHandOver(NodeId node) {
+        return absent.contains(node) && !current.contains(node);
     }
 
     /// True if so many replicas of each set in force are among the nodes that answered; all of a set that has fewer.

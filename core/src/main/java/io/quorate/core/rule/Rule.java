@@ -448,7 +448,24 @@ public enum Rule {
     /// A follower answers only if its copy is of the span that its node knows (M7).
     COPY_HAS_SPAN(Part.MOVE, "answer from a copy that is of another span"),
     /// After a move, a connection's next request waits until its earlier ones are answered (M8).
-    CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way");
+    CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way"),
+
+    /// No member is taken for dead while many are silent at once.
+    MANY_SILENT_HOLD_REPAIR(Part.REPAIR, "rebuild the replicas of many nodes that are silent at once"),
+    /// A node in maintenance is never taken for dead.
+    MAINTENANCE_HOLDS_REPAIR(Part.REPAIR, "rebuild the replicas of a node in maintenance"),
+    /// The partitions with the fewest living replicas get new ones first.
+    FEWEST_COPIES_FIRST(Part.REPAIR, "repair partitions in the order of their numbers"),
+    /// A leaderless replica that was replaced while its node was dead gives its rows to the others.
+    ABSENT_REPLICA_HANDS_OVER(Part.REPAIR, "drop the leaderless rows of a node that returns"),
+    /// No tombstone is collected until then.
+    TOMBSTONES_WAIT_FOR_ABSENT(Part.REPAIR, "collect tombstones that a dead node has missed"),
+    /// A node that is slow, damaged or in maintenance hands its leads over.
+    UNFIT_NODE_HANDS_OVER(Part.REPAIR, "leave the leads on a slow node"),
+    /// A node that is slow again soon waits longer for its leads.
+    RELAPSE_DELAYS_LEADS(Part.REPAIR, "return the leads as soon after each relapse"),
+    /// A damaged node keeps its folder while a partition has no majority without it.
+    NEEDED_FOLDER_IS_KEPT(Part.REPAIR, "give up a damaged folder with the only copy of a partition");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -486,7 +503,10 @@ public enum Rule {
         TRANSACTION,
 
         /// Spans of keys that move between partitions.
-        MOVE
+        MOVE,
+
+        /// Nodes that are dead, slow or damaged.
+        REPAIR
     }
 
     private final Part part;

@@ -128,7 +128,8 @@ public final class ClusterLoads implements Distribution {
                     .forEach((partition, led) ->
                             loads.put(PartitionId.of(partition), new Balancer.Load(led.bytes(), led.rate())));
             Metadata metadata = node.metadata();
-            if (!metadata.members().takingPart().stream().allMatch(member -> reports.containsKey(member.id()))) return;
+            if (!metadata.members().takingPart().stream()
+                    .allMatch(member -> member.isDead() || reports.containsKey(member.id()))) return;
             balancer.next(metadata, loads).forEach(node::propose);
         });
     }

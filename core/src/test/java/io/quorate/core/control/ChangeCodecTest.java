@@ -84,6 +84,13 @@ class ChangeCodecTest {
                         8)),
                 new Change.MoveGivenUp(PARTITION, 9),
                 new Change.Pinned(PARTITION, List.of(node(3), node(1))),
+                new Change.SeatsChanged(
+                        new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, replicas(2, 3), List.of(node(1))),
+                new Change.Marked(node(1), Condition.SLOW),
+                new Change.Substituted(node(1), node(4)),
+                new Change.Reborn(newcomer(4), node(1)),
+                new Change.RepairTimeSet(600_000),
+                new Change.HandedOver(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, node(1)),
                 new Change.Raised(3));
     }
 
@@ -135,10 +142,10 @@ class ChangeCodecTest {
         Samples.cluster(3, 4).encode(sink);
         byte[] bytes = sink.toByteArray();
         assertThat(Metadata.decode(new ByteSource(bytes))).isEqualTo(Samples.cluster(3, 4));
-        bytes[0] = 3;
+        bytes[0] = 4;
         assertThatThrownBy(() -> Metadata.decode(new ByteSource(bytes)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("version 3");
+                .hasMessageContaining("version 4");
     }
 
     @Test

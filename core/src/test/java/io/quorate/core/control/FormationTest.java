@@ -56,6 +56,29 @@ class FormationTest {
                 .isEqualTo(new Step.Form(List.of(newcomer(1), newcomer(2), newcomer(3))));
     }
 
+    private static Introduction pooled(Introduction introduction) {
+        return introduction.listing(List.of("pool:1"));
+    }
+
+    @Test
+    void nodesBehindOneNameFormAClusterOnceEnoughAreUp() {
+        Introduction first = pooled(pledged(1, 3, 1));
+        List<Introduction> others = List.of(pooled(pledged(2, 3, 1)), pooled(pledged(3, 3, 1)));
+        assertThat(Formation.next(pooled(empty(1, 3)), List.of(), 3))
+                .isEqualTo(new Step.Wait("has found 1 of 3 nodes at pool:1: all must be up to form a cluster"));
+        assertThat(Formation.next(first, others, 4)).isInstanceOf(Step.Wait.class);
+        assertThat(Formation.next(first, others, 3))
+                .isEqualTo(new Step.Form(List.of(newcomer(1), newcomer(2), newcomer(3))));
+    }
+
+    @Test
+    void aNodeThatExpectsNoneOnlyJoins() {
+        Introduction self = pooled(empty(1, 3));
+        assertThat(Formation.next(self, List.of(), 0)).isInstanceOf(Step.Wait.class);
+        assertThat(Formation.next(self, List.of(settled(2, 3, 7)), 0))
+                .isEqualTo(new Step.Join(7, List.of(Samples.node(2))));
+    }
+
     @Test
     void oneThatStaysAwayIsWaitedForHoweverLongThatIs() {
         assertThat(next(pledged(2, 3, 2), pledged(3, 3, 2)))

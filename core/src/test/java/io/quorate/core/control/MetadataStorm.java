@@ -66,7 +66,37 @@ final class MetadataStorm {
         endOutages();
         uploadLibraries();
         moveSpans();
+        repair();
         return judge.verdict();
+    }
+
+    /// Marks and replaces nodes, and lets the replicas of a leaderless partition leave as absent ones.
+    private void repair() {
+        apply(new Change.Raised(FeatureLevel.REPAIR));
+        List<Condition> conditions = List.of(Condition.values());
+        for (int step = 0; step < 30; step++) {
+            apply(new Change.RepairTimeSet(random.nextInt(3) - 1));
+            apply(new Change.Marked(node(), conditions.get(random.nextInt(conditions.size()))));
+            var spare = new ProcessId(new NodeId(100 + step), 9);
+            if (step % 10 == 0) apply(new Change.Joined(newcomer(spare)));
+            NodeId member = metadata.members().takingPart().getFirst().id();
+            if (step % 10 == 0) apply(new Change.Marked(member, Condition.DEAD));
+            apply(new Change.Substituted(member, new NodeId(100 + step / 10 * 10)));
+            if (step >= 20) apply(new Change.Reborn(newcomer(spare), node()));
+            metadata.leaderless().forEach((partition, seating) -> {
+                NodeId node = Seating.nodes(seating.absent().isEmpty() ? seating.current() : seating.absent())
+                        .getFirst();
+                apply(new Change.HandedOver(partition, seating.version(), node));
+                if (seating.isChanging())
+                    apply(new Change.SeatFilled(
+                            partition,
+                            seating.version(),
+                            seating.next().getFirst().node()));
+                else
+                    apply(new Change.SeatsChanged(
+                            partition, seating.version(), ReplicaSet.of(List.of(node())), List.of(node)));
+            });
+        }
     }
 
     /// Moves spans between any partitions, and sends each change twice.

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /// @param partitions number of partitions
 /// @param leaderless partitions that were never given a leader, or whose leader is suspected
 /// @param changing partitions whose replica set is being changed
-/// @param shortOfCopies partitions with fewer replicas than their table requires
+/// @param shortOfCopies partitions with fewer replicas than their table requires, without those on dead nodes
 /// @param epochs epochs handed out so far, over all partitions: one for each leader change
 /// @param servedHere partitions that the node leads and serves
 /// @param ignored messages between replicas that the node has ignored since its start, by reason
@@ -149,7 +149,10 @@ public record ClusterFigures(
             leader.ifPresent(its -> leads.merge(its, 1, Integer::sum));
             if (leader.isEmpty() || isSuspected(leader.get())) leaderless++;
             if (state.isChanging()) changing++;
-            if (state.established().size() < wantedCopies(id)) shortOfCopies++;
+            long copies = state.established().nodes().stream()
+                    .filter(each -> !metadata.members().conditionOf(each).isDead())
+                    .count();
+            if (copies < wantedCopies(id)) shortOfCopies++;
             HostedReplica hosted = node.replicas().replica(id.code());
             Reign reign = hosted == null ? null : hosted.replica().reign();
             if (reign == null || reign.epoch() != state.epoch()) return;

@@ -106,6 +106,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private final Node node;
     private final NodeRuntime runtime;
     private final ClockWatch clockWatch;
+    private final HealthWatch healthWatch;
     private @Nullable Runnable whenServing;
     private final CommandObserver observer;
     private boolean isRemoved;
@@ -131,6 +132,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 new PartitionEvents());
         node = runtime.node();
         clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax());
+        healthWatch = new HealthWatch(self(), node, env.monotonicNanos());
     }
 
     /// The default configuration, but with the operator's limit for the commit log, as far as the heap allows.
@@ -178,6 +180,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private void beat() {
         parts.network().beat(node.pulse());
         clockWatch.look();
+        healthWatch.look(env.monotonicNanos());
         if (whenServing == null) readiness.look(node, links(), env.isClockChecked());
         env.scheduleTick(BEAT_NANOS, this::beat);
     }
@@ -190,6 +193,22 @@ public final class ClusterNode implements PeerListener, Membership {
     /// The alarms about clocks; empty if they agree. Any thread may call.
     public List<String> clockAlarm() {
         return clockWatch.alarms();
+    }
+
+    /// The alarms about members. Any thread may call.
+    public List<String> memberAlarms() {
+        return healthWatch.alarms();
+    }
+
+    /// True if the cluster knows this process, which hears a majority of it.
+    public boolean hasFoundCluster() {
+        return node.metadata().members().isRunning(parts.newcomer().process())
+                && node.membership().hearsMajority();
+    }
+
+    @Override
+    public Duration repairAfter() {
+        return node.health().repairAfter();
     }
 
     /// This node's newest measurement of another node's clock; empty if there is none.
@@ -375,7 +394,7 @@ public final class ClusterNode implements PeerListener, Membership {
         @Override
         public void changed(Metadata metadata) {
             known(metadata);
-            if (metadata.index() > 0) parts.network().seeds(List.of());
+
             // An older program could not read these metadata, and is to say why.
             if (metadata.level() >= FeatureLevel.MOVES) observer.prepareFor(RowForm.SPREAD);
         }

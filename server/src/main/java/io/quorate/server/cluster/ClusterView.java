@@ -51,6 +51,7 @@ public final class ClusterView {
         var view = new ClusterView(node.self(), node.node(), node.monotonicNanos());
         Map<String, Object> all = view.all();
         all.put("clock-alarms", node.clockAlarm());
+        all.put("member-alarms", node.memberAlarms());
         return ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
     }
 
@@ -90,6 +91,7 @@ public final class ClusterView {
         its.put("level", member.description().level());
         member.description().commit().ifPresent(commit -> its.put("commit", commit));
         its.put("state", member.state().name().toLowerCase(Locale.ROOT));
+        its.put("condition", member.condition().name().toLowerCase(Locale.ROOT));
         Addresses.of(member.description()).ifPresent(addresses -> {
             its.put("plain", addresses.forClients(false).map(Object::toString).orElse(""));
             its.put(

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /// Brings a node without a cluster into one: an [Arrival] over real connections and a real file.
 ///
@@ -69,6 +70,11 @@ public final class Gathering implements PeerListener {
                 new SecureRandom(),
                 new ArrivalEnv());
         arrival.beginWith(initial);
+    }
+
+    /// See [Arrival#expect].
+    public void expect(IntSupplier count) {
+        arrival.expect(count);
     }
 
     /// The node's introduction to others.

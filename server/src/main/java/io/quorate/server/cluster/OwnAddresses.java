@@ -18,7 +18,8 @@ import java.util.Optional;
 ///
 /// @param own addresses of this node's ports
 /// @param list peer addresses of the nodes that are to form the cluster; empty if not set
-public record OwnAddresses(Addresses own, List<Endpoint> list) {
+/// @param isPool whether the entries of the list are names for many nodes: see [Discovery]
+public record OwnAddresses(Addresses own, List<Endpoint> list, boolean isPool) {
     public OwnAddresses {
         list = List.copyOf(list);
     }
@@ -29,14 +30,22 @@ public record OwnAddresses(Addresses own, List<Endpoint> list) {
     public static OwnAddresses of(Ports ports) {
         int peerPort = ports.peer();
         List<Endpoint> list = list(ports.configuration().get(Keys.JOIN), peerPort);
-        String host = host(ports.configuration(), list, peerPort);
+        boolean isExpecting = ports.configuration().get(Keys.EXPECT) > 0;
+        boolean isPool = isExpecting && !list.isEmpty()
+                || list.size() == 1 && Discovery.resolve(list).size() > 1;
+        String host = host(ports.configuration(), isPool ? candidates(ports.configuration(), list) : list, peerPort);
         Addresses own = Addresses.ofOpen(
                 new Endpoint(host, peerPort),
                 endpoint(host, ports.plain()),
                 endpoint(host, ports.direct()),
                 endpoint(host, ports.tls()),
                 endpoint(host, ports.tlsDirect()));
-        return new OwnAddresses(own, list);
+        return new OwnAddresses(own, list, isPool);
+    }
+
+    /// The addresses of a pool among which this node's own is to be found; none if it listens on a single one.
+    private static List<Endpoint> candidates(Configuration configuration, List<Endpoint> names) {
+        return isWildcard(configuration.get(Keys.HOST)) ? Discovery.resolve(names) : List.of();
     }
 
     private static Optional<Endpoint> endpoint(String host, int port) {

@@ -14,6 +14,8 @@ import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Secrets;
+import io.quorate.core.control.Rearrangement;
+import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Key;
@@ -23,6 +25,7 @@ import io.quorate.server.log.NodeLog;
 import io.quorate.server.users.UserFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -88,10 +91,14 @@ final class ConfigCommands {
                 .summary(summary);
     }
 
-    /// The configuration with `notify-keyspace-events` as it holds now: a client of another node may have set it.
+    /// The configuration with the cluster's settings as they hold now: a client of another node may have set them.
     private Configuration current() {
         Parameter events = Objects.requireNonNull(Parameter.find(Keys.KEYSPACE_EVENTS.name()));
-        return events.set(host.configuration(), host.clients().exchange().events());
+        Configuration own =
+                events.set(host.configuration(), host.clients().exchange().events());
+        return host.membership()
+                .map(cluster -> own.with(Keys.REPAIR_AFTER, cluster.repairAfter()))
+                .orElse(own);
     }
 
     private Reply get(Execution execution) {
@@ -139,6 +146,13 @@ final class ConfigCommands {
             }
         }
         Configuration result = changed;
+        Membership cluster = host.membership().orElse(null);
+        if (cluster != null && values.containsKey(Keys.REPAIR_AFTER.name())) {
+            Duration silence = result.get(Keys.REPAIR_AFTER);
+            if (values.size() == 1 && execution.isAlone()) return setRepairTime(execution, cluster, silence);
+            if (!silence.equals(cluster.repairAfter()))
+                throw failed(Keys.REPAIR_AFTER.name(), "changes the whole cluster, and so must be set alone");
+        }
         boolean setsPassword = setsPassword(values);
         if (setsPassword && host.users().areShared()) return setSharedPassword(execution, result, values.keySet());
         Runnable useTls = readTls(result, values.keySet());
@@ -161,6 +175,15 @@ final class ConfigCommands {
         });
         boolean setsEvents = values.containsKey(Keys.KEYSPACE_EVENTS.name());
         return setsEvents ? setEvents(execution, result.get(Keys.KEYSPACE_EVENTS)) : Reply.OK;
+    }
+
+    private static Reply setRepairTime(Execution execution, Membership cluster, Duration silence) {
+        var reply = new Reply.Later();
+        execution.effect(() -> cluster.rearrange(
+                new Rearrangement.RepairAfter(silence.toMillis()),
+                outcome -> reply.complete(() ->
+                        outcome instanceof MemberRequests.Outcome.Begun ? Reply.OK : MemberCommands.replyTo(outcome))));
+        return reply;
     }
 
     /// Reads the files of TLS once all values are known: a certificate and its key change together.

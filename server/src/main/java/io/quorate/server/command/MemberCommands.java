@@ -13,7 +13,8 @@ import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests.Outcome;
 import java.util.Optional;
 
-/// `NODE`: lists, adds, replaces and removes the nodes of the cluster, rewinds their time, and ends an upgrade.
+/// `NODE`: lists, adds, maintains, replaces and removes the nodes of the cluster, rewinds their time, and ends an
+/// upgrade.
 final class MemberCommands {
     private static final String ALONE =
             "ERR this node does not belong to a cluster: start it with --join, see docs/operate/operations.md";
@@ -47,6 +48,13 @@ final class MemberCommands {
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
                         .syntax("name [FORCE]")
                         .does(this::remove))
+                .subcommand(named(
+                                "maintenance",
+                                -3,
+                                "Has a node hand its leads over, and holds its repair off; OFF ends that.")
+                        .flags(ADMIN, NOSCRIPT, NO_MULTI)
+                        .syntax("name [ON | OFF]")
+                        .does(this::maintain))
                 .subcommand(named("rewind", 2, "Sets the time of data that are ahead of the clocks back to the clocks.")
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
                         .does(this::rewind))
@@ -98,6 +106,12 @@ final class MemberCommands {
                         : new Rearrangement.Remove(node));
     }
 
+    private Reply maintain(Execution execution) {
+        boolean isOn = execution.count() == 3 || execution.says(3, "ON");
+        if (execution.count() > 4 || !isOn && !execution.says(3, "OFF")) throw new Refusal(Errors.SYNTAX);
+        return rearrange(execution, new Rearrangement.Maintain(word(execution, 2), isOn));
+    }
+
     private static boolean isForced(Execution execution, int place) {
         if (execution.count() == place) return false;
         if (execution.count() == place + 1 && execution.says(place, "FORCE")) return true;
@@ -123,7 +137,7 @@ final class MemberCommands {
         return reply;
     }
 
-    private static Reply replyTo(Outcome outcome) {
+    static Reply replyTo(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Begun(String words) -> Reply.bulk(words);
             case Outcome.Refused(String reason) -> Reply.error("ERR " + reason);

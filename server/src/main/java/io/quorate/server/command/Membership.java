@@ -5,6 +5,7 @@ import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.admin.MemberRequests;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,7 +29,10 @@ public interface Membership {
     /// Adds a source of alarms about time to [#report()].
     void reportAlso(Supplier<List<String>> alarms);
 
-    /// Adds, replaces or removes a node, or rewinds the time.
+    /// The `repair-after` that holds; zero for never.
+    Duration repairAfter();
+
+    /// Changes the members or their settings, or rewinds the time.
     ///
     /// @param then receives the outcome
     void rearrange(Rearrangement wish, Consumer<MemberRequests.Outcome> then);

@@ -1,5 +1,7 @@
 package io.quorate.server.config;
 
+import io.quorate.core.membership.Membership;
+import io.quorate.core.node.Health;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Division;
 import io.quorate.server.config.Kind.Bytes;
@@ -53,6 +55,10 @@ public final class Keys {
         node's peer port, the same list on all nodes. Empty: the node stands alone, or finds its cluster in its \
         data folder.\
         """);
+    public static final Key<Long> EXPECT = fixed("expect", new Count(0, Membership.MEMBERS_MAX), 0L, """
+        Number of nodes that form the cluster, if `join` is [one name for all of them](../operate/operations.md#one-name-for-all-nodes). \
+        0: `join` lists each node, or this node only joins.\
+        """);
     public static final Key<Division> PARTITION = fixed("partition", new Choice<>(Division.class), Division.HASH, """
         Where the keys of the table `default` lie in a cluster that this node forms. `hash`: in many partitions, \
         which the nodes share. `one`: in one partition, so that no request pays for a transaction over several; one \
@@ -65,6 +71,17 @@ public final class Keys {
     public static final Key<Long> MOVE_RATE = live("move-rate", new Bytes(0, 1L << 40), 32 * MIB, """
         Most bytes a second that this node sends for [moves](../guides/partitions.md#moves): splits, merges, changed \
         tables and new replicas. 0: no limit.\
+        """);
+    public static final Key<Duration> REPAIR_AFTER = live(
+            "repair-after",
+            new Kind.TimeOrOff(new Time(Time.Unit.S, Duration.ofSeconds(1), Duration.ofDays(30))),
+            Health.USUAL_REPAIR_AFTER,
+            """
+            Silence after which a node is dead, and its replicas are [rebuilt](../operate/repair.md). Give all nodes the \
+            same value. `CONFIG SET` changes it for the whole cluster, and overrides the nodes' settings from then on.\
+            """);
+    public static final Key<Long> SCRUB_RATE = live("scrub-rate", new Bytes(0, GIB), 2 * MIB, """
+        Bytes a second that the [scrub](../operate/repair.md#damaged-files) reads, to find damaged files. 0: no scrub.\
         """);
     public static final Key<String> ADVERTISE = fixed("advertise", new Text("an address"), "", """
         Address at which other nodes and cluster clients reach this node, if that is not `host`. Empty: the entry \

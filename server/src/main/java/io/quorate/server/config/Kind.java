@@ -154,6 +154,36 @@ sealed interface Kind<T> {
         }
     }
 
+    /// A time, or `off`, which is kept as zero.
+    record TimeOrOff(Time time) implements Kind<Duration> {
+        private static final String OFF = "off";
+
+        @Override
+        public Duration parse(String text) {
+            if (text.strip().equalsIgnoreCase(OFF)) return Duration.ZERO;
+            try {
+                return time.parse(text);
+            } catch (IllegalArgumentException wrong) {
+                throw new IllegalArgumentException("must be " + describe(), wrong);
+            }
+        }
+
+        @Override
+        public String print(Duration value) {
+            return value.isZero() ? OFF : time.print(value);
+        }
+
+        @Override
+        public String show(Duration value) {
+            return value.isZero() ? OFF : time.show(value);
+        }
+
+        @Override
+        public String describe() {
+            return time.describe() + ", or " + OFF;
+        }
+    }
+
     /// Yes or no.
     record Flag() implements Kind<Boolean> {
         @Override

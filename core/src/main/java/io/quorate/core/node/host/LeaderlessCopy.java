@@ -17,7 +17,7 @@ public interface LeaderlessCopy extends Hosted {
         LeaderlessCopy make(LeaderlessPorts ports);
     }
 
-    /// Learns the replica sets, which contain this node. They may be older than the copy.
+    /// Learns the replica sets, which contain this node or name it as absent. They may be older than the copy.
     void seated(Seating seating);
 
     /// Drops the rows, because this node is in no replica set any more, or the partition has ended. May be repeated.

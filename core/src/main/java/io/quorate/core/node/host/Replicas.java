@@ -74,6 +74,9 @@ public final class Replicas {
     private final Map<Reception, Long> ignored = new EnumMap<>(Reception.class);
 
     private final LogProgress progress = new LogProgress();
+    private final SyncTimes syncTimes = new SyncTimes();
+    private final LongSupplier nowNanos;
+
     /// Partitions with input in this turn.
     private final PartitionSet touched = new PartitionSet();
     /// Partitions whose other copies have yet to learn something, see [Hosted#hasUntold()].
@@ -116,6 +119,7 @@ public final class Replicas {
         this.self = self;
         this.env = env;
         this.maker = maker;
+        nowNanos = env::monotonicNanos;
         this.log = log.apply(new LogListener());
         this.outbox = new Outbox(env, rules);
         // The wall clock may be set, forwards and back, so it must not time leases.
@@ -467,6 +471,7 @@ public final class Replicas {
         turnEnded.run();
         confirmations.endTurn();
         log.endTurn();
+        syncTimes.look(log, nowNanos);
         syncLater();
         outbox.flush();
     }
@@ -493,9 +498,15 @@ public final class Replicas {
 
     // ---- The commit log ----
 
+    /// The time in which most of the recent syncs were done; 0 if there were hardly any.
+    public long syncNanos() {
+        return syncTimes.highNanos(env.monotonicNanos());
+    }
+
     private final class LogListener implements CommitLog.Listener {
         @Override
         public void progressed() {
+            syncTimes.look(log, nowNanos);
             for (int number : progress.advance(log.writtenLsn(), log.syncedLsn())) {
                 touch(number);
                 host(number).logProgressed();

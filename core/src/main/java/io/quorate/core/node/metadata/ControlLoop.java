@@ -7,11 +7,16 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Observations;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.membership.RecentDelays;
 import io.quorate.core.node.host.Lull;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.rule.Rules;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +36,16 @@ public final class ControlLoop {
     private final SystemPartition system;
     private final Messenger messenger;
     private final ToIntFunction<NodeId> levels;
+    private final LongSupplier repairAfterNanos;
 
     /// The controller of the current reign over `system`; null while another process leads.
     private @Nullable Controller controller;
 
     private ReportBoard board = new ReportBoard();
+
+    /// The newest delay that each node has reported to this controller.
+    private final Map<NodeId, Long> delays = new TreeMap<>();
+
     private final Learners learners = new Learners();
     private long epoch;
     private Predicate<Change.LearnerAdded> hasRoom = _ -> true;
@@ -43,8 +53,15 @@ public final class ControlLoop {
     private final Lull lull;
 
     /// @param levels the [io.quorate.core.identity.FeatureLevel] of the process that runs on a node now
+    /// @param repairAfterNanos the silence after which a member is dead; 0 for never
     public ControlLoop(
-            NodeConfig config, Rules rules, SystemPartition system, Messenger messenger, ToIntFunction<NodeId> levels) {
+            NodeConfig config,
+            Rules rules,
+            SystemPartition system,
+            Messenger messenger,
+            ToIntFunction<NodeId> levels,
+            LongSupplier repairAfterNanos) {
+        this.repairAfterNanos = repairAfterNanos;
         this.levels = levels;
         this.config = config;
         this.rules = rules;
@@ -71,6 +88,11 @@ public final class ControlLoop {
         board.take(from, reported);
         lull.end();
         messenger.send(from, new ControlMessage.Noted(reported.epoch(), reported.number()));
+    }
+
+    /// Takes a node's report of its delay.
+    public void delayed(NodeId from, long nanos) {
+        if (system.isServing()) delays.put(from, Math.min(nanos, RecentDelays.WINDOW_NANOS));
     }
 
     /// Makes decisions, unless earlier ones are still pending.
@@ -103,11 +125,16 @@ public final class ControlLoop {
             if (change instanceof Change.LearnerAdded added && !hasRoom.test(added)) continue;
             if (!isVoter(change) && isRead(change, metadata, node -> suspected.contains(node))) system.append(change);
         }
+        delays.keySet().removeAll(ended);
+        List<Change> conditions = controller.nextConditions(nowNanos, metadata, delays, repairAfterNanos.getAsLong());
+        conditions.forEach(system::append);
         for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);
         Optional<ReplicaSet> voters = controller.nextVoters(ReplicaSet.of(system.voters()), metadata);
         voters.ifPresent(set -> system.changeVoters(set.nodes()));
-        boolean isNothingDue =
-                decisions.changes().isEmpty() && decisions.handOvers().isEmpty() && voters.isEmpty();
+        boolean isNothingDue = decisions.changes().isEmpty()
+                && decisions.handOvers().isEmpty()
+                && voters.isEmpty()
+                && conditions.isEmpty();
         if (areAllHeard && isNothingDue) lull.begin(nowNanos);
         else lull.end();
     }
@@ -136,6 +163,7 @@ public final class ControlLoop {
         epoch = newEpoch;
         controller = null;
         board = new ReportBoard();
+        delays.clear();
     }
 
     private void handOver(Metadata metadata, Decisions.HandOver wish) {

@@ -41,6 +41,7 @@ public final class ControlCodec {
     private static final int ENTRIES_JUDGED = 15;
     private static final int DISCARDS_ASKED = 16;
     private static final int DISCARDS_TOLD = 17;
+    private static final int DELAYED = 18;
 
     /// Smallest encoding of a partition with its report.
     private static final int REPORT_BYTES_MIN = 5;
@@ -76,6 +77,10 @@ public final class ControlCodec {
                     sink.putVarint(reported.metadataIndex());
                 }
                 if (reported.isStopping()) sink.putByte(1);
+            }
+            case ControlMessage.Delayed(long nanos) -> {
+                sink.putByte(DELAYED);
+                sink.putVarint(nanos);
             }
             case ControlMessage.Noted noted -> {
                 sink.putByte(NOTED);
@@ -210,6 +215,7 @@ public final class ControlCodec {
                         reports(source),
                         metadataIndex(source),
                         source.remaining() > 0 && source.getByte() == 1);
+            case DELAYED -> new ControlMessage.Delayed(natural(source));
             case NOTED -> new ControlMessage.Noted(natural(source), natural(source));
             case HAND_OVER -> new ControlMessage.HandOver(partition(source), natural(source), NodeId.decode(source));
             case MARKS_ASKED -> new ControlMessage.MarksAsked(natural(source), natural(source), source.getLong());

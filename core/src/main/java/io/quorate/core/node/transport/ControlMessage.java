@@ -33,7 +33,9 @@ public sealed interface ControlMessage extends Versioned {
         public static Proposed of(Change change, long index) {
             boolean isDated = change instanceof Change.Admitted
                     || change instanceof Change.Replaced
-                    || change instanceof Change.Leaving;
+                    || change instanceof Change.Leaving
+                    || change instanceof Change.Marked
+                    || change instanceof Change.RepairTimeSet;
             return new Proposed(change, false, isDated ? OptionalLong.of(index) : OptionalLong.empty());
         }
 
@@ -78,6 +80,15 @@ public sealed interface ControlMessage extends Versioned {
                 SortedMap<PartitionId, PartitionReport> reports,
                 long metadataIndex) {
             this(start, epoch, number, reports, metadataIndex, false);
+        }
+    }
+
+    /// Reports to the controller how late the sender has answered lately: see
+    /// [io.quorate.core.membership.RecentDelays].
+    record Delayed(long nanos) implements ControlMessage {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.REPAIR;
         }
     }
 

@@ -66,6 +66,9 @@ final class LeaderlessDuties {
         for (TableEntry entry : underWay) {
             if (!mustBeEmpty(entry)) continue;
             Search search = searches.computeIfAbsent(entry.version(), _ -> new Search(CellRow.startOf(slots.first())));
+            // Absent replicas may have the only copies of some keys.
+            if (seating.absent().size()
+                    >= LeaderlessPartition.writers(entry.former().orElse(entry.table()))) continue;
             if (!search.isUnderWay && !search.isOver) goOn(replica, search, readers(entry), nowMillis);
         }
     }

@@ -235,11 +235,11 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     }
 
     private Seat seat(Seating in) {
-        return in.of(ports.self().node()).orElseThrow();
+        return in.keptBy(ports.self().node()).orElseThrow();
     }
 
     private static Seats seats(Seating seating) {
-        return new Seats(seating.version(), nodes(seating.current()), nodes(seating.next()));
+        return new Seats(seating.version(), nodes(seating.current()), nodes(seating.next()), nodes(seating.absent()));
     }
 
     private static List<NodeId> nodes(List<Seat> seats) {
@@ -453,6 +453,8 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         if (now.mustFill(self) && !now.filled().contains(self) && its.isFilled(now.version())) {
             done.add(new Change.SeatFilled(PartitionId.of(ports.partition()), now.version(), self));
         }
+        if (now.mustHandOver(self) && its.hasHandedOver(now.version()))
+            done.add(new Change.HandedOver(PartitionId.of(ports.partition()), now.version(), self));
         return done;
     }
 

@@ -18,6 +18,7 @@ import io.quorate.sim.cluster.commands.Deliveries;
 import io.quorate.sim.cluster.commands.LeavingWorkers;
 import io.quorate.sim.cluster.commands.NearCaches;
 import io.quorate.sim.cluster.commands.QueueWorkers;
+import io.quorate.sim.cluster.fault.Ailments;
 import io.quorate.sim.cluster.fault.ClockFaults;
 import io.quorate.sim.cluster.fault.MembershipChanges;
 import io.quorate.sim.cluster.fault.StoreFaults;
@@ -40,8 +41,12 @@ import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.cluster.watermark.WatermarkClients;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /// Runs seeds of whole nodes with the real control plane, under all workloads and faults.
 ///
@@ -53,6 +58,12 @@ public final class AllSimulation {
     /// Rare events that must each happen somewhere in a thousand seeds.
     public static final List<String> RARE_EVENTS = List.of(
             EVERYTHING,
+            Ailments.ABSENT,
+            Ailments.CONDITION + "DEAD",
+            Ailments.CONDITION + "MAINTENANCE",
+            Ailments.CONDITION + "REPLACED",
+            Ailments.CONDITION + "SLOW",
+            Ailments.REBORN,
             ClockFaults.AHEAD,
             ExportWorkload.BACKED_UP,
             ExportWorkload.READ,
@@ -82,7 +93,13 @@ public final class AllSimulation {
             "the store fails");
 
     /// The rules that this simulation tests.
-    public static final List<Rule> RULES = List.of(Rule.LIBRARIES_CHANGE_IN_TURN);
+    public static final List<Rule> RULES = Stream.concat(
+                    Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN), Rule.of(Rule.Part.REPAIR).stream())
+            .toList();
+
+    /// The rules of repair, each with the test that fails without it. They need a node that is dead or slow for longer
+    /// than a storm lasts.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
 
@@ -93,6 +110,12 @@ public final class AllSimulation {
     private static final long WALL_OFF_NANOS_MAX = 5_000_000_000L;
 
     private AllSimulation() {}
+
+    private static Map<Rule, String> unitTested() {
+        Map<Rule, String> tests = new EnumMap<>(Rule.class);
+        for (Rule rule : Rule.of(Rule.Part.REPAIR)) tests.put(rule, "RepairStoryTest.aStoryFailsWithoutItsRule");
+        return tests;
+    }
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
     public static SeedResult run(long seed) {
@@ -125,14 +148,19 @@ public final class AllSimulation {
         // The other checks need the last answer to an operator, and a cluster at rest.
         var console = new Console(run);
         cluster.with(console);
+        boolean hasTables = draw.getAsBoolean();
+        boolean hasWatermarks = draw.getAsBoolean();
+        // A lost folder would end the tables with one or two copies, and the writes that one replica acknowledges.
+        boolean losesFolders = !hasTables && !hasWatermarks;
+        boolean hasAilments = chance.oneIn(3);
+        if (hasAilments) cluster.with(new Ailments(run, cluster, losesFolders));
         boolean hasMoves = draw.getAsBoolean();
         if (hasMoves) cluster.with(new Reshaping(run));
         cluster.with(new Convergence(run));
         if (hasMoves && draw.getAsBoolean()) cluster.with(new RangeWorkload(run));
         if (hasMoves && draw.getAsBoolean()) cluster.with(new SaltWorkload(run));
+        if (hasAilments && !losesFolders) cluster.with(new AvailableWorkload(run));
 
-        boolean hasTables = draw.getAsBoolean();
-        boolean hasWatermarks = draw.getAsBoolean();
         if (draw.getAsBoolean()) cluster.with(new LibraryWorkload(run));
         boolean hasUsers = draw.getAsBoolean();
         if (hasUsers) cluster.with(new UserWorkload(run, 0));
@@ -162,8 +190,8 @@ public final class AllSimulation {
             cluster.with(new TableChanges(run, console)).with(new Diagnostics(run, console));
             if (hasUsers) cluster.with(new UserLimits(run, console));
         }
-        // Faults beside those of the Nemesis. A lost folder would end the tables with one or two copies.
-        if (chance.oneIn(2)) cluster.with(new MembershipChanges(run, cluster, rules, !hasTables && !hasWatermarks));
+        // Faults beside those of the Nemesis.
+        if (!hasAilments && !chance.oneIn(3)) cluster.with(new MembershipChanges(run, cluster, rules, losesFolders));
         if (chance.oneIn(3)) cluster.with(new StoreFaults(run));
         if (chance.oneIn(4)) cluster.with(new CommitFaults(run));
         if (!areClocksRight && chance.oneIn(2)) cluster.with(new ClockFaults(run));

@@ -71,7 +71,16 @@ public final class Unfinished<P extends GovernedProcess> {
         return newest.members().byId().values().stream()
                 .filter(member -> member.is(Member.State.LEAVING))
                 .findFirst()
-                .map(member -> member.id() + " has not left");
+                .map(member -> member.id() + " has not left")
+                .or(() -> newest.members().takingPart().stream()
+                        .filter(Member::isDead)
+                        .findFirst()
+                        .map(member -> member.id() + " is taken for dead"))
+                .or(() -> newest.leaderless().byId().values().stream()
+                        .flatMap(placement -> placement.partitions().stream())
+                        .filter(seating -> !seating.absent().isEmpty())
+                        .findFirst()
+                        .map(seating -> "rows are not handed over in " + seating));
     }
 
     private Optional<String> ofVoters(Metadata newest) {

@@ -70,6 +70,9 @@ public final class SimNetwork {
 
     private Consumer<WireMessage> watcher = _ -> {};
 
+    /// The time that each frame to or from a node takes longer.
+    private final Map<NodeId, Long> distances = new TreeMap<>();
+
     private double loss;
     private double duplication;
     private double delay;
@@ -106,6 +109,12 @@ public final class SimNetwork {
         loss = newLoss;
         duplication = newDuplication;
         delay = newDelay;
+    }
+
+    /// Lets each frame to or from a node take longer; 0 ends that.
+    public void distance(NodeId node, long nanos) {
+        if (isDisturbed()) disturbedNanos = time.nowNanos();
+        distances.compute(node, (_, _) -> nanos == 0 ? null : nanos);
     }
 
     /// Cuts one direction between two nodes.
@@ -158,6 +167,7 @@ public final class SimNetwork {
         List.copyOf(holds).forEach(this::release);
         healCuts();
         disturb(0, 0, 0);
+        distances.clear();
     }
 
     boolean isCut(NodeId from, NodeId to) {
@@ -165,7 +175,7 @@ public final class SimNetwork {
     }
 
     private boolean isDisturbed() {
-        return loss > 0 || delay > 0 || !holds.isEmpty();
+        return loss > 0 || delay > 0 || !holds.isEmpty() || !distances.isEmpty();
     }
 
     /// The time since which every frame of one direction has arrived soon; the end of time if that is not so now.
@@ -225,6 +235,7 @@ public final class SimNetwork {
 
     private void arrive(Link link, byte[] frame) {
         long at = time.nowNanos() + chance.between(50_000, delayNanosMax);
+        at += distances.getOrDefault(link.from(), 0L) + distances.getOrDefault(link.to(), 0L);
         if (chance.happens(delay)) {
             trace.count("frame late");
             at += chance.between(0, 2_000_000_000);

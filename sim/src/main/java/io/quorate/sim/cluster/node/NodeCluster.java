@@ -5,6 +5,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.route.RouteConfig;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// A cluster of whole nodes with the real control plane, and the workloads that run on it.
@@ -44,6 +46,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     private final Partitioning partitioning;
     private final Clocks clocks;
     private final RouteConfig route;
+    private final Function<Chance, NodeConfig> configs;
     private final ControlPlaneView<NodeProcess> view;
     private final List<ClusterWorkload> workloads = new ArrayList<>();
     private Predicate<SimNode<NodeProcess>> isGone = _ -> false;
@@ -67,6 +70,18 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
 
     public NodeCluster(
             ClusterRun<NodeProcess> run, Rules rules, Change.Formed founding, Clocks clocks, RouteConfig route) {
+        this(run, rules, founding, clocks, route, chance -> Draws.node(chance, clocks.leases()));
+    }
+
+    /// @param configs gives the configuration of each node
+    public NodeCluster(
+            ClusterRun<NodeProcess> run,
+            Rules rules,
+            Change.Formed founding,
+            Clocks clocks,
+            RouteConfig route,
+            Function<Chance, NodeConfig> configs) {
+        this.configs = configs;
         this.run = run;
         this.route = route;
         this.rules = rules;
@@ -97,8 +112,8 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
 
     private SimNode<NodeProcess> add(NodeProcess.Control control) {
         Chance its = run.chance().split();
-        var settings = new NodeProcess.Settings(
-                control, partitioning, Draws.node(its, clocks.leases()), route, clocks.isSteady(), rules);
+        var settings =
+                new NodeProcess.Settings(control, partitioning, configs.apply(its), route, clocks.isSteady(), rules);
         var machineClocks = new SimClocks(run.time(), its.split(), Draws.DRIFT_PPM_MAX, clocks.wallOffNanosMax());
         SimNode<NodeProcess> node = NodeProcess.node(run, new NodeId(++lastId), settings, machineClocks, its);
         run.fleet().add(node);

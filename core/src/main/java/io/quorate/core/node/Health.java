@@ -1,0 +1,178 @@
+package io.quorate.core.node;
+
+import io.quorate.core.control.Alarms;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Condition;
+import io.quorate.core.control.Members;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.Outage;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.membership.Membership;
+import io.quorate.core.membership.RecentDelays;
+import io.quorate.core.membership.Verdict;
+import io.quorate.core.node.host.Replicas;
+import io.quorate.core.node.metadata.ControlLoop;
+import io.quorate.core.node.metadata.SystemPartition;
+import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.node.transport.NodeEnv;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// The health of this node and of its cluster: measures this node's delays for the controller, asks for a rebuild if
+/// its files are damaged, and names the alarms.
+public final class Health {
+    /// The default of `repair-after`: longer than a reboot takes.
+    public static final Duration USUAL_REPAIR_AFTER = Duration.ofMinutes(10);
+
+    private static final long REPORT_NANOS = 1_000_000_000;
+    private static final int TURNS_MAX = 256;
+
+    /// The delays that nine of ten requests stay below, in nanoseconds.
+    ///
+    /// @param processor until the node's thread gets to run
+    /// @param disk of a sync
+    /// @param link of a round trip to the nearer half of the other nodes
+    public record Delay(long processor, long disk, long link) {
+        long longest() {
+            return Math.max(processor, Math.max(disk, link));
+        }
+    }
+
+    private final NodeId self;
+    private final NodeEnv env;
+    private final SystemPartition system;
+    private final Replicas replicas;
+    private final Membership membership;
+    private final ControlLoop.Messenger messenger;
+    private final Consumer<Change> proposer;
+    private final Predicate<NodeId> isAlive;
+    private final RecentDelays turns = new RecentDelays(TURNS_MAX);
+    private Duration ownRepairAfter = USUAL_REPAIR_AFTER;
+    private Optional<NodeId> former = Optional.empty();
+    private boolean isDamaged;
+    private long tickedNanos;
+    private long reportedNanos;
+
+    Health(
+            NodeId self,
+            NodeEnv env,
+            SystemPartition system,
+            Replicas replicas,
+            Membership membership,
+            ControlLoop.Messenger messenger,
+            Consumer<Change> proposer,
+            Predicate<NodeId> isAlive) {
+        this.isAlive = isAlive;
+        this.self = self;
+        this.env = env;
+        this.system = system;
+        this.replicas = replicas;
+        this.membership = membership;
+        this.messenger = messenger;
+        this.proposer = proposer;
+        tickedNanos = env.monotonicNanos();
+        reportedNanos = tickedNanos;
+    }
+
+    // ---- Delays ----
+
+    /// Takes a tick of a timer, whose lateness is that of the node's thread.
+    void tick(long periodNanos) {
+        long now = env.monotonicNanos();
+        // A long pause counts once for each tick that it has swallowed. A timer may be late by a part of its period.
+        long late = Math.min(now - tickedNanos - periodNanos, RecentDelays.WINDOW_NANOS);
+        for (turns.add(now, Math.max(0, late)); late > periodNanos; late -= periodNanos)
+            turns.add(now, late - periodNanos);
+        tickedNanos = now;
+        if (now - reportedNanos < REPORT_NANOS || system.metadata().level() < FeatureLevel.REPAIR) return;
+        reportedNanos = now;
+        system.leader().ifPresent(leader -> messenger.send(leader, new ControlMessage.Delayed(delay().longest())));
+        if (isDamaged && isStaying() && !mayGiveUpFolder()) proposer.accept(new Change.Marked(self, Condition.DAMAGED));
+    }
+
+    /// The recent delays of this node.
+    public Delay delay() {
+        return new Delay(
+                turns.highNanos(env.monotonicNanos()).orElse(0), replicas.syncNanos(), membership.roundTripNanos());
+    }
+
+    // ---- Dead nodes ----
+
+    /// Sets this node's `repair-after`, which holds until one is set for the whole cluster; zero for never.
+    public void repairAfter(Duration silence) {
+        ownRepairAfter = silence;
+    }
+
+    /// The `repair-after` that holds while this node is the controller.
+    public Duration repairAfter() {
+        OptionalLong millis = system.metadata().members().repairAfterMillis();
+        return millis.isPresent() ? Duration.ofMillis(millis.getAsLong()) : ownRepairAfter;
+    }
+
+    /// See [Alarms#all].
+    public List<String> alarms() {
+        long now = env.monotonicNanos();
+        Map<NodeId, Long> silences = new TreeMap<>();
+        for (Verdict verdict : membership.verdicts())
+            if (!verdict.isAlive()) silences.put(verdict.node(), now - verdict.sinceNanos());
+        return new Alarms(
+                        system.metadata(),
+                        node -> silences.getOrDefault(node, 0L),
+                        repairAfter().toNanos())
+                .all();
+    }
+
+    // ---- Damaged files ----
+
+    /// Learns that this node's files are damaged. From now on it asks the controller to let it give them up.
+    public void damaged() {
+        isDamaged = true;
+    }
+
+    /// True once the controller has found that every partition can do without this node.
+    public boolean mayGiveUpFolder() {
+        return system.metadata().members().conditionOf(self) == Condition.DAMAGED && isStaying();
+    }
+
+    /// As above, but by this node's own view: for a node that fails before it can ask.
+    public boolean seemsDispensable() {
+        Members members = system.metadata().members();
+        return isStaying()
+                && canDoWithout(self)
+                && members.present().stream()
+                        .allMatch(node -> node.equals(self) || members.conditionOf(node) != Condition.DAMAGED);
+    }
+
+    /// False also for a former identity that an operator has started on the data that were set aside.
+    private boolean isStaying() {
+        Members members = system.metadata().members();
+        return members.takesPart(self) || members.spares().contains(self);
+    }
+
+    /// Has this new node take the place of the identity that it had with its damaged folder. Called before its start.
+    public void succeed(NodeId identity) {
+        former = Optional.of(identity);
+    }
+
+    /// The change by which this node becomes a member.
+    Change arrival(Newcomer newcomer) {
+        return former.<Change>map(identity -> new Change.Reborn(newcomer, identity))
+                .orElse(new Change.Joined(newcomer));
+    }
+
+    /// True if all partitions and the metadata keep a living majority without a node, whose replicas can so be rebuilt.
+    boolean canDoWithout(NodeId node) {
+        Members members = system.metadata().members();
+        Predicate<NodeId> isLeft = other -> !other.equals(node) && members.isPresent(other) && isAlive.test(other);
+        List<NodeId> voters = system.voters();
+        return 2 * voters.stream().filter(isLeft).count() > voters.size()
+                && new Outage(system.metadata(), isLeft).isRepairable();
+    }
+}
