@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.Node;
 import io.quorate.server.QuorateCluster;
+import io.quorate.server.client.RespClient;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,9 @@ import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +88,36 @@ class PartitionsTest {
             }
             assertThat(client.read("DBSIZE").number()).isEqualTo(keys.size());
             salt(client);
+        }
+    }
+
+    @Test
+    void aSplitSendsClusterClientsOnAndRangesObeyRights() throws Exception {
+        try (var cluster = QuorateCluster.start(3, folder, _ -> List.of("initial-partitions=1"));
+                var plain = new RespClient(cluster.port(0))) {
+            assertThat(plain.call("CONFIG", "SET", "move-rate", "1mib")).isEqualTo("OK");
+            List<String> names = IntStream.range(0, 6).mapToObj(i -> "key" + i).toList();
+            for (String name : names) plain.call("SET", name, name);
+            for (String name : names) plain.call("TABLE", "SPLIT", "default", name);
+            for (String name : names)
+                assertThat(followed(cluster.directPort(0), name)).isEqualTo(name);
+
+            plain.call("TABLE", "CREATE", "t", "partition=range");
+            plain.call("MSET", "t:a1", "1", "t:b1", "2");
+            plain.call("ACL", "SETUSER", "reader", "on", ">word", "~t:a*", "+@all");
+            plain.call("AUTH", "reader", "word");
+            assertThat(plain.call("RANGE", "t", "[t:a", "[t:az")).isEqualTo(List.of("t:a1"));
+            assertThat(plain.ask("RANGE", "t", "[t:a", "+")).asString().contains("NOPERM");
+        }
+    }
+
+    /// Reads a key as a cluster client does, whose map may be outdated.
+    private static @Nullable Object followed(int port, String key) throws IOException {
+        try (var direct = new RespClient(port)) {
+            Object reply = direct.ask("GET", key);
+            return reply instanceof RespClient.Refused(String text) && text.startsWith("MOVED ")
+                    ? followed(Integer.parseInt(text.substring(text.lastIndexOf(':') + 1)), key)
+                    : reply;
         }
     }
 

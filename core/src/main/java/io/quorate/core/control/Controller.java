@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Makes the cluster's decisions: which node leads each partition, which replica moves next, which nodes join and
 /// leave.
@@ -56,6 +57,14 @@ public final class Controller {
     /// @param nowNanos a monotonic clock
     /// @param metadata the committed metadata, including all changes of the last call
     public Decisions decide(long nowNanos, Metadata metadata, Observations seen) {
+        return decide(nowNanos, metadata, seen, _ -> true);
+    }
+
+    /// As above, where disks may be full.
+    ///
+    /// @param hasRoom false if a new replica would fill its node's disk; it then keeps no other from being added
+    public Decisions decide(
+            long nowNanos, Metadata metadata, Observations seen, Predicate<Change.LearnerAdded> hasRoom) {
         trust.observe(nowNanos, metadata, seen);
         reigns.observe(nowNanos, metadata, seen, trust);
         disuse.observe(nowNanos, metadata);
@@ -64,7 +73,7 @@ public final class Controller {
             ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
             ringMembers = metadata.members();
         }
-        return new Round(nowNanos, metadata, seen).decisions();
+        return new Round(nowNanos, metadata, seen).decisions(hasRoom);
     }
 
     /// Takes the place of a decision that is left out, because all nodes are alive and nothing has changed since the
@@ -119,12 +128,12 @@ public final class Controller {
             setChange = new SetChange(metadata, trust, choice, rules);
         }
 
-        private Decisions decisions() {
+        private Decisions decisions(Predicate<Change.LearnerAdded> hasRoom) {
             metadata.placements().forEach(this::keepServing);
             // Removals come before additions; otherwise a full cluster would hold an extra copy of everything for a
             // long time.
             List.copyOf(quiet.keySet()).forEach(this::remove);
-            byNeed().forEach(this::add);
+            byNeed().forEach(partition -> add(partition, hasRoom));
             // A node that stops may be the controller, whose end would leave requests parked in a hand-over.
             if (seen.suspected().containsAll(seen.stopping())) quiet.keySet().forEach(this::handOver);
             membership();
@@ -190,9 +199,13 @@ public final class Controller {
             begin(partition, setChange.removal(partition, state(partition), report(partition), wanted(partition)));
         }
 
-        private void add(PartitionId partition) {
+        private void add(PartitionId partition, Predicate<Change.LearnerAdded> hasRoom) {
             if (changingCount >= config.setChangesMax()) return;
-            begin(partition, setChange.addition(partition, state(partition), report(partition), wanted(partition)));
+            begin(
+                    partition,
+                    setChange
+                            .addition(partition, state(partition), report(partition), wanted(partition))
+                            .filter(change -> change instanceof Change.LearnerAdded added && hasRoom.test(added)));
         }
 
         private void begin(PartitionId partition, Optional<Change> change) {

@@ -136,9 +136,9 @@ public final class Health {
         isDamaged = true;
     }
 
-    /// True once the controller has found that every partition can do without this node.
+    /// True once the controller has found that every partition can do without this node, and while that still holds.
     public boolean mayGiveUpFolder() {
-        return system.metadata().members().conditionOf(self) == Condition.DAMAGED && isStaying();
+        return system.metadata().members().conditionOf(self) == Condition.DAMAGED && isStaying() && canDoWithout(self);
     }
 
     /// As above, but by this node's own view: for a node that fails before it can ask.

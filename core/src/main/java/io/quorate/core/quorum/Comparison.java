@@ -47,6 +47,7 @@ final class Comparison {
     /// Number of these of which some rows have been compared.
     private int leavesBegun;
 
+    private FillPace pace = FillPace.NONE;
     private long rowsMended;
     private final long beganNanos;
     private final int rowsAtOnce;
@@ -68,6 +69,11 @@ final class Comparison {
         double rest = (double) left / Math.max(1, leavesBegun);
         long passed = site.env.monotonicNanos() - beganNanos;
         into.differ(Math.max(left, (long) (rest * rowsMended)), (long) (rest * passed));
+    }
+
+    void begin(FillPace paced) {
+        pace = paced;
+        begin();
     }
 
     void begin() {
@@ -216,7 +222,8 @@ final class Comparison {
                             // Rows that are not in the answer have gone meanwhile, unless there was no room.
                             for (RowKey row : some)
                                 if (end.isEmpty() || row.compareTo(end.get()) < 0) wanted.remove(row);
-                            fetch(wanted, missing, done);
+                            pace.took(
+                                    rows.bytes(), (double) leavesBegun / leafCount, () -> fetch(wanted, missing, done));
                         }
                     });
         });

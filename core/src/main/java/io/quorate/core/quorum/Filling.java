@@ -89,7 +89,7 @@ final class Filling {
             }
             if (isInformed() && !copied.contains(node)) {
                 isBusy = true;
-                new Comparison(site, ranges, node, isDone -> compared(node, isDone)).begin();
+                new Comparison(site, ranges, node, isDone -> compared(node, isDone)).begin(site.env.fillPace());
                 return;
             }
         }
@@ -129,6 +129,7 @@ final class Filling {
 
     private void compared(NodeId node, boolean isDone) {
         isBusy = false;
+        site.env.fillPace().end();
         if (isDone) copied.add(node);
     }
 }

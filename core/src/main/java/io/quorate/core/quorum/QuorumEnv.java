@@ -32,6 +32,10 @@ public interface QuorumEnv {
         return Optional.empty();
     }
 
+    default FillPace fillPace() {
+        return FillPace.NONE;
+    }
+
     /// A cell that is not removed was written here, by a client or for another replica.
     default void wrote(RowKey row, Cell cell) {}
 

@@ -175,7 +175,8 @@ public final class QuorumReplica {
         closing.tick();
         if (filling != null) filling.tick();
         if (isLoaded && !isReady && open.isEmpty() && site.seats().mustHandOver(site.node())) handOver.tick();
-        if (isReady) compareWithNext(); // before, the marks of the others are not known
+        // A newcomer is only filled, at its own pace. Before it is ready, the marks of the others are not known.
+        if (isReady && !site.seats().isNewcomer(site.node())) compareWithNext();
     }
 
     /// Compares the rows with those of one other replica after the other.
@@ -183,7 +184,7 @@ public final class QuorumReplica {
         long now = site.env.monotonicNanos();
         if (comparison != null
                 || now - comparedNanos < site.config.compareTime().toNanos()) return;
-        List<NodeId> others = site.seats().all().stream()
+        List<NodeId> others = site.seats().current().stream()
                 .filter(node -> !node.equals(site.node()) && site.env.isReachable(node))
                 .toList();
         comparedNanos = now;

@@ -55,6 +55,13 @@ public record Rowset(SortedMap<RowKey, Cell> cells, long clean) {
         return new Part(new Rowset(read, from.marks().clean()), count);
     }
 
+    long bytes() {
+        long bytes = 0;
+        for (Map.Entry<RowKey, Cell> row : cells.entrySet())
+            bytes += row.getKey().bytes().length + (long) row.getValue().encoded().length;
+        return bytes;
+    }
+
     boolean isEmpty() {
         return cells.isEmpty();
     }

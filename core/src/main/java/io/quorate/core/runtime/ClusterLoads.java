@@ -84,6 +84,7 @@ public final class ClusterLoads implements Distribution {
     public void follow(LongSupplier bytesASecond, LongSupplier room) {
         snapshots.bandwidth().follow(bytesASecond);
         freeBytes = room;
+        snapshots.fills().follow(room);
     }
 
     /// Learns of newer metadata.
@@ -94,6 +95,7 @@ public final class ClusterLoads implements Distribution {
     private LoadReport report(String table) {
         List<LoadReport.Led> led = moves.loads();
         List<LoadReport.Transfer> transfers = new ArrayList<>(moves.transfers());
+        transfers.addAll(snapshots.fills().transfers());
         for (SnapshotTurns.Transfer copy : snapshots.transfers()) {
             long bytes = led.stream()
                     .filter(its -> its.partition() == copy.partition())

@@ -34,7 +34,7 @@ final class LoadSurvey implements PeerService {
     private static final int ANSWER = 2;
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
-    /// Room above which a node is not named.
+    /// Room, beside that for the largest partition, above which a node is not named.
     private static final long ROOMY_BYTES = 16L << 30;
 
     /// A move needs room for its rows in the log, in the store, and for a compaction; and this much is left alone.
@@ -78,8 +78,14 @@ final class LoadSurvey implements PeerService {
                 .onAnswer(reports::put)
                 .onEnd(_ -> {
                     reports.put(self, own.apply(table));
-                    reports.forEach((from, report) -> freeBytes.compute(
-                            from, (_, _) -> report.freeBytes() < ROOMY_BYTES ? report.freeBytes() : null));
+                    long largest = reports.values().stream()
+                            .flatMap(report -> report.led().stream())
+                            .mapToLong(LoadReport.Led::bytes)
+                            .max()
+                            .orElse(0);
+                    long roomy = ROOMY_BYTES + COPIES * largest;
+                    reports.forEach((from, report) ->
+                            freeBytes.compute(from, (_, _) -> report.freeBytes() < roomy ? report.freeBytes() : null));
                     meanRate = reports.values().stream()
                                     .flatMap(report -> report.led().stream())
                                     .mapToLong(LoadReport.Led::rate)

@@ -13,7 +13,7 @@ final class SharedFlushes {
     /// Longest wait of a new copy, whose leader keeps its log meanwhile.
     static final long NEW_COPY_NANOS = 8_000_000_000L;
 
-    /// Longest wait of a dropped copy, for which nobody waits.
+    /// Longest wait of a dropped copy. Only a new copy of the same partition on this node would wait for it.
     static final long DROPPED_COPY_NANOS = 4 * NEW_COPY_NANOS;
 
     private final LongSupplier nowNanos;

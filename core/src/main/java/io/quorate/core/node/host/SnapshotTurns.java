@@ -17,6 +17,7 @@ public final class SnapshotTurns {
     private final LongSupplier nowNanos;
     private final Bandwidth bandwidth;
     private final SharedFlushes flushes;
+    private final Fills fills;
     private int count;
 
     /// A snapshot that is being sent.
@@ -49,11 +50,17 @@ public final class SnapshotTurns {
         this.nowNanos = nowNanos;
         bandwidth = new Bandwidth(nowNanos);
         flushes = new SharedFlushes(nowNanos, bandwidth);
+        fills = new Fills(nowNanos, bandwidth);
     }
 
     /// The limit that snapshots share with moves of spans.
     public Bandwidth bandwidth() {
         return bandwidth;
+    }
+
+    /// The copies without a leader that share the limit.
+    public Fills fills() {
+        return fills;
     }
 
     public List<Transfer> transfers() {

@@ -120,9 +120,9 @@ public final class ControlLoop {
         if (controller == null) controller = new Controller(config.controller(), rules, nowNanos);
         var seen = new Observations(
                 suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
-        Decisions decisions = controller.decide(nowNanos, metadata, seen);
+        Decisions decisions = controller.decide(nowNanos, metadata, seen, hasRoom);
         for (Change change : decisions.changes()) {
-            if (change instanceof Change.LearnerAdded added && !hasRoom.test(added)) continue;
+
             if (!isVoter(change) && isRead(change, metadata, node -> suspected.contains(node))) system.append(change);
         }
         delays.keySet().removeAll(ended);

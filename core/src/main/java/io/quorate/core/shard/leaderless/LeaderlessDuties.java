@@ -66,9 +66,12 @@ final class LeaderlessDuties {
         for (TableEntry entry : underWay) {
             if (!mustBeEmpty(entry)) continue;
             Search search = searches.computeIfAbsent(entry.version(), _ -> new Search(CellRow.startOf(slots.first())));
-            // Absent replicas may have the only copies of some keys.
             if (seating.absent().size()
-                    >= LeaderlessPartition.writers(entry.former().orElse(entry.table()))) continue;
+                    >= LeaderlessPartition.writers(entry.former().orElse(entry.table()))) {
+                // Absent replicas may have the only copies of some keys, and hand them over only to an open table.
+                search.hasFound = true;
+                search.isOver = true;
+            }
             if (!search.isUnderWay && !search.isOver) goOn(replica, search, readers(entry), nowMillis);
         }
     }

@@ -9,10 +9,12 @@ import io.quorate.core.control.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reception;
 import io.quorate.core.merge.Cell;
+import io.quorate.core.node.host.Fills;
 import io.quorate.core.node.host.LeaderlessCopy;
 import io.quorate.core.node.host.LeaderlessPorts;
 import io.quorate.core.quorum.DiscardPart;
 import io.quorate.core.quorum.Edits;
+import io.quorate.core.quorum.FillPace;
 import io.quorate.core.quorum.QuorumCodec;
 import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.core.quorum.QuorumEnv;
@@ -70,6 +72,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     private final Partition partition;
     private final LeaderlessDuties duties;
     private final Runnable ended;
+    private final Fills fills;
     private final TableFigures figures = new TableFigures();
     private final RecentCount conflicts = new RecentCount();
     private final RecentCount refusedSiblings = new RecentCount();
@@ -77,6 +80,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     private CellCopy copy;
     private @Nullable QuorumReplica replica;
     private @Nullable Edits edits;
+    private Fills.@Nullable Fill fill;
     private @Nullable Seating seating;
     private Optional<Table> table = Optional.empty();
     /// Version of the map in which the table was looked up.
@@ -95,7 +99,8 @@ public final class LeaderlessPartition implements LeaderlessCopy {
 
     /// @param ended runs when the partition has ended, and nothing of it is left here
     public LeaderlessPartition(
-            SlotRange slots, LeaderlessPorts ports, SlotMap map, Runnable ended, PartitionContext parts) {
+            SlotRange slots, LeaderlessPorts ports, SlotMap map, Runnable ended, PartitionContext parts, Fills fills) {
+        this.fills = fills;
 
         this.ended = ended;
         this.parts = parts;
@@ -276,6 +281,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
                 parts.env()::wallMillis,
                 config.skewMax().toMillis());
         edits = new Edits(stamps, rules);
+        fill = fills.of(ports.partition(), parts.env()::schedule);
         var made = new QuorumReplica(
                 ports.self(),
                 seats(now),
@@ -285,7 +291,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
                 table().map(LeaderlessPartition::writers).orElse(1),
                 copy,
                 stamps,
-                new Surroundings(),
+                new Surroundings(fill),
                 config,
                 rules);
         replica = made;
@@ -297,6 +303,7 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         if (replica == null) return;
         replica = null;
         edits = null;
+        if (fill != null) fill.close();
         copy.close();
         copy = newCopy();
     }
@@ -459,6 +466,17 @@ public final class LeaderlessPartition implements LeaderlessCopy {
     }
 
     private final class Surroundings implements QuorumEnv {
+        private final FillPace fillPace;
+
+        Surroundings(FillPace fillPace) {
+            this.fillPace = fillPace;
+        }
+
+        @Override
+        public FillPace fillPace() {
+            return fillPace;
+        }
+
         @Override
         public long monotonicNanos() {
             return parts.env().monotonicNanos();

@@ -1,7 +1,7 @@
 /// A shard's copies of leaderless tables ([LeaderlessPartition]), and the requests for them ([LeaderlessRequests]).
 ///
 /// May use `bulk`, `command`, `commitlog`, `control`, `identity`, `leaderless`, `log`, `merge`, `node.host`, `quorum`,
-/// `rule`, `shard.bulk`, `shard.env`, `shard.forwarding`, `shard.multi`, `shard.partition`, `shard.request`,
+/// `rpc`, `rule`, `shard.bulk`, `shard.env`, `shard.forwarding`, `shard.multi`, `shard.partition`, `shard.request`,
 /// `shard.session`, `shard.slots`, `shard.watermark`, `store`, `table`, `time`, `wire`.
 @NullMarked
 package io.quorate.core.shard.leaderless;

@@ -47,7 +47,7 @@ public final class ReplicatedProvider implements PartitionProvider {
 
     public LeaderlessPartition host(SlotRange slots, LeaderlessPorts ports) {
         int number = ports.partition();
-        var made = new LeaderlessPartition(slots, ports, map, () -> partitions.remove(number), parts);
+        var made = new LeaderlessPartition(slots, ports, map, () -> partitions.remove(number), parts, turns.fills());
         partitions.add(made.partition());
         return made;
     }

@@ -96,6 +96,8 @@ class RepairStoryTest {
         assertThat(story.alarms()).singleElement().asString().contains("only copy of leaderless writes");
 
         for (int i = 0; i < KEYS; i++) story.ask("AT all DEL lax:old" + i);
+        assertThat(Replies.toString(story.askAt(story.node(1), "TABLE DROP lax")))
+                .contains("FORCE");
         story.pass(3 * QuorumConfig.DEFAULT.forgetTime().toSeconds());
         story.run.start(dead);
         story.awaitRest();
@@ -156,6 +158,24 @@ class RepairStoryTest {
         story.pass(150);
         assertThat(story.now().isInvolved(new NodeId(3))).isTrue();
         assertThat(story.alarms().getFirst()).contains("too few copies of table lone are left without n3-damaged-");
+    }
+
+    @Test
+    void aFullDiskHoldsUpOnlyItsOwnReplicas() {
+        var story = new Story(3, Rules.ALL);
+        for (int n = 1; n <= 2; n++) story.ask("TABLE CREATE t" + n + " n=" + n);
+        story.ask("TABLE CREATE apart n=3 zones=spread");
+        for (String table : List.of("", "t1:", "t2:", "apart:"))
+            for (int i = 0; i < 60; i++) story.ask("SET " + table + i + " v");
+        NodeId full = story.cluster.join();
+        NodeId empty = story.cluster.join();
+        story.run.fleet().process(full).orElseThrow().runtime().loads().follow(() -> 0, () -> 0);
+        story.pass(20);
+        story.request(new Rearrangement.Add(full.toString()));
+        story.pass(5);
+        story.request(new Rearrangement.Add(empty.toString()));
+        story.await(() -> story.replicaSets("apart").stream().anyMatch(set -> set.contains(empty)));
+        assertThat(story.now().isInvolved(full)).isFalse();
     }
 
     @Test
@@ -262,6 +282,7 @@ class RepairStoryTest {
         Health health = story.node(3).running().node().health();
         health.damaged();
         story.pass(REPAIR_SECONDS);
+        assertThat(story.condition(3)).isEqualTo(Condition.FIT);
         assertThat(health.mayGiveUpFolder()).isFalse();
 
         story.ask("TABLE ALTER one n=3");

@@ -3,7 +3,9 @@ package io.quorate.sim.cluster.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -12,6 +14,7 @@ import io.quorate.sim.cluster.node.NodeClient;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.workload.Replies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -26,7 +29,11 @@ class MoveStoryTest {
     private static final int KEYS = 200;
     private static final String VALUE = "v".repeat(1_000);
 
-    private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> new NodeCluster(its, Rules.ALL));
+    private final List<NodeCluster> made = new ArrayList<>();
+    private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> {
+        made.add(new NodeCluster(its, Rules.ALL));
+        return made.getFirst();
+    });
     private final ControlPlaneView<NodeProcess> view = new ControlPlaneView<>(run.fleet());
     private final Callers callers = new Callers(run);
     private long bytesASecond;
@@ -97,6 +104,60 @@ class MoveStoryTest {
                 .toList();
         assertThat(bytes).hasSize(2);
         assertThat(bytes.getFirst()).isBetween(280L << 10, 400L << 10);
+    }
+
+    @Test
+    void aRangeSplitsByLoad() {
+        List<NodeClient> clients =
+                IntStream.range(0, 40).mapToObj(_ -> callers.newClient()).toList();
+        for (int i = 0; i < 20_000 && rangeCount() == 1; i++) {
+            for (int j = 0; j < 2; j++) {
+                NodeClient client = clients.get((2 * i + j) % clients.size());
+                if (!client.isWaiting()) callers.ask(client, _ -> {}, "EXISTS", "t:" + (2 * i + j) % KEYS);
+            }
+            run.runUntil(run.nowNanos() + SECOND / 1_000);
+        }
+        awaitSplit();
+    }
+
+    @Test
+    void aPartitionByHashSplitsUntilEachNodeCanHaveOne() {
+        int nodeCount = run.fleet().nodes().size() + 2;
+        for (int i = 0; i < 6_000; i++) callers.insist("SET", "k" + i, VALUE);
+        for (int i = 0; i < 2; i++) addNode();
+        await(() -> Replies.elements(callers.insist("TABLE", "PARTITIONS", "default"))
+                        .size()
+                >= nodeCount);
+        assertThat(Replies.number(callers.insist("DBSIZE"))).isEqualTo(KEYS + 6_000);
+    }
+
+    @Test
+    void aNewLeaderlessReplicaWaitsForRoomAndObeysTheLimit() {
+        callers.insist("TABLE", "DROP", "t", "FORCE");
+        callers.insist("TABLE", "CREATE", "q", "replication=quorum", "n=3");
+        for (int i = 0; i < KEYS; i++) callers.insist("SET", "q:" + i, VALUE);
+        freeBytes = 0;
+        bytesASecond = 1_000;
+        callers.insist("TABLE", "ALTER", "q", "n=4");
+        pass(20);
+        assertThat(move("state")).contains("waits for room on a disk");
+
+        freeBytes = Long.MAX_VALUE;
+        pass(10);
+        assertThat(Long.parseLong(move("bytes-sent").orElseThrow())).isBetween(2_000L, 15_000L);
+        assertThat(Long.parseLong(move("ms-left").orElseThrow())).isGreaterThan(10_000);
+
+        bytesASecond = 0;
+        await(() -> move("state").isEmpty());
+        assertThat(Replies.number(callers.insist("DBSIZE"))).isEqualTo(KEYS);
+    }
+
+    private void addNode() {
+        NodeId node = made.getFirst().join();
+        await(() -> {
+            run.fleet().processes().forEach(process -> process.propose(new Change.Admitted(node)));
+            return view.newest().members().takesPart(node);
+        });
     }
 
     private void awaitSplit() {
