@@ -124,6 +124,10 @@ final class Answers {
     }
 
     private void compare(long digest, Consumer<Reply> then) {
+        if (site.env.fillPace().isWaiting()) {
+            then.accept(new Reply.Refused("the replica is being filled at its own pace"));
+            return;
+        }
         Leaves leaves = site.rows.leaves();
         if (leaves.countedTo() != null) {
             then.accept(new Reply.Refused("rows are still being counted"));

@@ -19,6 +19,11 @@ public interface FillPace {
     /// @param then runs when more may be taken
     void took(long bytes, double share, Runnable then);
 
+    /// True while the next rows have to wait. Anti-entropy must not bring them meanwhile.
+    default boolean isWaiting() {
+        return false;
+    }
+
     /// No more rows of that replica follow.
     void end();
 }

@@ -175,16 +175,16 @@ public final class QuorumReplica {
         closing.tick();
         if (filling != null) filling.tick();
         if (isLoaded && !isReady && open.isEmpty() && site.seats().mustHandOver(site.node())) handOver.tick();
-        // A newcomer is only filled, at its own pace. Before it is ready, the marks of the others are not known.
-        if (isReady && !site.seats().isNewcomer(site.node())) compareWithNext();
+        if (isReady) compareWithNext(); // before, the marks of the others are not known
     }
 
     /// Compares the rows with those of one other replica after the other.
     private void compareWithNext() {
         long now = site.env.monotonicNanos();
+        if (site.env.fillPace().isWaiting()) return;
         if (comparison != null
                 || now - comparedNanos < site.config.compareTime().toNanos()) return;
-        List<NodeId> others = site.seats().current().stream()
+        List<NodeId> others = site.seats().all().stream()
                 .filter(node -> !node.equals(site.node()) && site.env.isReachable(node))
                 .toList();
         comparedNanos = now;

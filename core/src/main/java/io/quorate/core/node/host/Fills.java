@@ -50,6 +50,7 @@ public final class Fills {
         private long takenBytes;
         private long leftBytes;
         private boolean isClosed;
+        private boolean isWaiting;
 
         private Fill(int partition, BiConsumer<Long, Runnable> schedule) {
             this.partition = partition;
@@ -72,8 +73,14 @@ public final class Fills {
         private void goOn(Runnable then) {
             if (isClosed) return;
             long nanos = hasRoom() ? bandwidth.waitNanos() : ROOM_LOOK_NANOS;
+            isWaiting = nanos > 0;
             if (nanos == 0) then.run();
             else schedule.accept(nanos, () -> goOn(then));
+        }
+
+        @Override
+        public boolean isWaiting() {
+            return isWaiting;
         }
 
         private boolean hasRoom() {
