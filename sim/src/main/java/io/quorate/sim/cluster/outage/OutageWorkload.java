@@ -5,6 +5,8 @@ import io.quorate.core.control.Founding;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Placement;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
@@ -225,19 +227,26 @@ final class OutageWorkload implements ClusterWorkload {
     /// Asks for the removal of a node whose copy of the table `two` would go to a silent node.
     private void removeBesideSilentNode() {
         Metadata now = view.newest();
-        int number = chance.below(now.partitioning().count());
-        var two = new PlacementClass(2, Zones.ANY);
+        Placement two = now.placements().of(new PlacementClass(2, Zones.ANY)).orElseThrow();
+        int number = chance.below(two.partitions().size());
         List<Member> members = new ArrayList<>(now.members().takingPart());
-        List<NodeId> before = new Ring(members, now.partitioning()).replicas(number, two);
+        List<NodeId> before = new Ring(members, now.partitioning()).replicas(two, number);
         members.removeIf(member -> member.id().equals(before.getFirst()));
-        List<NodeId> added = new ArrayList<>(new Ring(members, now.partitioning()).replicas(number, two));
+        List<NodeId> added = new ArrayList<>(new Ring(members, now.partitioning()).replicas(two, number));
         added.removeAll(before);
+        var id = new PartitionId(two.id(), number);
         SimNode<NodeProcess> silent = run.fleet().find(added.getFirst()).orElseThrow();
         silent.kill();
         pass(NOTICE_NANOS);
         run.fleet()
                 .process(before.getLast())
                 .filter(asked -> !asked.node().isAlive(silent.id()))
+                // The balancer may have pinned the partition to other nodes meanwhile.
+                .filter(asked -> asked.node()
+                        .metadata()
+                        .placements()
+                        .shareOf(id)
+                        .equals(now.placements().shareOf(id)))
                 .ifPresent(asked -> {
                     var wish = new Rearrangement.Remove(before.getFirst().toString());
                     if (!(wish.judge(asked.node().metadata(), asked.node()::isAlive)
