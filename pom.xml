@@ -70,6 +70,7 @@
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <!-- 4.2.19 and 4.2.20 were published without their native jars. -->
     <netty.version>4.2.18.Final</netty.version>
+    <zstd.version>1.5.7-29</zstd.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>

@@ -23,7 +23,7 @@
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
-      <version>1.5.7-29</version>
+      <version>${zstd.version}</version>
     </dependency>
     <dependency>
       <groupId>at.yawk.lz4</groupId>

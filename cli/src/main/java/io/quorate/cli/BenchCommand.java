@@ -32,6 +32,8 @@ import picocli.CommandLine.Parameters;
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
             ElasticCommand.class,
+            OverloadCommand.class,
+            RegionsCommand.class,
             BenchCommand.Batch.class,
             BenchCommand.Costs.class,
             BenchCommand.Aging.class,

@@ -77,6 +77,12 @@ final class StartCommand implements Callable<Integer> {
     private @Nullable String advertise;
 
     @Option(
+            names = "--region",
+            paramLabel = "R",
+            description = "Region that the zone is in, such as eu (default: none).")
+    private @Nullable String region;
+
+    @Option(
             names = "--zone",
             paramLabel = "Z",
             description = "Failure domain of the node, such as a rack (default: 'default').")
@@ -157,6 +163,7 @@ final class StartCommand implements Callable<Integer> {
                 new Given(Keys.EXPECT, expect),
                 new Given(Keys.PARTITION, partition),
                 new Given(Keys.ADVERTISE, advertise),
+                new Given(Keys.REGION, region),
                 new Given(Keys.ZONE, zone),
                 new Given(Keys.PEER_PORT, peerPort),
                 new Given(Keys.DIRECT_PORT, directPort),

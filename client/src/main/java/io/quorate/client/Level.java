@@ -13,5 +13,8 @@ public enum Level {
     /// All replicas answer. For tables without leaders.
     ALL,
     /// Any copy answers that has all that the client's session has written and seen. For tables with leaders.
-    CAUSAL
+    CAUSAL,
+
+    /// A majority of the replicas in the region of the asked node answers. For tables without leaders.
+    LOCAL_QUORUM
 }

@@ -2,6 +2,9 @@ package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.overload.AdmissionQueue;
+import io.quorate.core.rpc.Timers;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
@@ -20,6 +23,15 @@ record ClusterEngine(ClusterNode node) implements Engine {
     @Override
     public Shard shard() {
         return node.shard();
+    }
+
+    @Override
+    public Optional<AdmissionQueue> newQueue(Timers timers) {
+        return Optional.of(new AdmissionQueue(
+                timers,
+                AdmissionQueue.Limits.DEFAULT,
+                () -> node.node().distances().farthestNanos(),
+                Rules.ALL));
     }
 
     @Override

@@ -161,7 +161,8 @@ final class ClusterPorts {
                     "name: not set (a node of a cluster needs a unique name; set it with --name)");
         }
         try {
-            return Description.ofThisProgram(name, addresses.own(), configuration.get(Keys.ZONE), WEIGHT);
+            return Description.ofThisProgram(name, addresses.own(), configuration.get(Keys.ZONE), WEIGHT)
+                    .inRegion(configuration.get(Keys.REGION));
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException(String.valueOf(wrong.getMessage()));
         }

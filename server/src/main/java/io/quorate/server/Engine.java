@@ -1,6 +1,8 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
+import io.quorate.core.overload.AdmissionQueue;
+import io.quorate.core.rpc.Timers;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
@@ -20,6 +22,11 @@ interface Engine {
 
     /// The shard that serves the clients.
     Shard shard();
+
+    /// The queue in which clients wait for their turn; empty if requests always begin at once.
+    default Optional<AdmissionQueue> newQueue(Timers timers) {
+        return Optional.empty();
+    }
 
     /// The cluster that the node belongs to; empty for a single node.
     Optional<Topology> topology();

@@ -10,6 +10,7 @@ import io.quorate.server.config.PeerKeys.TlsPeers;
 import io.quorate.server.config.UserKeys;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.peer.Compression;
 import io.quorate.server.peer.PeerConfig;
 import io.quorate.server.peer.PeerLimits;
 import io.quorate.server.peer.PeerSecrets;
@@ -34,7 +35,10 @@ final class PeerSettings {
                 secrets(configuration),
                 tls(configuration, credentials),
                 PeerLimits.DEFAULT,
-                audit);
+                audit,
+                !configuration.get(Keys.REGION).isEmpty()
+                        && configuration.get(Keys.REGION_COMPRESSION)
+                        && Compression.load());
         if (config.isOpen() && configuration.get(Keys.PROTECTED_MODE) && !isLoopback(config.host())) {
             throw new ConfigurationException("host: " + config.host()
                     + " (must be loopback as long as anybody may connect as a node, and so read and write without a"

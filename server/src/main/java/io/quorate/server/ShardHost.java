@@ -163,6 +163,7 @@ final class ShardHost implements Figures {
         timekeeper = new Timekeeper(this, env, time, storage::needsNewestFormat);
         engine = maker.make(
                 new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
+        engine.newQueue(env).ifPresent(clients::admitBy);
         shard().rights().listen(denials);
         shard().hotKeys().sketchWith(FrequentKeys::new);
         users.onChange(() -> Revocations.apply(clients, shard().rights()));

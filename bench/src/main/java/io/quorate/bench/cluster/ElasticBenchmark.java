@@ -59,7 +59,7 @@ public final class ElasticBenchmark {
     private final KeySpace ranged;
     private final KeySpace hashed;
     private long seed;
-    private boolean isGood = true;
+    private final Targets targets;
 
     /// Half of the keys lie in a range table, and half in a table by hash.
     ///
@@ -73,6 +73,7 @@ public final class ElasticBenchmark {
         parts = options.only().isEmpty() ? PARTS : options.only();
         this.loadedMax = loadedMax;
         this.out = out;
+        targets = new Targets(out);
         settings = new Settings(
                 options.launcher(),
                 options.nodes(),
@@ -94,7 +95,7 @@ public final class ElasticBenchmark {
     /// @return whether no limit was missed
     public boolean run(boolean hasPeers) throws IOException {
         out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), settings.folder()));
-        try (var cluster = new ElasticCluster(settings)) {
+        try (var cluster = new LocalCluster(settings.launcher(), settings.folder())) {
             boolean hasTables = parts.contains("tables");
             if (hasTables) skew(cluster);
             if (hasTables && hasPeers) ranges(cluster);
@@ -110,16 +111,10 @@ public final class ElasticBenchmark {
             }
             changes(cluster);
         }
-        return isGood;
+        return targets.areMet();
     }
 
-    private void judge(String name, double value, String unit, boolean isMet, String limit) {
-        out.printf(Locale.ROOT, "%-58s %9.2f %-2s %s %s%n", name, value, unit, limit, isMet ? "met" : "MISSED");
-        isGood &= isMet;
-    }
-
-    private LoadResult measure(
-            ElasticCluster cluster, KeySpace keys, Workload workload, int connections, Duration length)
+    private LoadResult measure(LocalCluster cluster, KeySpace keys, Workload workload, int connections, Duration length)
             throws IOException {
         var plan = new LoadPlan(cluster.shares(keys), keys, workload, connections, 1, Duration.ZERO, length, ++seed);
         return LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE);
@@ -127,11 +122,11 @@ public final class ElasticBenchmark {
 
     private LoadResult clean(LoadResult result) {
         if (!result.errors().isEmpty())
-            judge("errors " + result.errors(), (double) result.errorCount(), "", false, "= 0");
+            targets.judge("errors " + result.errors(), (double) result.errorCount(), "", false, "= 0");
         return result;
     }
 
-    private void fill(ElasticCluster cluster, KeySpace keys) throws IOException {
+    private void fill(LocalCluster cluster, KeySpace keys) throws IOException {
         LoadResult result = clean(LoadGenerator.fill(
                 cluster.shares(keys).getFirst(),
                 keys,
@@ -153,7 +148,7 @@ public final class ElasticBenchmark {
 
     // ---- Tables ----
 
-    private void skew(ElasticCluster cluster) throws IOException {
+    private void skew(LocalCluster cluster) throws IOException {
         cluster.call("TABLE CREATE salted salt=8");
         var add = new Request(
                 "COUNTER ADD",
@@ -164,23 +159,23 @@ public final class ElasticBenchmark {
                         new Argument.Literal("1")),
                 ExpectedReply.SIMPLE_STRING);
         clean(measure(cluster, new KeySpace("salted:", 1), Workload.only(add), CONNECTIONS, warmUp.plus(window)));
-        busiest("one hot counter, salt=8", cluster.parts("salted"), ElasticCluster.Part::rate);
+        busiest("one hot counter, salt=8", cluster.parts("salted"), LocalCluster.Part::rate);
         cluster.call("TABLE CREATE timed partition=range buckets=8");
         fill(cluster, new KeySpace("timed:", Math.min(TIMED_KEYS, settings.keys())));
-        busiest("keys in order, buckets=8", cluster.parts("timed"), ElasticCluster.Part::keyCount);
+        busiest("keys in order, buckets=8", cluster.parts("timed"), LocalCluster.Part::keyCount);
         cluster.call("TABLE DROP timed FORCE");
     }
 
-    private void busiest(String load, List<ElasticCluster.Part> parts, ToLongFunction<ElasticCluster.Part> writes) {
+    private void busiest(String load, List<LocalCluster.Part> parts, ToLongFunction<LocalCluster.Part> writes) {
         Map<String, Long> byLeader = parts.stream()
-                .collect(Collectors.groupingBy(ElasticCluster.Part::leader, Collectors.summingLong(writes)));
+                .collect(Collectors.groupingBy(LocalCluster.Part::leader, Collectors.summingLong(writes)));
         double percent = 100.0
                 * (double) Collections.max(byLeader.values())
                 / (double) parts.stream().mapToLong(writes).sum();
-        judge("busiest node's share of the writes, " + load, percent, "%", percent <= 50, "<= 50");
+        targets.judge("busiest node's share of the writes, " + load, percent, "%", percent <= 50, "<= 50");
     }
 
-    private void ranges(ElasticCluster cluster) throws IOException {
+    private void ranges(LocalCluster cluster) throws IOException {
         if (!Contender.ETCD.isInstalled()) {
             out.println("RANGE is left out, because etcd is not installed: " + Contender.ETCD.install());
             return;
@@ -224,7 +219,7 @@ public final class ElasticBenchmark {
         cluster.call("TABLE DROP few FORCE");
     }
 
-    private void compare(ElasticCluster cluster, Request request) throws IOException {
+    private void compare(LocalCluster cluster, Request request) throws IOException {
         List<Double> own = new ArrayList<>();
         List<Double> others = new ArrayList<>();
         for (int i = 0; i <= repeats; i++) {
@@ -241,7 +236,7 @@ public final class ElasticBenchmark {
     private void ratio(String name, List<Double> own, List<Double> others, double least) {
         double one = median(own.subList(1, own.size()));
         double other = median(others.subList(1, others.size()));
-        judge(
+        targets.judge(
                 String.format(Locale.ROOT, "%s (%,.0f and %,.0f)", name, one, other),
                 one / other,
                 "x",
@@ -251,7 +246,7 @@ public final class ElasticBenchmark {
 
     // ---- Changes ----
 
-    private void changes(ElasticCluster cluster) throws IOException {
+    private void changes(LocalCluster cluster) throws IOException {
         long bytes = ranged.count() * settings.valueBytes();
         long smaller = Math.min(bytes / 8, 32 << 20);
         if (parts.contains("splits") || parts.contains("merges"))
@@ -278,7 +273,7 @@ public final class ElasticBenchmark {
     }
 
     /// Reads and writes in equal parts, before a change and until it is over. Only the windows with a move count.
-    private void during(ElasticCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
+    private void during(LocalCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
             throws IOException {
         Workload mixed = Workload.mixed(Request.get(), Request.set(settings.valueBytes()), 0.5);
         awaitIdle(cluster);
@@ -325,13 +320,13 @@ public final class ElasticBenchmark {
                         / median(before));
     }
 
-    private static void awaitRest(ElasticCluster cluster, Future<?> change, Duration quiet) throws IOException {
+    private static void awaitRest(LocalCluster cluster, Future<?> change, Duration quiet) throws IOException {
         for (long calm = 0; calm < quiet.toSeconds(); calm = change.isDone() && !cluster.isMoving() ? calm + 1 : 0)
             Observation.sleep(Duration.ofSeconds(1));
     }
 
     /// Waits for the compactions that the last change has left behind: they would lower the figure before the next.
-    private void awaitIdle(ElasticCluster cluster) throws IOException {
+    private void awaitIdle(LocalCluster cluster) throws IOException {
         for (int calm = 0, seconds = 0; calm < QUIET.toSeconds() - 1; seconds++) {
             if (seconds == IDLE_SECONDS_MAX) {
                 out.println(
@@ -354,8 +349,8 @@ public final class ElasticBenchmark {
                         .max()
                         .orElseThrow()
                 / 1e6;
-        judge("  failed requests during " + name, (double) failed, "", failed == 0, "= 0");
-        judge("  throughput meanwhile", share, "x", share >= 0.5, ">= 0.5");
-        judge("  longest request", seconds, "s", seconds <= 1, "<= 1");
+        targets.judge("  failed requests during " + name, (double) failed, "", failed == 0, "= 0");
+        targets.judge("  throughput meanwhile", share, "x", share >= 0.5, ">= 0.5");
+        targets.judge("  longest request", seconds, "s", seconds <= 1, "<= 1");
     }
 }

@@ -17,8 +17,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of a cluster, as child processes of this one.
@@ -29,6 +31,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private static final Duration TELL_AFTER = Duration.ofSeconds(8);
 
     private static final long POLL_MILLIS = 50;
+    private static final int DISTANCE_STEP_MILLIS = 100;
     /// Time for a node to hand over and to make a checkpoint; a node that takes longer hangs.
     private static final long STOP_MILLIS_MAX = 15_000;
 
@@ -48,7 +51,9 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         this.tls = tls;
         this.out = out;
         for (Place place : plan.places()) places.put(place.name(), place);
-        faults = mayHaveFaults ? new LinkFaults(places.keySet()) : null;
+        faults = mayHaveFaults
+                ? new LinkFaults(places.keySet(), name -> plan.regionOf(Objects.requireNonNull(places.get(name))))
+                : null;
     }
 
     /// Starts all nodes, and waits until they serve and every partition has a leader.
@@ -60,8 +65,21 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             List<String> waiting = whyNotReady(places.values());
             return waiting.isEmpty() ? whyNotLed() : waiting;
         });
+        moveApart();
         synchronized (this) {
             isReady = true;
+        }
+    }
+
+    /// Moves the regions apart in steps: nodes take faults only once they serve, and would take one large step for a
+    /// failure.
+    private void moveApart() throws IOException, InterruptedException {
+        int millis = plan.spacing().distanceMillis();
+        for (int reached = 0; reached < millis; ) {
+            reached = Math.min(millis, reached + DISTANCE_STEP_MILLIS);
+            faults().distance(reached);
+            for (Place place : places.values()) tellFaults(place);
+            TimeUnit.SECONDS.sleep(1); // in which the nodes measure it
         }
     }
 
@@ -69,6 +87,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         if (isClosed) throw new DevException("dev is stopping");
         List<String> options = place.options(plan.places(), plan.folder());
         options.add("--partition=" + TableOptions.word(plan.division()));
+        if (!plan.regionOf(place).isEmpty()) options.add("--region=" + plan.regionOf(place));
         tls.ifPresent(its -> options.addAll(its.options(place)));
         if (faults != null) options.add("--set=peer-faults=yes");
         processes.put(
@@ -183,7 +202,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             case "pause" -> each(rest, this::pause);
             case "resume" -> each(rest, this::resume);
             case "restart" -> each(rest, this::restart);
-            case "partition" -> change(faults().partition(rest));
+            case "partition" -> change(faults().partition(withNodes(rest)));
             case "slow" -> change(faults().slow(rest));
             case "drop" -> change(faults().drop(rest));
             case "clock" -> change(faults().clock(rest));
@@ -192,11 +211,25 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         };
     }
 
+    /// The words with the nodes of each region in the place of its name.
+    private List<String> withNodes(List<String> words) {
+        return words.stream()
+                .flatMap(word -> Stream.of(word.splitWithDelimiters("[/, ]", -1)))
+                .filter(word -> !word.isBlank())
+                .flatMap(word -> plan.spacing().regions().contains(word)
+                        ? places.values().stream()
+                                .filter(place -> plan.regionOf(place).equals(word))
+                                .map(Place::name)
+                        : Stream.of(word))
+                .toList();
+    }
+
     private interface Action {
         String on(Place place) throws IOException, InterruptedException;
     }
 
-    private String each(List<String> names, Action action) throws IOException, InterruptedException {
+    private String each(List<String> words, Action action) throws IOException, InterruptedException {
+        List<String> names = withNodes(words);
         for (String name : names) {
             if (!places.containsKey(name)) {
                 throw new DevException("no node " + name + " (there are " + String.join(", ", places.keySet()) + ")");
@@ -320,7 +353,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
                     place.port(),
                     place.direct(),
                     place.admin(),
-                    place.zone(),
+                    (plan.regionOf(place).isEmpty() ? "" : plan.regionOf(place) + "/") + place.zone(),
                     state(place),
                     leads(place),
                     place.log(plan.folder()));

@@ -36,8 +36,25 @@ public final class DevCommand implements Callable<Integer> {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes, 1 to 9 (default: 3).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of nodes, 1 to 9 (default: 3, and one for each further region).")
     private @Nullable Integer nodes;
+
+    @Option(
+            names = "--regions",
+            paramLabel = "R",
+            split = ",",
+            description =
+                    "Such as eu,us,ap: n1 to n3 in the first region, and one node in each other. Includes --chaos. The commands partition, kill, pause, resume and restart take regions, too.")
+    private List<String> regions = List.of();
+
+    @Option(
+            names = "--distance",
+            paramLabel = "TIME",
+            description = "Round trip between any two regions, such as 80ms (default: 0ms).")
+    private String distance = "0ms";
 
     @Option(
             names = "--partition",
@@ -77,14 +94,16 @@ public final class DevCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         refuseWrongNumbers();
+        Spacing spacing = spacing();
         var out = spec.commandLine().getOut();
         RunFolder run = RunFolder.create();
         var ending = new Ending(run);
         Runtime.getRuntime().addShutdownHook(new Thread(ending::byHook, "stop"));
         try {
             refuseRunning(run);
-            Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division());
+            Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division(), spacing);
             Optional<DevTls> tls = isTls ? Optional.of(DevTls.prepare(plan)) : Optional.empty();
+            mayHaveFaults |= !plan.spacing().regions().isEmpty();
             var cluster = new DevCluster(plan, tls, mayHaveFaults, out);
             ending.cluster = cluster;
             ending.control = Control.open(run.control(), cluster);
@@ -110,6 +129,16 @@ public final class DevCommand implements Callable<Integer> {
     private void refuseBeyond(String option, @Nullable Integer given, int max) {
         if (given == null || given >= 1 && given <= max) return;
         throw new ParameterException(spec.commandLine(), option + ": " + given + " (must be 1 to " + max + ")");
+    }
+
+    private Spacing spacing() {
+        try {
+            if (nodes != null && nodes < regions.size())
+                throw new IllegalArgumentException("--nodes: " + nodes + " (must be at least one for each region)");
+            return new Spacing(regions, Spacing.millisOf(distance));
+        } catch (IllegalArgumentException wrong) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+        }
     }
 
     private Optional<Division> division() {
@@ -220,7 +249,7 @@ public final class DevCommand implements Callable<Integer> {
             name = "partition",
             description = {
                 "Cuts the connections between groups of nodes, until heal: `partition n1 / n2 n3`, or `partition n1`"
-                        + " for one node against the rest.",
+                        + " for one node against the rest, or `partition eu` for a region.",
                 "Replaces the previous partition. A node that is not named still reaches all others."
             },
             mixinStandardHelpOptions = true)

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,8 +46,19 @@ final class LinkFaults {
     /// How far the clock of a node is ahead, milliseconds.
     private final Map<String, Long> clocks = new LinkedHashMap<>();
 
-    LinkFaults(Collection<String> nodes) {
+    private final UnaryOperator<String> regionOf;
+
+    /// The round trip between regions. It is no fault, and so does not heal.
+    private int distanceMillis;
+
+    /// @param regionOf gives the region of a node
+    LinkFaults(Collection<String> nodes, UnaryOperator<String> regionOf) {
         this.nodes = List.copyOf(nodes);
+        this.regionOf = regionOf;
+    }
+
+    synchronized void distance(int millis) {
+        distanceMillis = millis;
     }
 
     // ---- What is asked for ----
@@ -154,8 +166,13 @@ final class LinkFaults {
 
     // ---- What is so ----
 
+    /// True if the nodes need to be told nothing.
     synchronized boolean isHealed() {
-        return sides.isEmpty() && delayMillis.isEmpty() && lostPercent.isEmpty() && clocks.isEmpty();
+        return distanceMillis == 0
+                && sides.isEmpty()
+                && delayMillis.isEmpty()
+                && lostPercent.isEmpty()
+                && clocks.isEmpty();
     }
 
     /// The faults of a node's links, as lines for its `/faults`. A cut link is reported to both ends, so that it
@@ -166,7 +183,11 @@ final class LinkFaults {
             if (other.equals(node)) continue;
             if (isCut(node, other)) lines.append("cut-to " + other + "\n");
             if (isCut(other, node)) lines.append("cut-from " + other + "\n");
-            int delay = most(delayMillis, node, other);
+            // An odd millisecond goes to one of the two directions.
+            int oneWay = regionOf.apply(node).equals(regionOf.apply(other))
+                    ? 0
+                    : (distanceMillis + (node.compareTo(other) < 0 ? 1 : 0)) / 2;
+            int delay = Math.min(MILLIS_MAX, oneWay + most(delayMillis, node, other));
             if (delay > 0) lines.append("delay " + other + " " + delay + "\n");
             int percent = most(lostPercent, node, other);
             if (percent > 0) lines.append("lose " + other + " " + percent / (double) PERCENT_MAX + "\n");
@@ -193,6 +214,7 @@ final class LinkFaults {
     @Override
     public synchronized String toString() {
         List<String> lines = new ArrayList<>();
+        if (distanceMillis > 0) lines.add("distance: a round trip between regions takes " + distanceMillis + " ms");
         if (!sides.isEmpty()) lines.add(partitionText());
         delayMillis.forEach((links, millis) -> lines.add(slowText(links, millis)));
         lostPercent.forEach((links, percent) -> lines.add(dropText(links, percent)));

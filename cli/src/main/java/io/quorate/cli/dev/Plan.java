@@ -18,13 +18,17 @@ import java.util.stream.Stream;
 final class Plan {
     private static final String FILE = "dev.conf";
     private static final String PARTITION = "partition";
-    private static final int NODES = 3;
+    private static final String REGIONS = "regions";
+    private static final String DISTANCE = "distance-millis";
 
     private final Path folder;
     private final List<Place> places;
     private final Division division;
 
-    private Plan(Path folder, List<Place> places, Division division) {
+    private final Spacing spacing;
+
+    private Plan(Path folder, List<Place> places, Division division, Spacing spacing) {
+        this.spacing = spacing;
         this.folder = folder;
         this.places = places;
         this.division = division;
@@ -35,12 +39,17 @@ final class Plan {
     /// @param nodes number of nodes, if the user sets it
     /// @param base first port, if the user sets it
     /// @param division that of the table `default`, if the user sets it
+    /// @param wanted the regions and their distance, if the user sets them
     /// @throws DevException if the user's settings differ from the plan in the folder, the folder holds something
     ///     else, or ports are in use
-    static Plan of(Path folder, OptionalInt nodes, OptionalInt base, Optional<Division> division) throws IOException {
+    static Plan of(Path folder, OptionalInt nodes, OptionalInt base, Optional<Division> division, Spacing wanted)
+            throws IOException {
         Files.createDirectories(folder);
         Path file = folder.resolve(FILE);
-        List<Place> places = Files.exists(file) ? known(file, nodes, base) : chosen(folder, nodes.orElse(NODES), base);
+        Spacing spacing = Files.exists(file) ? known(file, wanted) : wanted;
+        List<Place> places = Files.exists(file)
+                ? known(file, nodes, base)
+                : chosen(folder, nodes.orElse(spacing.usualNodeCount()), base);
         var taken = Place.taken(places);
         if (taken.isPresent()) {
             throw new DevException("port " + taken.get() + " is taken"
@@ -53,8 +62,30 @@ final class Plan {
         Files.writeString(
                 file,
                 "nodes = " + places.size() + "\nport = " + places.getFirst().port() + "\n" + PARTITION + " = "
-                        + TableOptions.word(its) + "\n");
-        return new Plan(folder, places, its);
+                        + TableOptions.word(its) + "\n"
+                        + (spacing.regions().isEmpty()
+                                ? ""
+                                : REGIONS + " = \"" + String.join(",", spacing.regions()) + "\"\n" + DISTANCE + " = "
+                                        + spacing.distanceMillis() + "\n"));
+        return new Plan(folder, places, its, spacing);
+    }
+
+    /// The regions stay as they are, and the distance may change.
+    private static Spacing known(Path file, Spacing wanted) throws DevException {
+        Spacing known;
+        try {
+            Config config = ConfigFactory.parseFile(file.toFile());
+            known = config.hasPath(REGIONS)
+                    ? new Spacing(List.of(config.getString(REGIONS).split(",", -1)), config.getInt(DISTANCE))
+                    : Spacing.NONE;
+        } catch (ConfigException | IllegalArgumentException damaged) {
+            throw new DevException(file + " cannot be read: " + damaged.getMessage());
+        }
+        if (wanted.regions().isEmpty()) return known;
+        if (wanted.regions().equals(known.regions())) return wanted;
+        throw new DevException(
+                "--regions " + String.join(",", wanted.regions()) + ": the cluster in " + file.getParent() + " has "
+                        + (known.regions().isEmpty() ? "none" : String.join(",", known.regions())));
     }
 
     private static Division known(Path file, Optional<Division> wanted) throws DevException {
@@ -108,6 +139,15 @@ final class Plan {
 
     List<Place> places() {
         return places;
+    }
+
+    Spacing spacing() {
+        return spacing;
+    }
+
+    /// The region of a node; empty without regions.
+    String regionOf(Place place) {
+        return spacing.regionOf(place, places.size());
     }
 
     /// Division of the table `default`.

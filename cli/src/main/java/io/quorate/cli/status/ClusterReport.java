@@ -35,6 +35,7 @@ public record ClusterReport(
 
     /// A member of the cluster.
     ///
+    /// @param zone behind its region and a slash, if it has one
     /// @param condition `fit`, `slow`, `maintenance`, `damaged`, `dead` or `replaced`
     /// @param clients address for clients; that with TLS if the node has no other
     /// @param commit that of the member's program, as of its last start; empty if it is not reported
@@ -65,6 +66,7 @@ public record ClusterReport(
     /// @param epoch newest epoch of the partition
     /// @param leader node that leads in that epoch
     /// @param learner node that is receiving a new replica
+    /// @param followers nodes with a copy that does not vote
     /// @param isInPlace whether the partition has its intended replicas, and none of them is moving
     /// @param isLedHere whether the reporting node leads the partition and serves it
     /// @param lagEntries lag of each follower, if the reporting node leads the partition
@@ -76,6 +78,7 @@ public record ClusterReport(
             Optional<String> leader,
             List<String> replicas,
             Optional<String> learner,
+            List<String> followers,
             boolean isInPlace,
             boolean isLedHere,
             SortedMap<String, Long> lagEntries) {}
@@ -125,7 +128,11 @@ public record ClusterReport(
     private static Member member(Config said) {
         return new Member(
                 said.getString("name"),
-                said.getString("zone"),
+                text(said, "region")
+                                .filter(region -> !region.isEmpty())
+                                .map(region -> region + "/")
+                                .orElse("")
+                        + said.getString("zone"),
                 said.getString("state"),
                 text(said, "condition").orElse("fit"),
                 text(said, "plain")
@@ -153,6 +160,7 @@ public record ClusterReport(
                 text(said, "leader"),
                 said.getStringList("replicas"),
                 text(said, "learner"),
+                said.hasPath("followers") ? said.getStringList("followers") : List.of(),
                 !said.hasPath("in-place") || said.getBoolean("in-place"),
                 said.hasPath("serving") && said.getBoolean("serving"),
                 lag);

@@ -94,7 +94,10 @@ public final class StatusReport {
                     partition.epoch(),
                     partition.leader().orElse("none"),
                     String.join(" ", partition.replicas())
-                            + partition.learner().map(name -> " + " + name).orElse(""),
+                            + partition.learner().map(name -> " + " + name).orElse("")
+                            + (partition.followers().isEmpty()
+                                    ? ""
+                                    : ", without vote " + String.join(" ", partition.followers())),
                     partition.lagEntries().entrySet().stream()
                             .map(lag -> lag.getKey() + " " + lag.getValue())
                             .collect(Collectors.joining(", ")));

@@ -9,7 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LinkFaultsTest {
-    private final LinkFaults faults = new LinkFaults(List.of("n1", "n2", "n3"));
+    private final LinkFaults faults =
+            new LinkFaults(List.of("n1", "n2", "n3"), node -> node.equals("n3") ? "us" : "eu");
 
     private static List<String> words(String line) {
         return List.of(line.split(" "));
@@ -22,6 +23,14 @@ class LinkFaultsTest {
         assertThat(faults.linesOf("n1").lines())
                 .containsExactlyInAnyOrder("cut-to n2", "cut-from n2", "cut-to n3", "cut-from n3");
         assertThat(faults.linesOf("n2").lines()).containsExactlyInAnyOrder("cut-to n1", "cut-from n1");
+    }
+
+    @Test
+    void theDistanceLiesBetweenRegionsAndAddsToSlowness() throws DevException {
+        faults.distance(81);
+        faults.slow(words("n1 to n3 5ms"));
+        assertThat(faults.linesOf("n1").lines()).containsExactly("delay n3 46");
+        assertThat(faults.linesOf("n3").lines()).containsExactly("delay n1 40", "delay n2 40");
     }
 
     @Test

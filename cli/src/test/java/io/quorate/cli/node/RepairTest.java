@@ -11,6 +11,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,11 +31,13 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real nodes that find each other by one name, die, move and damage their files. Nobody types a repair.
+/// Real nodes that find each other by one name, die, move, damage their files and are flooded. Nobody types a repair.
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class RepairTest {
     private static final int KEYS = 300;
+    private static final int FLOODERS = 200;
+    private static final int PIPELINE = 500;
     private static final int REPLY_MILLIS = 60_000;
     private static final long LOOK_NANOS = 200_000_000;
 
@@ -104,6 +108,31 @@ class RepairTest {
                         == removedCount);
         assertThat(report().partitions()).allMatch(each -> each.replicas().contains("n" + node));
         assertThat(files(node, "", "damaged-")).hasSize(1);
+    }
+
+    @Test
+    void aFloodIsShedAndWhatIsRefusedHasNoEffect() throws IOException {
+        assertThat(call(1, "CONFIG", "SET", "limits.overload-wait", "1ms")).isEqualTo("OK");
+        List<String[]> pipeline = Collections.nCopies(PIPELINE, new String[] {"INCR", "count"});
+        List<RespClient> clients = new ArrayList<>();
+        List<String> refusals = new ArrayList<>();
+        try {
+            for (int i = 0; i < FLOODERS; i++)
+                clients.add(new RespClient(new InetSocketAddress(network + 1, port), REPLY_MILLIS));
+            for (RespClient client : clients) client.send(pipeline);
+            for (RespClient client : clients) {
+                for (int i = 0; i < PIPELINE; i++)
+                    if (client.receive() instanceof RespClient.Refused(String why)) refusals.add(why);
+            }
+        } finally {
+            for (RespClient client : clients) client.close();
+        }
+        assertThat(refusals).anyMatch(why -> why.startsWith("OVERLOADED"));
+        long uncertainCount =
+                refusals.stream().filter(why -> why.startsWith("UNCERTAIN")).count();
+        long least = (long) FLOODERS * PIPELINE - refusals.size();
+        eventually(() -> assertThat(Long.parseLong(String.valueOf(call(2, "GET", "count"))))
+                .isBetween(least, least + uncertainCount));
     }
 
     private List<Path> files(int node, String within, String part) throws IOException {

@@ -27,7 +27,17 @@ class LossWithoutTest {
                 .toList();
         List<String> replicas = Stream.of(names).limit(3).toList();
         var partition = new ClusterReport.Partition(
-                "p0", 0, 16_384, 1, Optional.of(names[0]), replicas, Optional.empty(), true, true, new TreeMap<>());
+                "p0",
+                0,
+                16_384,
+                1,
+                Optional.of(names[0]),
+                replicas,
+                Optional.empty(),
+                List.of(),
+                true,
+                true,
+                new TreeMap<>());
         return new ClusterReport(
                 "c",
                 names[0],

@@ -291,8 +291,8 @@ public final class Planning implements Course {
         return isLeaderEnough ? Optional.empty() : Optional.of("linearizable");
     }
 
-    /// Number of replicas that answer for a page of a table without leaders: so many that one has each acknowledged
-    /// write.
+    /// Number of replicas that answer for a page of a table without leaders: so many that one has each write that
+    /// was acknowledged by `w` of them.
     public static int replicasToRead(Table table, boolean isEventual) {
         if (isEventual) return 1;
         Replication.Quorum options = table.quorum().orElseThrow();

@@ -10,7 +10,8 @@ import java.util.Optional;
 public enum Count {
     ONE,
     QUORUM,
-    ALL;
+    ALL,
+    LOCAL_QUORUM;
 
     /// The count for a word in lower case; empty if it is none.
     public static Optional<Count> of(String word) {
@@ -29,6 +30,7 @@ public enum Count {
             case ONE -> 1;
             case QUORUM -> table.replicas(Replication.Quorum.MAJORITY);
             case ALL -> table.placement().n();
+            case LOCAL_QUORUM -> Replication.Quorum.LOCAL;
         };
     }
 }

@@ -19,7 +19,7 @@ public final class Levels {
             case "linearizable" -> ReadLevel.LINEARIZABLE;
             case "eventual" -> ReadLevel.EVENTUAL;
             case "causal" -> ReadLevel.CAUSAL;
-            case "one", "quorum", "all" ->
+            case "one", "quorum", "all", "local_quorum" ->
                 throw new Refusal("ERR level '" + level + "' is for one operation on a table without leaders, as in"
                         + " AT " + level + " GET key" + WAY_OUT);
             default ->

@@ -59,7 +59,15 @@ public record Alarms(Metadata metadata, ToLongFunction<NodeId> silentNanos, long
     private Optional<String> ofDead(NodeId node) {
         if (metadata.isInvolved(node))
             return Optional.of(" is dead, and still has replicas: if no other node can take them, start a new one with"
-                    + " --join and the same --zone");
+                    + " --join and the same --zone"
+                    + (metadata.members()
+                                    .find(node)
+                                    .orElseThrow()
+                                    .description()
+                                    .region()
+                                    .isEmpty()
+                            ? ""
+                            : " and --region"));
         if (!metadata.leaderless().await(node)) return Optional.empty();
         return Optional.of(
                 " is dead, and may have the only copy of leaderless writes, so their tombstones and watermarks"

@@ -198,6 +198,18 @@ public sealed interface Change extends Versioned {
     /// A node is to receive a partition, without counting as a replica yet.
     record LearnerAdded(PartitionId partition, NodeId node) implements Change {}
 
+    /// Replaces the nodes that receive a partition's log for good, without a vote.
+    record FollowersSet(PartitionId partition, List<NodeId> followers) implements Change {
+        public FollowersSet {
+            followers = List.copyOf(followers);
+        }
+
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.REGIONS;
+        }
+    }
+
     /// The learner is no longer wanted.
     record LearnerDropped(PartitionId partition) implements Change {}
 

@@ -54,6 +54,7 @@ public final class ChangeCodec {
     private static final int REBORN = 43;
     private static final int REPAIR_TIME_SET = 44;
     private static final int HANDED_OVER = 45;
+    private static final int FOLLOWERS_SET = 46;
 
     private ChangeCodec() {}
 
@@ -130,6 +131,11 @@ public final class ChangeCodec {
                 sink.putByte(LEARNER_ADDED);
                 added.partition().encode(sink);
                 added.node().encode(sink);
+            }
+            case Change.FollowersSet set -> {
+                sink.putByte(FOLLOWERS_SET);
+                set.partition().encode(sink);
+                Fields.put(sink, set.followers(), NodeId::encode);
             }
             case Change.LearnerDropped dropped -> {
                 sink.putByte(LEARNER_DROPPED);
@@ -328,6 +334,8 @@ public final class ChangeCodec {
                         source.getText(), source.getVarint(), Fields.smallNumber(source), source.getVarint());
             case TABLE_OCCUPIED -> new Change.TableOccupied(source.getText(), source.getVarint());
             case LEARNER_ADDED -> new Change.LearnerAdded(PartitionId.decode(source), NodeId.decode(source));
+            case FOLLOWERS_SET ->
+                new Change.FollowersSet(PartitionId.decode(source), Fields.list(source, NodeId.BYTES, NodeId::decode));
             case LEARNER_DROPPED -> new Change.LearnerDropped(PartitionId.decode(source));
             case EPOCH_GIVEN ->
                 new Change.EpochGiven(

@@ -83,15 +83,18 @@ final class Conditions {
                 <= all.size();
     }
 
-    /// A spare for a dead member, from its zone if there is one. A second spare is taken only for an empty zone.
+    /// A spare of its region for a dead member, from its zone if there is one. A second spare is taken only for an
+    /// empty zone.
     private Optional<Member> spareFor(Member dead, Members members) {
-        String zone = dead.description().zone();
-        Predicate<Member> isNear = member -> member.description().zone().equals(zone);
+        String zone = dead.description().domain();
+        Predicate<Member> isNear = member -> member.description().domain().equals(zone);
         boolean isFirst = dead.condition() == Condition.DEAD;
         if (!isFirst && members.takingPart().stream().filter(isNear).anyMatch(member -> !member.isDead()))
             return Optional.empty();
         return members.byId().values().stream()
                 .filter(member -> member.is(Member.State.SPARE) && member.condition() == Condition.FIT)
+                .filter(member ->
+                        member.description().region().equals(dead.description().region()))
                 .filter(member -> trust.isSteady(member.id()) && (isFirst || isNear.test(member)))
                 .max(Comparator.comparing(isNear::test));
     }

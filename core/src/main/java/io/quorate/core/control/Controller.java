@@ -30,6 +30,9 @@ public final class Controller {
     /// A node that is not fit hands over so many times as many leads at once: its clients suffer meanwhile.
     private static final int HURRY = 8;
 
+    /// So many times as many partitions fill followers at once as change their sets: that takes no new epochs.
+    private static final int FILLING_TIMES = 2;
+
     private final ControllerConfig config;
     private final Rules rules;
     private final Trust trust;
@@ -94,12 +97,12 @@ public final class Controller {
     }
 
     /// The next change to the voters on the log of `system`, based on what the last decision has seen. The aim is
-    /// up to five nodes in different zones. It is an entry of that log itself, hence no [Change].
+    /// up to five nodes in different regions and zones. It is an entry of that log itself, hence no [Change].
     ///
     /// @param current the set that is established there
     /// @return a set that differs by one node; empty if the current set is right
     public Optional<ReplicaSet> nextVoters(ReplicaSet current, Metadata metadata) {
-        return Voters.next(current, metadata.members(), trust::isFailed);
+        return Voters.next(current, metadata.members(), trust::isFailed, rules);
     }
 
     /// A decision, with the values that hold while it is made.
@@ -118,6 +121,7 @@ public final class Controller {
 
         private int changingCount;
         private int leavingCount;
+        private int followCount;
 
         private Round(long nowNanos, Metadata metadata, Observations seen) {
             this.nowNanos = nowNanos;
@@ -130,6 +134,14 @@ public final class Controller {
 
         private Decisions decisions(Predicate<Change.LearnerAdded> hasRoom) {
             metadata.placements().forEach(this::keepServing);
+            // A leader that is still taking over would not learn of a new follower.
+            followCount =
+                    (int) quiet.keySet().stream().filter(this::fillsFollower).count();
+            quiet.keySet()
+                    .forEach(partition -> follow(
+                            partition,
+                            state(partition),
+                            added -> followCount < FILLING_TIMES * config.setChangesMax() && hasRoom.test(added)));
             // Removals come before additions; otherwise a full cluster would hold an extra copy of everything for a
             // long time.
             List.copyOf(quiet.keySet()).forEach(this::remove);
@@ -192,6 +204,26 @@ public final class Controller {
                     .filter(node -> state.current().contains(node) && choice.isLiving(node))
                     .flatMap(metadata.members()::find)
                     .map(to -> new Change.EpochGiven(partition, state.epoch() + 1, to.process(), state.current()));
+        }
+
+        private boolean fillsFollower(PartitionId partition) {
+            List<NodeId> followers = state(partition).followers();
+            return !followers.isEmpty()
+                    && !report(partition).caughtUp().containsAll(choice.living(ReplicaSet.of(followers)));
+        }
+
+        private void follow(PartitionId partition, PartitionState state, Predicate<Change.LearnerAdded> hasRoom) {
+            Placement placement = placement(partition);
+            boolean isFollowed = !state.followers().isEmpty()
+                    || !placement.of().regions().followers().isEmpty();
+            if (!isFollowed || changes.size() >= HURRY * config.setChangesMax()) return;
+            setChange
+                    .following(
+                            partition, state, ring.followers(placement, partition.number()), wanted(partition), hasRoom)
+                    .ifPresent(change -> {
+                        changes.add(change);
+                        followCount++;
+                    });
         }
 
         private void remove(PartitionId partition) {

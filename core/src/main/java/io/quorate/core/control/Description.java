@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.table.Regions;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -11,7 +12,8 @@ import java.util.Optional;
 /// A node's description of itself, which may change at each start.
 ///
 /// @param name chosen by people: 1 to 64 letters, digits, `.`, `_` and `-`
-/// @param addresses the node's [Addresses], its [#level()] and its [#commit()]: 1 to 8 entries of up to 255 bytes
+/// @param addresses the node's [Addresses], its [#level()], [#region()] and [#commit()]: 1 to 8 entries of up to 255
+///     bytes
 /// @param zone failure domain of the node, up to 64 characters; the empty name is a zone like any other
 /// @param weight relative capacity, 1 to 16: the node receives this many times the data of a node of weight 1
 public record Description(String name, List<String> addresses, String zone, int weight) {
@@ -26,6 +28,9 @@ public record Description(String name, List<String> addresses, String zone, int 
 
     /// Prefix of the entry with the commit of the node's program.
     private static final String COMMIT = "commit=";
+
+    /// Prefix of the entry with the node's region.
+    private static final String REGION = "region=";
 
     private static final int NAME_CHARS_MAX = 64;
     private static final int ADDRESSES_MAX = 8;
@@ -100,10 +105,32 @@ public record Description(String name, List<String> addresses, String zone, int 
 
     /// The commit of the node's program; empty if the node names none.
     public Optional<String> commit() {
-        return addresses.stream()
-                .filter(entry -> entry.startsWith(COMMIT))
-                .map(entry -> entry.substring(COMMIT.length()))
-                .findFirst();
+        return find(COMMIT);
+    }
+
+    /// The same description, of a node in a region; the empty name adds none.
+    public Description inRegion(String region) {
+        if (region.isEmpty()) return this;
+        Regions.checkName("region", region);
+        List<String> entries = new ArrayList<>(addresses);
+        entries.add(REGION + region);
+        return new Description(name, entries, zone, weight);
+    }
+
+    /// The group of zones that the node is in. The empty name is a region like any other.
+    public String region() {
+        return find(REGION).orElse("");
+    }
+
+    /// The zone with its region: zones of the same name in two regions are two zones.
+    public String domain() {
+        return find(REGION).map(region -> region + "/" + zone).orElse(zone);
+    }
+
+    private Optional<String> find(String prefix) {
+        for (String entry : addresses)
+            if (entry.startsWith(prefix)) return Optional.of(entry.substring(prefix.length()));
+        return Optional.empty();
     }
 
     /// The description of a node that has given up its damaged folder, and with it its name.

@@ -7,7 +7,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Chooses leaders: the first living node of the preference list, unless it already leads much more than its share.
 ///
@@ -29,9 +31,15 @@ final class LeaderChoice {
     /// Sum of the weights of all nodes that may be given partitions.
     private final int livingWeight;
 
+    /// The named regions of the members.
+    private final Set<String> regions = new TreeSet<>();
+
     LeaderChoice(Metadata metadata, Trust trust) {
         this.trust = trust;
         this.members = metadata.members();
+        for (Member member : members.takingPart())
+            regions.add(member.description().region());
+        regions.remove("");
         metadata.placements()
                 .forEach((partition, state) ->
                         state.leader().ifPresent(leader -> count(partition.placement(), leader.node(), 1)));
@@ -79,7 +87,13 @@ final class LeaderChoice {
                 .map(Member::process);
     }
 
+    /// False for a node that has more than its share. If a region is to lead, only its nodes have room.
     boolean hasRoom(Placement placement, NodeId node) {
+        String home = placement.of().regions().leader();
+        if (regions.contains(home))
+            return members.find(node)
+                    .filter(member -> member.description().region().equals(home))
+                    .isPresent();
         int weight = members.find(node).map(member -> member.seats().size()).orElse(0);
         int share = Math.ceilDiv(
                 placement.partitions().size() * weight * SHARE_NUMERATOR,

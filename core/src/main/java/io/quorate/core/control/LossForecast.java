@@ -17,6 +17,8 @@ public final class LossForecast {
     /// The fate of a table's keys in one partition.
     private enum Fate {
         GONE("have no copy left, and lose all their keys"),
+        FOLLOWED(
+                "are rebuilt from copies without a vote, which may lack any writes and hold half a transaction (a backup has one moment)"),
         BEHIND("may lose acknowledged writes that the surviving copies had not received"),
         WHOLE("are rebuilt from surviving copies that have every acknowledged write");
 
@@ -45,7 +47,15 @@ public final class LossForecast {
             for (Table table : outage.tablesOf(partitions.getFirst())) {
                 Map<Fate, Integer> counts = new EnumMap<>(Fate.class);
                 for (PartitionId partition : partitions) {
+                    boolean isFollowed = metadata.placements().find(partition).stream()
+                            .flatMap(state -> state.followers().stream())
+                            .anyMatch(survives);
                     fate(table, outage.replicasOf(partition), survives)
+                            .map(fate -> fate == Fate.GONE && isFollowed ? Fate.FOLLOWED : fate)
+                            .or(() -> Optional.of(Fate.BEHIND)
+                                    .filter(_ -> partition.isLeaderless()
+                                            && losesLocalQuorum(
+                                                    metadata.members(), outage.replicasOf(partition), survives)))
                             .ifPresent(fate -> counts.merge(fate, 1, Integer::sum));
                 }
                 List<String> parts = new ArrayList<>();
@@ -56,6 +66,19 @@ public final class LossForecast {
             }
         }
         return List.copyOf(lines.values());
+    }
+
+    /// True if one of several regions loses most of its replicas, which may have acknowledged writes alone.
+    private static boolean losesLocalQuorum(Members members, List<NodeId> replicas, Predicate<NodeId> survives) {
+        Map<String, Integer> lostOverKept = new TreeMap<>();
+        for (NodeId node : replicas)
+            lostOverKept.merge(
+                    members.find(node)
+                            .map(member -> member.description().region())
+                            .orElse(""),
+                    survives.test(node) ? -1 : 1,
+                    Integer::sum);
+        return lostOverKept.size() > 1 && lostOverKept.values().stream().anyMatch(excess -> excess > 0);
     }
 
     /// @return empty if the partition goes on as after any failure

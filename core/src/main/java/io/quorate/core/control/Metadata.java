@@ -136,6 +136,8 @@ public record Metadata(
             case Change.TableClosed closed -> tableClosed(closed, rules);
             case Change.TableOccupied occupied -> with(tables.occupied(occupied, index + 1));
             case Change.LearnerAdded added -> learnerAdded(added);
+            case Change.FollowersSet set ->
+                with(placements.changed(set.partition(), state -> state.followedBy(set.followers(), members)));
             case Change.LearnerDropped dropped ->
                 with(placements.changed(dropped.partition(), PartitionState::learnerDropped));
             case Change.EpochGiven given -> epochGiven(given, rules);

@@ -134,9 +134,15 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
     /// The members with replicas of some partitions that do not answer.
     SortedSet<NodeId> silent(Collection<PartitionId> partitions) {
         return partitions.stream()
-                .flatMap(partition -> replicasOf(partition).stream())
+                .flatMap(partition -> Stream.concat(replicasOf(partition).stream(), awaitedFollowers(partition)))
                 .filter(node -> metadata.members().isPresent(node) && !isAlive.test(node))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// A rebuild waits for the followers, too.
+    private Stream<NodeId> awaitedFollowers(PartitionId partition) {
+        return metadata.placements().find(partition).filter(state -> state.hasLostMajority(metadata.members())).stream()
+                .flatMap(state -> state.followers().stream());
     }
 
     /// The tables whose keys a partition holds.

@@ -7,11 +7,14 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Regions;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The replicas and the leader of a partition.
 ///
@@ -27,6 +30,7 @@ import java.util.Optional;
 /// @param epoch the newest epoch that was given to a leader; 0 if there was none
 /// @param leader the process that it was given to; empty if there was none
 /// @param remains tables that were dropped while the partition had no majority: it has yet to delete their keys
+/// @param followers nodes that receive the log for good, in ascending order. They vote only while a set names them, too
 public record PartitionState(
         long generation,
         ReplicaSet established,
@@ -35,22 +39,26 @@ public record PartitionState(
         Optional<NodeId> learner,
         long epoch,
         Optional<ProcessId> leader,
-        List<TableEntry> remains) {
+        List<TableEntry> remains,
+        List<NodeId> followers) {
 
-    /// Flags in the encoding. Only a cluster at [FeatureLevel#OUTAGES] has the second one.
+    /// Flags in the encoding. Only a cluster at [FeatureLevel#OUTAGES] has the second one, and only one at
+    /// [FeatureLevel#REGIONS] the third.
     private static final int IS_CONTENDING = 1;
 
     private static final int HAS_REMAINS = 2;
+    private static final int HAS_FOLLOWERS = 4;
 
     public PartitionState {
         remains = List.copyOf(remains);
+        followers = followers.isEmpty() ? List.of() : List.copyOf(new TreeSet<>(followers));
         boolean isEitherOfBoth =
                 current.equals(established) || contender.filter(current::equals).isPresent();
         if (!isEitherOfBoth) throw new IllegalArgumentException("a third replica set is in force: " + current);
         if (epoch < 0 || (epoch > 0) != leader.isPresent()) throw new IllegalArgumentException("epoch " + epoch);
     }
 
-    /// A partition without remains.
+    /// A partition without remains and followers.
     public PartitionState(
             long generation,
             ReplicaSet established,
@@ -59,7 +67,7 @@ public record PartitionState(
             Optional<NodeId> learner,
             long epoch,
             Optional<ProcessId> leader) {
-        this(generation, established, contender, current, learner, epoch, leader, List.of());
+        this(generation, established, contender, current, learner, epoch, leader, List.of(), List.of());
     }
 
     static PartitionState born(long generation, ReplicaSet replicas) {
@@ -103,19 +111,45 @@ public record PartitionState(
                 Optional.empty(),
                 Lineage.after(epoch),
                 Optional.of(rebuilt.leader()),
-                remains);
+                remains,
+                List.of());
     }
 
     /// The state with other remains.
     PartitionState with(List<TableEntry> left) {
-        return new PartitionState(generation, established, contender, current, learner, epoch, leader, left);
+        return new PartitionState(generation, established, contender, current, learner, epoch, leader, left, followers);
+    }
+
+    PartitionState followedBy(List<NodeId> nodes, Members members) {
+        unless(nodes.size() <= Regions.FOLLOWERS_MAX, nodes.size() + " followers");
+        unless(!nodes.equals(followers), "these are the followers already");
+        nodes.stream().filter(node -> !followers.contains(node)).forEach(members::unlessTakesPart);
+        return new PartitionState(generation, established, contender, current, learner, epoch, leader, remains, nodes);
+    }
+
+    /// The nodes that receive the log in the newest epoch, and do not vote in it.
+    public List<NodeId> nonVoters() {
+        return Stream.concat(learner.stream(), followers.stream())
+                .filter(node -> !current.contains(node))
+                .distinct()
+                .toList();
+    }
+
+    /// The nodes whose copies serve reads: the voters, then the followers.
+    public List<NodeId> copies() {
+        return followers.isEmpty()
+                ? current.nodes()
+                : Stream.concat(current.nodes().stream(), followers.stream())
+                        .distinct()
+                        .toList();
     }
 
     /// True if a node has, or is being given, a copy.
     public boolean involves(NodeId node) {
         return established.contains(node)
                 || contender.filter(set -> set.contains(node)).isPresent()
-                || learner.filter(node::equals).isPresent();
+                || learner.filter(node::equals).isPresent()
+                || followers.contains(node);
     }
 
     /// True if a replica is being added or removed.
@@ -175,28 +209,33 @@ public record PartitionState(
                 committed == epoch || !rules.hold(Rule.NEWEST_EPOCH_ESTABLISHES),
                 "epoch " + committed + " establishes nothing: epoch " + epoch
                         + " was handed out since, perhaps with another" + " replica set");
-        return new PartitionState(generation, current, Optional.empty(), current, learner, epoch, leader, remains);
+        return new PartitionState(
+                generation, current, Optional.empty(), current, learner, epoch, leader, remains, followers);
     }
 
     private PartitionState reign(long next, ProcessId to, Optional<ReplicaSet> tried, ReplicaSet carried) {
         Optional<NodeId> stillLearning = learner.filter(node -> !carried.contains(node));
         return new PartitionState(
-                generation, established, tried, carried, stillLearning, next, Optional.of(to), remains);
+                generation, established, tried, carried, stillLearning, next, Optional.of(to), remains, followers);
     }
 
     private PartitionState with(Optional<NodeId> learning) {
-        return new PartitionState(generation, established, contender, current, learning, epoch, leader, remains);
+        return new PartitionState(
+                generation, established, contender, current, learning, epoch, leader, remains, followers);
     }
 
     void encode(ByteSink sink) {
         sink.putVarint(generation);
         established.encode(sink);
         Fields.put(sink, contender, ReplicaSet::encode);
-        sink.putByte((current.equals(established) ? 0 : IS_CONTENDING) | (remains.isEmpty() ? 0 : HAS_REMAINS));
+        sink.putByte((current.equals(established) ? 0 : IS_CONTENDING)
+                | (remains.isEmpty() ? 0 : HAS_REMAINS)
+                | (followers.isEmpty() ? 0 : HAS_FOLLOWERS));
         Fields.put(sink, learner, NodeId::encode);
         sink.putVarint(epoch);
         Fields.put(sink, leader, ProcessId::encode);
         if (!remains.isEmpty()) Fields.put(sink, remains, TableEntry::encode);
+        if (!followers.isEmpty()) Fields.put(sink, followers, NodeId::encode);
     }
 
     static PartitionState decode(ByteSource source) {
@@ -204,12 +243,16 @@ public record PartitionState(
         ReplicaSet established = ReplicaSet.decode(source);
         Optional<ReplicaSet> contender = Fields.optional(source, ReplicaSet::decode);
         int flags = source.getByte();
-        if (flags > (IS_CONTENDING | HAS_REMAINS)) throw new MalformedException("unknown flags " + flags);
+        if (flags > (IS_CONTENDING | HAS_REMAINS | HAS_FOLLOWERS))
+            throw new MalformedException("unknown flags " + flags);
         ReplicaSet current = (flags & IS_CONTENDING) != 0 ? contender.orElse(established) : established;
         Optional<NodeId> learner = Fields.optional(source, NodeId::decode);
         long epoch = source.getVarint();
         Optional<ProcessId> leader = Fields.optional(source, ProcessId::decode);
         List<TableEntry> remains = (flags & HAS_REMAINS) == 0 ? List.of() : Fields.list(source, 1, TableEntry::decode);
-        return new PartitionState(generation, established, contender, current, learner, epoch, leader, remains);
+        List<NodeId> followers =
+                (flags & HAS_FOLLOWERS) == 0 ? List.of() : Fields.list(source, NodeId.BYTES, NodeId::decode);
+        return new PartitionState(
+                generation, established, contender, current, learner, epoch, leader, remains, followers);
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.core.control;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Regions;
+import io.quorate.core.table.TableSetting;
 import io.quorate.core.table.Zones;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +24,8 @@ import java.util.stream.IntStream;
 /// that take one node from each zone. The partition's replicas are the first nodes of the list, for every placement
 /// class. A node that joins takes its share from all others, and nothing moves between these; the reverse holds for a
 /// node that leaves.
+///
+/// With several regions, each placement class arranges that list by its [Regions].
 ///
 /// Dead members come last, so they keep only the replicas for which there are no other nodes, or no other zones.
 ///
@@ -48,28 +52,96 @@ public final class Ring {
     private record Made(List<NodeId> pins, List<NodeId> list) {}
 
     private final Set<NodeId> dead = new TreeSet<>();
-    private final int nodeCount;
-    private final int zoneCount;
+    private final Map<NodeId, String> regions = new TreeMap<>();
+    private final Map<NodeId, String> domains = new TreeMap<>();
+    private final TableSetting setting;
 
     /// @param members the nodes that may hold replicas, in any order
     public Ring(Collection<Member> members, Partitioning partitioning) {
         this.partitioning = partitioning;
         for (Member member : members) for (int seat : member.seats()) bySeat.put(seat, member);
         for (Member member : members) if (member.isDead()) dead.add(member.id());
-        nodeCount = members.size();
-        zoneCount = (int) members.stream()
-                .map(member -> member.description().zone())
-                .distinct()
-                .count();
+        setting = settingOf(members, true);
+        for (Member member : members) {
+            Description its = member.description();
+            regions.put(member.id(), its.region());
+            domains.put(member.id(), hasNamedRegions(setting.regions()) ? its.domain() : its.zone());
+        }
         arcs = SeatOrder.of(Math.min(bySeat.isEmpty() ? 0 : bySeat.lastKey() + 1, SeatOrder.SEATS_MAX));
         for (int arc = 0; arc < arcs.length; arc++)
             preferenceLists.add(inRounds(clockwise(arc, SeatOrder.SEATS_MAX, arc)));
     }
 
+    /// The numbers of some members, of their zones and of their regions.
+    public static TableSetting settingOf(Collection<Member> members, boolean hasTransactions) {
+        Map<String, List<String>> zones = new TreeMap<>();
+        for (Member member : members)
+            zones.computeIfAbsent(member.description().region(), _ -> new ArrayList<>())
+                    .add(member.description().zone());
+        SortedMap<String, TableSetting.Size> sizes = new TreeMap<>();
+        zones.forEach((region, its) -> sizes.put(region, new TableSetting.Size(its.size(), new TreeSet<>(its).size())));
+        int zoneCount = hasNamedRegions(sizes)
+                ? sizes.values().stream().mapToInt(TableSetting.Size::zoneCount).sum()
+                : (int) zones.values().stream().flatMap(List::stream).distinct().count();
+        return new TableSetting(true, Math.max(1, members.size()), Math.max(1, zoneCount), hasTransactions, sizes);
+    }
+
+    /// False while the nodes of one region are being given its name: their zones are still the same.
+    private static boolean hasNamedRegions(Map<String, TableSetting.Size> sizes) {
+        return sizes.size() - (sizes.containsKey("") ? 1 : 0) > 1;
+    }
+
     /// The best nodes for a partition with a leader, best first: its pins, then those of its arc. In a cluster with
     /// more seats than arcs, the partitions of one arc differ in their further seats.
     public List<NodeId> preferenceList(Placement placement, int number) {
-        return deadLast(listOf(placement, number), placement.of());
+        return arranged(listOf(placement, number), placement.of());
+    }
+
+    /// A list in the order of a class: the replicas first, and among them those of the leader's region.
+    private List<NodeId> arranged(List<NodeId> list, PlacementClass of) {
+        // While nodes are being given their regions, the first of each would get a replica of everything.
+        boolean isHalfNamed = setting.regions().containsKey("") && of.regions().equals(Regions.NONE);
+        if (setting.regions().size() < 2 || isHalfNamed) return deadLast(list, of);
+        List<NodeId> order = new ArrayList<>(deadLast(list, of));
+        Comparator<NodeId> homeFirst =
+                Comparator.comparing(node -> !of.regions().leader().equals(regionOf(node)));
+        boolean hasHome = !of.regions().leader().isEmpty()
+                && setting.regions().containsKey(of.regions().leader());
+        if (hasHome && of.regions().survive() == Regions.Survive.ZONE) {
+            order.sort(homeFirst);
+            return order;
+        }
+        // Only these may come before all others: one node of each zone, or the living ones.
+        int headCount = of.zones() == Zones.SPREAD
+                ? setting.zoneCount()
+                : (int) order.stream().filter(node -> !dead.contains(node)).count();
+        List<NodeId> head = order.subList(0, headCount);
+        Map<String, Integer> counts = new TreeMap<>();
+        Map<NodeId, Integer> rounds = new TreeMap<>();
+        head.sort(Comparator.comparing(dead::contains));
+        for (NodeId node : head) rounds.put(node, counts.merge(regionOf(node), 1, Integer::sum));
+        Comparator<NodeId> byRound = Comparator.comparing(node -> rounds.getOrDefault(node, 0));
+        head.sort(hasHome ? byRound.thenComparing(homeFirst) : byRound);
+        if (hasHome) order.subList(0, replicaCount(of)).sort(homeFirst);
+        return order;
+    }
+
+    private String regionOf(NodeId node) {
+        return regions.getOrDefault(node, "");
+    }
+
+    /// The nodes that should follow a partition: one in each of its class's follower regions that has no replica.
+    public List<NodeId> followers(Placement placement, int number) {
+        Set<String> lacking = new TreeSet<>(placement.of().regions().followers());
+        if (lacking.isEmpty()) return List.of();
+        replicas(placement, number).stream()
+                .filter(node -> !dead.contains(node))
+                .forEach(node -> lacking.remove(regionOf(node)));
+        List<NodeId> followers = new ArrayList<>();
+        for (NodeId node : listOf(placement, number)) {
+            if (!dead.contains(node) && lacking.remove(regionOf(node))) followers.add(node);
+        }
+        return followers;
     }
 
     /// In the lists a dead node is the last of its zone. Unless each replica needs its own zone, it is the last of all.
@@ -122,14 +194,13 @@ public final class Ring {
 
     /// The nodes that should hold a partition of a class, best first; no more than there are nodes.
     public List<NodeId> replicas(int partition, PlacementClass placement) {
-        return deadLast(preferenceList(partition), placement).subList(0, replicaCount(placement));
+        return arranged(preferenceList(partition), placement).subList(0, replicaCount(placement));
     }
 
     /// Number of replicas that a class gets: the number that it wants, limited by the number of nodes, or of zones
-    /// if each replica needs its own.
+    /// if each replica needs its own, and by its regions.
     public int replicaCount(PlacementClass placement) {
-        int possible = placement.zones() == Zones.SPREAD ? zoneCount : nodeCount;
-        return Math.min(placement.n(), possible);
+        return regions.isEmpty() ? 0 : setting.replicaCount(placement);
     }
 
     /// The replica set of each partition in a new placement.
@@ -139,7 +210,7 @@ public final class Ring {
         int count = Placement.bornCount(placement, partitioning);
         List<ReplicaSet> sets = new ArrayList<>(count);
         for (int partition = 0; partition < count; partition++) {
-            sets.add(ReplicaSet.of(deadLast(preferenceLists.get(partition * SeatOrder.ARCS / count), placement)
+            sets.add(ReplicaSet.of(arranged(preferenceLists.get(partition * SeatOrder.ARCS / count), placement)
                     .subList(0, replicaCount(placement))));
         }
         return sets;
@@ -180,8 +251,8 @@ public final class Ring {
         return new LinkedHashSet<>(all.values());
     }
 
-    private static void enter(Map<String, TreeMap<Long, Member>> byZone, long place, Member member, boolean isCut) {
-        TreeMap<Long, Member> best = byZone.computeIfAbsent(member.description().zone(), _ -> new TreeMap<>());
+    private void enter(Map<String, TreeMap<Long, Member>> byZone, long place, Member member, boolean isCut) {
+        TreeMap<Long, Member> best = byZone.computeIfAbsent(domainOf(member), _ -> new TreeMap<>());
         if (!isCut) {
             best.put(place, member);
             return;
@@ -194,14 +265,18 @@ public final class Ring {
         if (best.size() > ReplicaSet.NODES_MAX) best.pollLastEntry();
     }
 
-    private static List<NodeId> inRounds(Collection<Member> clockwise) {
+    private String domainOf(Member member) {
+        return domains.getOrDefault(member.id(), "");
+    }
+
+    private List<NodeId> inRounds(Collection<Member> clockwise) {
         // Without rounds, two of three replicas could be in one zone while another zone has none.
         record Place(int round, int position, NodeId node) {}
         Map<String, Integer> rounds = new TreeMap<>();
         List<Place> places = new ArrayList<>(clockwise.size());
         for (Member member :
                 clockwise.stream().sorted(Comparator.comparing(Member::isDead)).toList()) {
-            int round = rounds.merge(member.description().zone(), 1, Integer::sum);
+            int round = rounds.merge(domainOf(member), 1, Integer::sum);
             places.add(new Place(round, places.size(), member.id()));
         }
         places.sort(Comparator.comparingInt(Place::round).thenComparingInt(Place::position));

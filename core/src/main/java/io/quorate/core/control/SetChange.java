@@ -5,9 +5,13 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Regions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Chooses the next step from a partition's replica set to the wanted one: add a learner, count it as a replica once it
 /// has caught up, then remove a replica that should not be there.
@@ -73,6 +77,30 @@ final class SetChange {
                 .findFirst()
                 .filter(_ -> !rules.strikes(Fault.POSTPONED_MOVE))
                 .map(node -> new Change.LearnerAdded(partition, node));
+    }
+
+    /// Changes the followers; empty if they are right. One that is to vote follows until it does, and so keeps its
+    /// copy.
+    ///
+    /// @param voters the wanted replicas
+    Optional<Change> following(
+            PartitionId partition,
+            PartitionState state,
+            List<NodeId> wanted,
+            List<NodeId> voters,
+            Predicate<Change.LearnerAdded> hasRoom) {
+        Set<NodeId> next = new TreeSet<>(state.followers());
+        next.removeIf(node -> !wanted.contains(node)
+                && (!voters.contains(node) || state.established().contains(node)));
+        for (NodeId node : wanted) {
+            if (next.size() == Regions.FOLLOWERS_MAX) break;
+            if (state.involves(node) || choice.isLiving(node) && hasRoom.test(new Change.LearnerAdded(partition, node)))
+                next.add(node);
+        }
+        List<NodeId> followers = List.copyOf(next);
+        return followers.equals(state.followers())
+                ? Optional.empty()
+                : Optional.of(new Change.FollowersSet(partition, followers));
     }
 
     private boolean isGoing(NodeId node) {

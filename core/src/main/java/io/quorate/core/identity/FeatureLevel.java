@@ -84,6 +84,9 @@ public final class FeatureLevel {
     /// leads. A new cluster has this level; `quorate upgrade finish` raises others.
     public static final int REPAIR = 8;
 
+    /// The regions of nodes count: tables name them, followers hold copies without a vote, and messages are relayed.
+    public static final int REGIONS = 8;
+
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;
 

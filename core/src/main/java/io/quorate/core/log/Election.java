@@ -135,7 +135,7 @@ public final class Election {
             case Message.Mismatched answer -> answered(from, answer.epoch(), nowNanos);
             case Message.Refused(long _, long newer) -> newestHeard = Math.max(newestHeard, newer);
             case Message.Fetch(long epoch, SnapshotId _, byte[] _) -> answered(from, epoch, nowNanos);
-            case Message.Promised _, Message.Pull _, Message.Offer _, Message.LeaseGivenUp _ -> {}
+            case Message.Promised _, Message.Pull _, Message.Offer _, Message.LeaseGivenUp _, Message.Delegate _ -> {}
         }
         return reception == Reception.NO_VOTE ? Reception.TAKEN : reception;
     }
@@ -151,10 +151,19 @@ public final class Election {
     /// The process of a node has ended, and nobody hears it. If it led, there is nothing to wait for.
     public void ended(NodeId node, long nowNanos) {
         if (isLeading() || !replica.leader().equals(Optional.of(node))) return;
-        heardNanos = nowNanos - config.timeoutNanos();
+        heardNanos = nowNanos - timeoutNanos();
         isLeaderGone = true;
         patientSinceNanos = nowNanos;
         patienceNanos = random.nextLong(0, config.heartbeatNanos());
+    }
+
+    private long timeoutNanos() {
+        return config.timeoutNanos() + slackNanos();
+    }
+
+    /// The time that a pre-vote and a vote spend on distant links.
+    private long slackNanos() {
+        return 2 * voters().stream().mapToLong(peers.distances()::nanosTo).max().orElse(0);
     }
 
     private void hear(long nowNanos) {
@@ -166,7 +175,7 @@ public final class Election {
     private void bePatient(long nowNanos) {
         patientSinceNanos = nowNanos;
         // The others may not know yet that the leader is gone: they are asked again soon.
-        long least = isLeaderGone ? config.heartbeatNanos() : config.timeoutNanos();
+        long least = isLeaderGone ? config.heartbeatNanos() + slackNanos() : timeoutNanos();
         patienceNanos = random.nextLong(least, 2 * least);
         consents.clear();
     }
@@ -188,7 +197,7 @@ public final class Election {
     /// Consents only if this node misses its leader too: a live leader must not be unseated, however long the
     /// asking node was cut off.
     private void consent(NodeId from, Message.PreVote ask, long nowNanos) {
-        if (isLeading() || nowNanos - heardNanos < config.timeoutNanos()) return;
+        if (isLeading() || nowNanos - heardNanos < timeoutNanos()) return;
         peers.send(from, new Message.PreVoted(ask.epoch(), ask.round(), replica.promised()));
         // Two voters that ask each other at once would split the vote: the one with the higher number gives way.
         if (from.compareTo(self) < 0 && rules.hold(Rule.HIGHER_VOTER_GIVES_WAY)) consents.clear();
@@ -248,8 +257,8 @@ public final class Election {
 
     private boolean hearsMajority(long nowNanos) {
         long heard = voters().stream()
-                .filter(voter -> voter.equals(self)
-                        || nowNanos - answered.getOrDefault(voter, reignSinceNanos) < config.timeoutNanos())
+                .filter(voter ->
+                        voter.equals(self) || nowNanos - answered.getOrDefault(voter, reignSinceNanos) < timeoutNanos())
                 .count();
         return heard >= majority();
     }

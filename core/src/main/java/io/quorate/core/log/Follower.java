@@ -36,9 +36,47 @@ final class Follower {
     /// True if a snapshot was offered, after which the follower continues with the entries behind it.
     private boolean isOffered;
 
+    /// The offset that a snapshot from another follower reaches; the highest `long` if none is under way.
+    private long delegatedOffset = Long.MAX_VALUE;
+
+    /// For a distant follower: the leader's commit offset one to two periods ago, and when this period began.
+    private long dueOffset;
+
+    private long nextDueOffset;
+    private int periodTicks;
+
     Follower(NodeId node, long next) {
         this.node = node;
         this.next = next;
+        dueOffset = next - 1;
+        nextDueOffset = dueOffset;
+    }
+
+    /// Counts a tick for a distant follower.
+    ///
+    /// @param lengthTicks of a period: the time in which it acknowledges an entry if it keeps up
+    void aged(int lengthTicks, long committedNow) {
+        if (++periodTicks < lengthTicks) return;
+        periodTicks = 0;
+        dueOffset = nextDueOffset;
+        nextDueOffset = committedNow;
+    }
+
+    /// The offset that a distant follower has by now if it keeps up.
+    long dueOffset() {
+        return dueOffset;
+    }
+
+    long delegatedOffset() {
+        return delegatedOffset;
+    }
+
+    void delegated(long offset) {
+        delegatedOffset = offset;
+    }
+
+    long committed() {
+        return committed;
     }
 
     NodeId node() {
@@ -153,9 +191,10 @@ final class Follower {
 
     /// Counts a tick in which an answer was due.
     ///
+    /// @param slackTicks the time that a distant link adds
     /// @return whether the follower has been silent for longer than usual
-    boolean isOverdue() {
-        if (silentTicks >= patienceTicks) return true;
+    boolean isOverdue(int slackTicks) {
+        if (silentTicks >= patienceTicks + slackTicks) return true;
         silentTicks++;
         return false;
     }

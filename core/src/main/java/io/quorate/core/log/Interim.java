@@ -18,6 +18,9 @@ public final class Interim {
     /// for longer asks another node.
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
+    /// Round trips on distant links that each wait may take in addition.
+    private static final int ROUND_TRIPS = 3;
+
     /// Most requests parked in one partition. A connection parks at most one.
     private static final int PARKED_MAX = 65_536;
 
@@ -131,7 +134,8 @@ public final class Interim {
 
     private void open(long nowNanos) {
         isOpen = true;
-        untilNanos = nowNanos + PATIENCE_NANOS;
+        untilNanos =
+                nowNanos + PATIENCE_NANOS + ROUND_TRIPS * replica.distances().farthestNanos();
     }
 
     private void close() {

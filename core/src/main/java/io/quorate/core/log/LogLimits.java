@@ -6,8 +6,8 @@ package io.quorate.core.log;
 ///     per message small, and small enough to let other traffic through
 /// @param windowBytesMax most payload bytes on their way to one follower: a slow follower delays no other, and costs no
 ///     more memory than this
-/// @param chunkBytesMax approximate size of a snapshot chunk. One chunk is on its way to a receiver at a time: a disk
-///     and a network handle it in some milliseconds, so other traffic passes in between
+/// @param chunkBytesMax approximate size of a snapshot chunk. One chunk is on its way to a near receiver at a time: a
+///     disk and a network handle it in some milliseconds, so other traffic passes in between
 /// @param viewBytesMax most payload bytes that a log keeps in memory behind the last entry of a snapshot that is being
 ///     sent. The receiver needs these entries next; beyond this bound it needs another snapshot instead
 public record LogLimits(int appendBytesMax, int windowBytesMax, int chunkBytesMax, long viewBytesMax) {

@@ -1,5 +1,7 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.Versioned;
 import java.util.List;
@@ -70,6 +72,16 @@ public sealed interface Message extends Versioned {
     /// Offers a snapshot, because the receiver's log ends before the first entry that the sender still has in
     /// memory.
     record Offer(long epoch, Snapshot snapshot) implements Message {}
+
+    /// Asks a follower to offer its snapshot to a node of its region, in the place of the distant leader.
+    ///
+    /// @param base the snapshot must reach this offset, behind which the leader has the entries
+    record Delegate(long epoch, NodeId to, long base) implements Message {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.REGIONS;
+        }
+    }
 
     /// Asks for the next chunk of a snapshot.
     ///

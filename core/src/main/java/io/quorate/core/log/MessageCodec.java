@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -35,6 +36,7 @@ public final class MessageCodec {
     private static final int PRE_VOTE = 14;
     private static final int PRE_VOTED = 15;
     private static final int LEASE_GIVEN_UP = 16;
+    private static final int DELEGATE = 17;
 
     /// Smallest encoding of an entry: epoch, kind, length.
     private static final int ENTRY_BYTES_MIN = 3;
@@ -97,6 +99,10 @@ public final class MessageCodec {
                 sink.putVarint(preVoted.round());
                 sink.putVarint(preVoted.promised());
             }
+            case Message.Delegate delegate -> {
+                delegate.to().encode(sink);
+                sink.putVarint(delegate.base());
+            }
             case Message.LeaseGivenUp _ -> {}
         }
         sink.setInt(lengthAt, sink.size() - lengthAt - Integer.BYTES);
@@ -153,6 +159,7 @@ public final class MessageCodec {
             case Message.PreVote _ -> PRE_VOTE;
             case Message.PreVoted _ -> PRE_VOTED;
             case Message.LeaseGivenUp _ -> LEASE_GIVEN_UP;
+            case Message.Delegate _ -> DELEGATE;
         };
     }
 
@@ -270,6 +277,7 @@ public final class MessageCodec {
                         new SnapshotChunk(source.getSized(), source.getSized(), source.getSized()));
             case PRE_VOTE -> new Message.PreVote(epoch, number(source));
             case PRE_VOTED -> new Message.PreVoted(epoch, number(source), number(source));
+            case DELEGATE -> new Message.Delegate(epoch, NodeId.decode(source), number(source));
             case LEASE_GIVEN_UP -> new Message.LeaseGivenUp(epoch);
             default -> throw new MalformedException("unknown kind of message: " + kind);
         };

@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// A leader in its epoch: appends entries, sends them to the other replicas, and tracks what these have.
@@ -200,11 +202,15 @@ public final class Reign {
 
     /// True if a learner durably holds everything that is committed. Entries that were only sent do not count, nor
     /// does a snapshot that is not installed yet, nor an answer from before the learner was given up.
+    ///
+    /// A distant node is never level with a busy leader. It need only have what was committed some round trips ago.
     public boolean isCaughtUp(NodeId node) {
         Follower follower = followers.get(node);
         if (follower == null) return false;
         long last = rules.hold(Rule.CAUGHT_UP_IS_DURABLE) ? follower.synced() : follower.sent();
-        return isServing && last >= Math.max(log.committed(), returnOffsets.getOrDefault(node, 0L));
+        boolean mayLag = peers.ticksTo(node) > 0 && !follower.isProbed() && rules.hold(Rule.DISTANT_LEARNER_MAY_LAG);
+        long due = mayLag ? Math.max(openingOffset, Math.min(follower.dueOffset(), log.committed())) : log.committed();
+        return isServing && last >= Math.max(due, returnOffsets.getOrDefault(node, 0L));
     }
 
     /// Number of entries that a node is not known to have synced, including those on their way.
@@ -296,13 +302,41 @@ public final class Reign {
     private void send(Follower follower) {
         if (follower.isProbed()) return;
         if (follower.next() <= log.base().offset()) {
-            if (follower.offer()) snapshots.offer(follower.node(), epoch());
+            if (follower.offer()) offerSnapshot(follower);
             return;
         }
+        follower.delegated(Long.MAX_VALUE);
         while (follower.next() <= log.end().offset() && follower.unacknowledgedBytes() < limits.windowBytesMax()) {
             var entries = log.from(follower.next(), limits.appendBytesMax());
             sendAppend(follower, entries);
         }
+    }
+
+    /// A follower in another region gets its snapshot from a copy in that region, if there is one.
+    private void offerSnapshot(Follower follower) {
+        Distances distances = peers.distances();
+        String region = distances.regionOf(follower.node());
+        long base = log.base().offset();
+        Optional<Follower> near = followers.values().stream()
+                .filter(other -> !distances.isLocal(other.node())
+                        && distances.regionOf(other.node()).equals(region))
+                .filter(other -> other.next() > base && other.committed() >= base && isCaughtUp(other.node()))
+                .findFirst();
+        if (near.isEmpty()) {
+            snapshots.offer(follower.node(), epoch());
+            return;
+        }
+        boolean isKept = follower.delegatedOffset() >= base && follower.delegatedOffset() != Long.MAX_VALUE;
+        if (!isKept) follower.delegated(near.get().committed());
+        peers.send(near.get().node(), new Message.Delegate(epoch(), follower.node(), base));
+    }
+
+    /// The offset behind which receivers of other followers' snapshots need the entries; the highest `long` if none do.
+    long delegatedOffset() {
+        return followers.values().stream()
+                .mapToLong(Follower::delegatedOffset)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private void sendAppend(Follower follower, List<Entry> entries) {
@@ -316,7 +350,9 @@ public final class Reign {
     /// Asks silent followers which entries they have.
     void tick() {
         for (Follower follower : followers.values()) {
-            if (follower.isBehind(log.end().offset(), log.committed()) && follower.isOverdue()) {
+            int slackTicks = 2 * peers.ticksTo(follower.node());
+            if (slackTicks > 0) follower.aged(slackTicks, log.committed());
+            if (follower.isBehind(log.end().offset(), log.committed()) && follower.isOverdue(slackTicks)) {
                 follower.probe();
                 if (rules.strikes(Fault.NEEDLESS_SNAPSHOT)) snapshots.offer(follower.node(), epoch());
                 sendAppend(follower, List.of());

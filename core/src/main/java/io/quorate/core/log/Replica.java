@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -163,6 +164,10 @@ public final class Replica {
         return self.node();
     }
 
+    Distances distances() {
+        return peers.distances();
+    }
+
     /// The local copy of the log.
     public ReplicaLog log() {
         return log;
@@ -214,7 +219,9 @@ public final class Replica {
     ///     the same for all partitions, so that the memory of all together is bounded
     public void release(Position applied, long recentLsn) {
         long keptLsn = rules.strikes(Fault.EARLY_RELEASE) ? Long.MAX_VALUE : recentLsn;
-        log.release(applied, keptLsn, source.viewOffset(), limits.viewBytesMax());
+        Reign reign = leadership.reign();
+        long viewOffset = Math.min(source.viewOffset(), reign == null ? Long.MAX_VALUE : reign.delegatedOffset());
+        log.release(applied, keptLsn, viewOffset, limits.viewBytesMax());
     }
 
     /// Records a checkpoint: the whole replica except for its newest entries. Once it is synced, older records are
@@ -406,6 +413,12 @@ public final class Replica {
             case Message.Offer offer -> offer(from, offer);
             case Message.Chunk chunk -> chunk(chunk);
             case Message.Fetch fetch -> fetch(from, fetch);
+            case Message.Delegate delegate -> {
+                Reception reception = snapshotReception(delegate.epoch());
+                if (reception == Reception.TAKEN && following.hasBegun())
+                    source.offerFrom(delegate.base(), delegate.to(), delegate.epoch());
+                yield reception;
+            }
             case Message.Promised answer -> {
                 Reception reception = leadership.promised(from, answer);
                 if (reception == Reception.TAKEN) goOnWithTakeover();
@@ -527,8 +540,8 @@ public final class Replica {
         return reception;
     }
 
-    /// Tells if snapshots are taken in an epoch. They come from the leader of the promised epoch or, during a
-    /// takeover, from any replica that has promised it.
+    /// Tells if snapshots are taken in an epoch. They come from the leader of the promised epoch, from a follower
+    /// that it has asked or, during a takeover, from any replica that has promised it.
     private Reception snapshotReception(long epoch) {
         boolean isLeading = epoch == promise.epoch() && leadership.reign() != null;
         return isLeading ? Reception.LEADING : requestReception(epoch);

@@ -4,10 +4,14 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Receives a snapshot chunk by chunk: each is requested once the one before is on disk. State and log stay as they are
+/// Receives a snapshot chunk by chunk: each is requested once the one before is on disk. A distant sender sends
+/// some ahead, which wait in memory. State and log stay as they are
 /// until the snapshot is complete.
 final class SnapshotReceipt {
     /// The replica that receives the snapshot.
@@ -44,6 +48,15 @@ final class SnapshotReceipt {
     /// True if an offer or a chunk has arrived since the last tick.
     private boolean wasHeard;
 
+    /// Ticks for which a distant sender's next chunk may still take.
+    private int graceTicks;
+
+    /// True if the last request was a repetition.
+    private boolean isAskedAgain;
+
+    /// Chunks of a distant sender that have arrived before their turn.
+    private final List<Message.Chunk> early = new ArrayList<>();
+
     SnapshotReceipt(Snapshots snapshots, Peers peers, Rules rules, Owner owner) {
         this.snapshots = snapshots;
         this.peers = peers;
@@ -66,7 +79,7 @@ final class SnapshotReceipt {
 
     /// True if something of the snapshot has arrived in this epoch since the last call of [#tick].
     boolean isComing(long inEpoch) {
-        return snapshot != null && epoch == inEpoch && wasHeard;
+        return snapshot != null && epoch == inEpoch && (wasHeard || graceTicks > 0 && !isAskedAgain);
     }
 
     /// Handles an offer in the promised epoch.
@@ -76,6 +89,8 @@ final class SnapshotReceipt {
                 snapshot != null && snapshot.id().equals(offer.snapshot().id());
         // While one sender's snapshot is arriving, another sender's would only start over.
         if (!isSame && isComing(offer.epoch()) && !from.equals(sender)) return;
+        // A distant sender repeats its offer while chunks are on their way.
+        if (isSame && graceTicks > 0 && epoch == offer.epoch() && from.equals(sender)) return;
         // The disk is given one task at a time; the snapshot will be offered again.
         if (!isSame && isWriting) return;
         if (!isSame) begin(offer.snapshot());
@@ -87,20 +102,42 @@ final class SnapshotReceipt {
 
     private void begin(Snapshot offered) {
         snapshot = offered;
+        early.clear();
         after = SnapshotChunk.BEGINNING;
     }
 
     private void fetch() {
         if (snapshot == null || sender == null || isWriting) return;
         peers.send(sender, new Message.Fetch(epoch, snapshot.id(), after));
+        graceTicks = 2 * peers.ticksTo(sender);
+        isAskedAgain = false;
+    }
+
+    private void takeEarly() {
+        Optional<Message.Chunk> next = early.stream()
+                .filter(each -> Arrays.equals(each.chunk().after(), after))
+                .findFirst();
+        next.ifPresent(early::remove);
+        next.ifPresent(this::chunk);
+    }
+
+    private void keepEarly(Message.Chunk message) {
+        if (sender == null || peers.ticksTo(sender) == 0) return;
+        if (early.size() == ChunkWindow.SIZE_MAX) early.removeFirst();
+        early.add(message);
     }
 
     /// Handles a chunk in the promised epoch: the expected one, or one that is late or repeated.
     void chunk(Message.Chunk message) {
         Snapshot receiving = snapshot;
-        if (receiving == null || isWriting || isInstalling || message.epoch() != epoch) return;
+        if (receiving == null || isInstalling || message.epoch() != epoch) return;
         SnapshotChunk chunk = message.chunk();
-        if (!message.snapshot().equals(receiving.id()) || !Arrays.equals(chunk.after(), after)) return;
+        if (!message.snapshot().equals(receiving.id())) return;
+        if (!Arrays.equals(chunk.after(), after)) {
+            keepEarly(message);
+            return;
+        }
+        if (isWriting) return;
         wasHeard = true;
         isWriting = true;
         if (!receiving.id().equals(onDisk)) {
@@ -114,12 +151,14 @@ final class SnapshotReceipt {
             } else {
                 after = chunk.next();
                 fetch();
+                takeEarly();
             }
         });
         if (rules.strikes(Fault.ABANDONED_SNAPSHOT)) giveUp();
     }
 
     private void install(Snapshot whole) {
+        early.clear();
         if (!owner.isWanted(whole.coverage())) {
             giveUp();
             return;
@@ -144,7 +183,12 @@ final class SnapshotReceipt {
             if (!isWriting) giveUp();
             return;
         }
-        if (epoch == promised && !wasHeard) fetch();
+        if (graceTicks > 0) {
+            graceTicks--;
+        } else if (epoch == promised && !wasHeard) {
+            fetch();
+            isAskedAgain = true;
+        }
         wasHeard = false;
     }
 
@@ -157,6 +201,7 @@ final class SnapshotReceipt {
     void giveUp() {
         if (snapshot == null || isInstalling) return;
         snapshot = null;
+        early.clear();
         isWriting = false;
         if (onDisk != null) snapshots.discard();
         onDisk = null;

@@ -6,6 +6,7 @@ import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends other replicas the parts of the log that they lack: entries, or a snapshot of the applied state if the
 /// entries are no longer in memory. One view serves all receivers, each at its own pace. A receiver
-/// requests one chunk after the other, so at most one is on its way to it.
+/// requests one chunk after the other, so at most one is on its way to it. A distant one is sent
+/// more ahead: see [ChunkWindow].
 final class SnapshotSource {
     /// Ticks for which a view waits for a request. The receiver may be restarting; but after that time the view's
     /// hold on the store, and on the log behind it, costs more than it is worth.
@@ -36,6 +38,11 @@ final class SnapshotSource {
     private int idleTicks;
     /// The nodes whose next chunk is being read.
     private final SortedSet<NodeId> reading = new TreeSet<>();
+
+    /// The windows of distant receivers of the open view.
+    private final Map<NodeId, ChunkWindow> windows = new TreeMap<>();
+
+    private long tickCount;
 
     SnapshotSource(ProcessId self, Snapshots snapshots, ReplicaLog log, Peers peers, LogLimits limits, Rules rules) {
         this.self = self;
@@ -77,6 +84,12 @@ final class SnapshotSource {
         if (rules.strikes(Fault.CLOSED_VIEW)) close();
     }
 
+    /// As [#offer], for a leader whose entries begin behind an offset.
+    void offerFrom(long base, NodeId to, long epoch) {
+        if (viewOffset() < base) close();
+        offer(to, epoch);
+    }
+
     private void offer(NodeId to, long epoch, Snapshots.View of) {
         peers.send(to, new Message.Offer(epoch, new Snapshot(id(), coverage(of))));
     }
@@ -111,6 +124,13 @@ final class SnapshotSource {
             return;
         }
         idleTicks = 0;
+        int ticks = peers.ticksTo(from);
+        if (ticks > 0) {
+            ChunkWindow window = windows.computeIfAbsent(from, _ -> new ChunkWindow());
+            window.asked(fetch.after(), tickCount, ticks);
+            sendAhead(from, fetch, current, window);
+            return;
+        }
         if (!reading.add(from)) return;
         current.read(fetch.after(), limits.chunkBytesMax(), chunk -> {
             reading.remove(from);
@@ -118,7 +138,19 @@ final class SnapshotSource {
         });
     }
 
+    private void sendAhead(NodeId to, Message.Fetch fetch, Snapshots.View of, ChunkWindow window) {
+        byte[] after = window.due();
+        if (after == null || !reading.add(to)) return;
+        of.read(after, limits.chunkBytesMax(), chunk -> {
+            reading.remove(to);
+            if (window.sends(chunk, tickCount))
+                peers.send(to, new Message.Chunk(fetch.epoch(), fetch.snapshot(), chunk));
+            sendAhead(to, fetch, of, window);
+        });
+    }
+
     void tick() {
+        tickCount++;
         if (view != null && ++idleTicks > IDLE_TICKS_MAX) close();
     }
 
@@ -133,6 +165,7 @@ final class SnapshotSource {
         view.close();
         view = null;
         reading.clear();
+        windows.clear();
     }
 
     @Override

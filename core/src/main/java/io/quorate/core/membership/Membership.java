@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The failure detector of one process: its view of which nodes are alive.
 ///
@@ -29,6 +30,9 @@ public final class Membership {
 
     /// Age at which a heartbeat says nothing about its sender's wall clock any more.
     private static final long CLOCK_AGE_NANOS_MAX = 2_000_000_000L;
+
+    /// The round trip from which time-outs allow for a link's length.
+    public static final long FAR_NANOS = 40_000_000;
 
     private final NodeId self;
     private final MembershipEnv env;
@@ -164,10 +168,24 @@ public final class Membership {
         return 2 * (heard + 1) > peers.size() - excused + 1;
     }
 
-    /// The round trip in which the nearer half of the peers mostly answers; 0 if none is measured.
-    public long roundTripNanos() {
+    /// The least recent round trip to a peer; 0 if none is measured.
+    public long distanceNanos(NodeId node) {
+        Peer peer = peers.get(node);
+        return peer == null ? 0 : peer.distanceNanos();
+    }
+
+    /// The time that the answers of distant helpers take longer.
+    private long slackNanos() {
+        long farthest =
+                peers.values().stream().mapToLong(Peer::distanceNanos).max().orElse(0);
+        return farthest < FAR_NANOS ? 0 : farthest;
+    }
+
+    /// The round trip in which the nearer half of some peers mostly answers; 0 if none is measured.
+    public long roundTripNanos(Predicate<NodeId> counts) {
         long now = env.monotonicNanos();
         long[] all = peers.values().stream()
+                .filter(peer -> counts.test(peer.id()))
                 .flatMapToLong(peer -> peer.roundTrips().highNanos(now).stream())
                 .sorted()
                 .toArray();
@@ -320,7 +338,9 @@ public final class Membership {
         if (!peer.isLost(now)) {
             round.foundIt();
             see(peer, Sight.RELAYED, now);
-        } else if (round.isDecisive() && round.isOver(now, config.probeTimeoutNanos()) && !isDoubtful(peer, now)) {
+        } else if (round.isDecisive()
+                && round.isOver(now, config.probeTimeoutNanos() + slackNanos())
+                && !isDoubtful(peer, now)) {
             see(peer, Sight.SUSPECT, now);
         }
     }
@@ -343,7 +363,9 @@ public final class Membership {
                 isDoubtful(peer, now) && round != null && round.unanswered().isEmpty();
         if (round != null
                 && !isVain
-                && (isLost ? round.isDecisive() : now - round.startedNanos() < config.heartbeatIntervalNanos())) {
+                && (isLost
+                        ? round.isDecisive()
+                        : now - round.startedNanos() < config.heartbeatIntervalNanos() + slackNanos())) {
             return round;
         }
         var next = new ProbeRound(++lastRound, helpersFor(peer, now), isLost, now);

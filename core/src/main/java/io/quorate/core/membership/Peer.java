@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class Peer {
     private static final int ROUND_TRIPS_MAX = 40;
 
+    /// The distance grows by at most this part of a heartbeat interval with each heartbeat.
+    private static final int GROWTH_PARTS = 8;
+
     private final NodeId id;
     private final MembershipConfig config;
     private PhiDetector detector;
@@ -30,6 +33,13 @@ final class Peer {
     private Optional<Arrival> newest = Optional.empty();
 
     private Optional<ClockOffset> clockOffset = Optional.empty();
+
+    /// The least recent round trip. It falls at once and rises slowly, so that no pause or queue counts as distance.
+    private long distanceNanos;
+
+    /// The heartbeat of ours, by the time of its sending, that the last measurement was about.
+    private long echoedNanos;
+
     private final ClockHistory clockHistory = new ClockHistory();
     private final RecentDelays roundTrips = new RecentDelays(ROUND_TRIPS_MAX);
     /// The wall clock in the newest heartbeat.
@@ -72,6 +82,10 @@ final class Peer {
 
     Optional<ClockOffset> clockOffset() {
         return clockOffset;
+    }
+
+    long distanceNanos() {
+        return distanceNanos;
     }
 
     RecentDelays roundTrips() {
@@ -183,6 +197,9 @@ final class Peer {
         // Drifting clocks can make a very short round trip appear negative.
         long boundedNanos = Math.max(0, roundTripNanos);
         roundTrips.add(nowNanos, boundedNanos);
+        if (echo.sentNanos() != echoedNanos)
+            distanceNanos = Math.min(boundedNanos, distanceNanos + config.heartbeatIntervalNanos() / GROWTH_PARTS);
+        echoedNanos = echo.sentNanos();
         var newer = ClockOffset.measured(stamps.wallMicros(), wallMicros, boundedNanos, echo.heldNanos(), nowNanos);
         clockOffset =
                 Optional.of(clockOffset.map(known -> known.improvedBy(newer)).orElse(newer));

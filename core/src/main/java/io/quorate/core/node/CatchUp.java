@@ -31,6 +31,9 @@ record CatchUp(
     /// age by up to a second.
     private static final long AGE_NANOS_MAX = 2_000_000_000L;
 
+    /// A mark takes a question, the end of a round of confirmations, and another such round.
+    private static final int MARK_ROUND_TRIPS = 3;
+
     /// The first condition that is not met, in words for an operator; empty if all are met.
     Optional<String> lack(long nowNanos) {
         Metadata metadata = system.metadata();
@@ -43,7 +46,9 @@ record CatchUp(
         if (system.leader().filter(this::isRunning).isEmpty()) {
             return Optional.of("not connected with a majority of the nodes");
         }
-        long recentNanos = nowNanos - AGE_NANOS_MAX;
+        long recentNanos = nowNanos
+                - AGE_NANOS_MAX
+                - MARK_ROUND_TRIPS * replicas.distances().farthestNanos();
         if (!system.hasAllUntil(recentNanos) || !metadata.members().isRunning(self)) {
             return Optional.of("the cluster's metadata is behind");
         }

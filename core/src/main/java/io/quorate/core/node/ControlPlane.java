@@ -42,6 +42,7 @@ import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -263,7 +264,17 @@ final class ControlPlane {
         env.scheduleTick(setup.config().membership().tickInterval().toNanos(), this::tickMembership);
     }
 
+    private void measureDistances() {
+        Metadata metadata = system.metadata();
+        // Replica sets may name removed nodes, whose regions still count.
+        Collection<NodeId> nodes = metadata.index() == 0
+                ? system.voters()
+                : metadata.members().byId().keySet();
+        replicas.distances(new DistanceSurvey(self.node(), membership, rules).of(metadata, nodes));
+    }
+
     private void tick() {
+        measureDistances();
         introduce();
         retirees.tick(system.metadata().placements());
         dismiss();
@@ -465,6 +476,7 @@ final class ControlPlane {
         if (after.index() != before.index() + 1 || !before.members().equals(after.members())) {
             membersIndex = after.index();
         }
+        if (before.level() != after.level() || !before.members().equals(after.members())) measureDistances();
         loop.changed(before, after);
         reach.changed();
         tables.changed();
@@ -492,7 +504,7 @@ final class ControlPlane {
                     .find(id)
                     .filter(former -> former.epoch() == state.epoch())
                     .isPresent();
-            if (!isLedHere || !isSameEpoch || state.learner().isEmpty()) return;
+            if (!isLedHere || !isSameEpoch || state.nonVoters().isEmpty()) return;
             replicas.assign(
                     id.code(),
                     new Assignment(state.epoch(), self, state.current().nodes(), List.of()));
@@ -569,10 +581,9 @@ final class ControlPlane {
             return;
         }
         retirees.stay(id);
-        List<NodeId> learners = new ArrayList<>();
-        state.learner().ifPresent(learners::add);
+        List<NodeId> voters =
+                rules.hold(Rule.FOLLOWER_HAS_NO_VOTE) ? state.current().nodes() : state.copies();
         ProcessId leader = state.leader().get();
-        replicas.assign(
-                id.code(), new Assignment(state.epoch(), leader, state.current().nodes(), learners));
+        replicas.assign(id.code(), new Assignment(state.epoch(), leader, voters, state.nonVoters()));
     }
 }

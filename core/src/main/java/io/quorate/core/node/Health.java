@@ -38,7 +38,7 @@ public final class Health {
     ///
     /// @param processor until the node's thread gets to run
     /// @param disk of a sync
-    /// @param link of a round trip to the nearer half of the other nodes
+    /// @param link of a round trip to the nearer half of the region's other nodes
     public record Delay(long processor, long disk, long link) {
         long longest() {
             return Math.max(processor, Math.max(disk, link));
@@ -100,7 +100,9 @@ public final class Health {
     /// The recent delays of this node.
     public Delay delay() {
         return new Delay(
-                turns.highNanos(env.monotonicNanos()).orElse(0), replicas.syncNanos(), membership.roundTripNanos());
+                turns.highNanos(env.monotonicNanos()).orElse(0),
+                replicas.syncNanos(),
+                membership.roundTripNanos(replicas.distances()::isLocal));
     }
 
     // ---- Dead nodes ----

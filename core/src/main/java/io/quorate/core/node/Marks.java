@@ -80,7 +80,8 @@ final class Marks {
     /// Asks at the next tick, even if it is not time yet. A question that may still be answered is not repeated.
     void hurry() {
         askedNanos = env.monotonicNanos() - INTERVAL_NANOS;
-        calls.endIf(call -> call.waitedNanos() > 2 * INTERVAL_NANOS);
+        calls.endIf(call -> call.waitedNanos()
+                > 2 * INTERVAL_NANOS + 3 * replicas.distances().farthestNanos());
     }
 
     void told(NodeId from, ControlMessage.MarksTold told) {
@@ -145,7 +146,8 @@ final class Marks {
         });
         its.ends().keySet().removeAll(over);
         Predicate<End> isOpen = end -> end.reign().confirmedRound() < end.round();
-        boolean isLate = env.monotonicNanos() - its.sinceNanos() >= INTERVAL_NANOS;
+        boolean isLate = env.monotonicNanos() - its.sinceNanos()
+                >= INTERVAL_NANOS + 2 * replicas.distances().farthestNanos();
         if (!isLate && its.ends().values().stream().anyMatch(isOpen)) return;
         its.ends().values().removeIf(isOpen); // without a majority there, the other partitions need not wait
         waiting.remove(node);

@@ -5,6 +5,7 @@ import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.Versioned;
@@ -236,6 +237,18 @@ public final class Node {
     /// The health of this node and of the others.
     public Health health() {
         return control.health();
+    }
+
+    /// The regions of the other nodes, and the round trips to them.
+    public Distances distances() {
+        return replicas.distances();
+    }
+
+    /// True if this node hears most nodes or, with regions, most voters: a lost region may have had most nodes.
+    public boolean hearsMajority() {
+        return membership().hearsMajority()
+                || distances().hasRegions()
+                        && 2 * voters().stream().filter(this::isAlive).count() > voters().size();
     }
 
     /// The failure detector.

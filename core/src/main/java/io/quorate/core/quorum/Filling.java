@@ -1,9 +1,12 @@
 package io.quorate.core.quorum;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.quorum.QuorumMessage.Ask;
 import io.quorate.core.quorum.QuorumMessage.Reply;
 import io.quorate.core.rule.Rule;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -15,7 +18,13 @@ import java.util.TreeSet;
 /// read or a write: from then on, none succeeds without the new set. Then this node takes the rows of `n - w + 1` of
 /// them, which have every acknowledged write among them. Fewer would do for the reads of a table with `w + r <= n`, but
 /// a write that is on one replica only would be lost with the replica that leaves.
+///
+/// A write `AT local_quorum` may be on the replicas of one region alone. So this node also takes the rows of all
+/// replicas in the regions that the change touches. Where fewer stay, it then gives these the rows of the others.
 final class Filling {
+    /// Failures after which the nearest replicas are no longer asked first.
+    private static final int FAILURES_MAX = 3;
+
     private final Site site;
     private final Ranges ranges;
     /// Number of replicas to copy.
@@ -31,6 +40,10 @@ final class Filling {
 
     private boolean isBusy;
     private int askedCount;
+    private int failedCount;
+
+    /// True once the replicas that stay in shrinking regions are being compared for the second time.
+    private boolean isSharing;
 
     /// @param readers number of replicas that a read of the table needs
     /// @param writers number of replicas that a write of the table needs
@@ -58,7 +71,35 @@ final class Filling {
     /// True once this node has every write that was acknowledged before the replica sets changed.
     boolean isComplete() {
         long needed = site.rules.hold(Rule.NEWCOMER_MEETS_EVERY_WRITE) ? Math.min(wanted, thereCount()) : 1;
-        return copied.size() >= needed && isInformed();
+        return copied.size() >= needed && isInformed() && hasChangingRegions() && (isSharing || owed().isEmpty());
+    }
+
+    private boolean hasChangingRegions() {
+        if (!site.env.distances().hasRegions() || !site.rules.hold(Rule.NEWCOMER_MEETS_LOCAL_QUORUMS)) return true;
+        Seats seats = site.seats();
+        return seats.current().stream()
+                .filter(this::isThere)
+                .allMatch(node ->
+                        copied.contains(node) || beside(node, seats.current()).equals(beside(node, seats.next())));
+    }
+
+    /// The other replicas that stay in a region which is to have fewer. They are no newcomers, and fill nothing.
+    private List<NodeId> owed() {
+        if (!site.env.distances().hasRegions()) return List.of();
+        Seats seats = site.seats();
+        return seats.current().stream()
+                .filter(node -> seats.next().contains(node) && !node.equals(site.node()))
+                .filter(node -> beside(node, seats.next()).size()
+                        < beside(node, seats.current()).size())
+                .toList();
+    }
+
+    /// The replicas of a set that are in the region of a node.
+    private List<NodeId> beside(NodeId node, List<NodeId> set) {
+        Distances distances = site.env.distances();
+        return set.stream()
+                .filter(other -> distances.regionOf(other).equals(distances.regionOf(node)))
+                .toList();
     }
 
     /// True once so many replicas refuse older versions that none of these succeeds.
@@ -68,19 +109,24 @@ final class Filling {
 
     /// Number of replicas of the current set that are neither given up nor absent.
     private long thereCount() {
-        return site.seats().current().stream()
-                .filter(node -> copied.contains(node)
-                        || !site.env.isGone(node) && !site.seats().absent().contains(node))
-                .count();
+        return site.seats().current().stream().filter(this::isThere).count();
+    }
+
+    private boolean isThere(NodeId node) {
+        return copied.contains(node)
+                || !site.env.isGone(node) && !site.seats().absent().contains(node);
     }
 
     /// Begins the next step, unless one is under way.
     void tick() {
         if (isBusy || isComplete() || site.seats().version() != version) return;
-        List<NodeId> current = site.seats().current();
-        int first = askedCount++; // one that cannot answer must not hold up the others
-        for (int i = 0; i < current.size(); i++) {
-            NodeId node = current.get((first + i) % current.size());
+        if (!isSharing && hasChangingRegions()) {
+            isSharing = true;
+            for (NodeId node : owed()) copied.remove(node);
+        }
+        List<NodeId> current = new ArrayList<>(site.seats().current());
+        Collections.rotate(current, -askedCount++); // one that cannot answer must not hold up the others
+        for (NodeId node : failedCount < FAILURES_MAX ? site.env.distances().nearestFirst(current) : current) {
             if (!site.env.isReachable(node)) continue;
             if (!informed.contains(node)) {
                 isBusy = true;
@@ -97,7 +143,12 @@ final class Filling {
 
     private void learned(NodeId node, Optional<Reply> reply) {
         if (reply.isPresent() && reply.get() instanceof Reply.Known(Marks marks)) adopt(node, marks);
-        else isBusy = false;
+        else failed();
+    }
+
+    private void failed() {
+        isBusy = false;
+        failedCount++;
     }
 
     /// Learns what the others may have forgotten: at most what each of them has. Only the first answer counts, because
@@ -131,5 +182,6 @@ final class Filling {
         isBusy = false;
         site.env.fillPace().end();
         if (isDone) copied.add(node);
+        else failed();
     }
 }

@@ -75,7 +75,8 @@ final class Questions {
         for (Open each : open.values()) {
             if (now >= each.deadlineNanos) {
                 late.add(each);
-            } else if (now - each.sentNanos >= resendNanos && env.isReachable(each.to)) {
+            } else if (now - each.sentNanos >= resendNanos + env.distances().nanosTo(each.to)
+                    && env.isReachable(each.to)) {
                 each.sentNanos = now;
                 env.send(each.to, each.question);
             }

@@ -1,5 +1,6 @@
 package io.quorate.core.quorum;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.store.RowKey;
@@ -30,6 +31,10 @@ public interface QuorumEnv {
     /// The reason why this replica promises no time now, such as a table that leaves with its time; empty if it does.
     default Optional<String> whyNoTime() {
         return Optional.empty();
+    }
+
+    default Distances distances() {
+        return Distances.NONE;
     }
 
     default FillPace fillPace() {

@@ -1,5 +1,6 @@
 package io.quorate.core.quorum;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.quorum.QuorumMessage.Question;
@@ -150,6 +151,14 @@ public final class QuorumReplica {
     /// True if this absent replica has given its rows to a version of the replica sets.
     public boolean hasHandedOver(long version) {
         return handOver.isDone(version);
+    }
+
+    /// The fewest replicas that may have acknowledged a write: a table's `w`, or a local quorum.
+    public int fewestHolders(int writers) {
+        Distances distances = site.env.distances();
+        return distances.hasRegions()
+                ? Math.min(writers, distances.smallestLocalQuorum(site.seats().current()))
+                : writers;
     }
 
     /// True if clients' operations are carried out here.

@@ -7,6 +7,7 @@ import io.quorate.core.quorum.QuorumMessage.Reason;
 import io.quorate.core.quorum.QuorumMessage.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.table.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ final class Read {
         this.site = site;
         this.scope = scope;
         this.wanted = wanted;
-        this.writers = writers;
+        this.writers = wanted == Replication.Quorum.LOCAL ? wanted : writers;
         this.answer = answer;
         this.begun = begun;
         this.round = round;
@@ -83,11 +84,24 @@ final class Read {
             }
         });
         if (isDone) return;
+        hedge(site.env.monotonicNanos());
+        site.answerTimes.begin(
+                this,
+                () -> fail(site.counted(found.keySet(), wanted) + " replicas have answered, and " + site.needed(wanted)
+                        + " must"));
+    }
+
+    /// The read is late one hedge time after the answers of distant replicas could have arrived.
+    private void hedge(long beganNanos) {
+        long waitedNanos = site.env.monotonicNanos() - beganNanos;
         site.hedgeTimes.begin(this, () -> {
+            if (asked.stream().anyMatch(node -> site.env.distances().nanosTo(node) > waitedNanos)) {
+                hedge(beganNanos);
+                return;
+            }
             isLate = site.rules.hold(Rule.LATE_READ_ASKS_ALL);
             askOthers();
         });
-        site.answerTimes.begin(this, () -> fail(found.size() + " replicas have answered, and " + wanted + " must"));
     }
 
     /// Asks as many replicas as are needed; if the read is late, all that are left. Does nothing until the own rows are
@@ -96,7 +110,7 @@ final class Read {
         if (isDone || !found.containsKey(site.node())) return;
         RowKey end = own.end().orElseGet(scope::to);
         long digest = Rowset.digest(own.rows());
-        for (NodeId node : site.others()) {
+        for (NodeId node : site.counting(wanted)) {
             if (!isLate && site.isMet(asked, wanted)) return;
             if (!site.env.isReachable(node) || !asked.add(node)) continue;
             site.ask(node, scope.ask(end, digest), reply -> answered(node, reply));

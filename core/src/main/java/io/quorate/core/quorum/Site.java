@@ -7,6 +7,7 @@ import io.quorate.core.quorum.QuorumMessage.Question;
 import io.quorate.core.quorum.QuorumMessage.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,13 +110,47 @@ final class Site {
     }
 
     /// All other replicas of the sets in force, beginning behind this one: a read asks the first of them, so each
-    /// replica is asked by another one.
+    /// replica is asked by another one. Those of nearer regions come first.
     List<NodeId> others() {
-        return others;
+        return env.distances().nearestFirst(others);
+    }
+
+    /// Those of the [#others()] whose answers count.
+    List<NodeId> counting(int wanted) {
+        return wanted == Replication.Quorum.LOCAL
+                ? others.stream().filter(env.distances()::isLocal).toList()
+                : others();
+    }
+
+    /// Number of the replicas that must answer, for messages.
+    int needed(int wanted) {
+        return wanted == Replication.Quorum.LOCAL ? env.distances().localCount(seats.current()) / 2 + 1 : wanted;
+    }
+
+    /// Number of the answers that count, for messages.
+    int counted(Set<NodeId> answered, int wanted) {
+        return wanted == Replication.Quorum.LOCAL ? env.distances().localCount(answered) : answered.size();
+    }
+
+    private boolean isLocalQuorum(Set<NodeId> answered, List<NodeId> set) {
+        int size = 0;
+        int count = 0;
+        for (NodeId node : set) {
+            boolean isIgnored = !rules.hold(Rule.LOCAL_QUORUM_COUNTS_SILENT) && !env.isReachable(node);
+            if (!env.distances().isLocal(node) || isIgnored) continue;
+            size++;
+            if (answered.contains(node)) count++;
+        }
+        return 2 * count > size;
     }
 
     /// True if so many replicas of each set in force have answered.
+    ///
+    /// @param wanted a number, or [Replication.Quorum#LOCAL]
     boolean isMet(Set<NodeId> answered, int wanted) {
+        if (wanted == Replication.Quorum.LOCAL)
+            return isLocalQuorum(answered, seats.current())
+                    && (seats.next().isEmpty() || isLocalQuorum(answered, seats.next()));
         int count = rules.hold(Rule.FEW_REPLICAS_SUFFICE)
                 ? wanted
                 : Math.max(wanted, seats.current().size() / 2 + 1);

@@ -46,7 +46,8 @@ final class Write<T> {
         reachable.add(site.node());
         for (NodeId node : site.others()) if (site.env.isReachable(node)) reachable.add(node);
         if (!site.isMet(reachable, wanted)) {
-            answer.refused(wanted + " replicas must take a write, and only " + reachable.size() + " can be reached");
+            answer.refused(site.needed(wanted) + " replicas must take a write, and only "
+                    + site.counted(reachable, wanted) + " can be reached");
             return;
         }
         site.rows.run(
@@ -110,7 +111,8 @@ final class Write<T> {
 
             @Override
             public void failed(SortedSet<NodeId> holders) {
-                answer.uncertain(holders.size() + " replicas have confirmed the write, and " + wanted + " must");
+                answer.uncertain(site.counted(holders, wanted) + " replicas have confirmed the write, and "
+                        + site.needed(wanted) + " must");
             }
         });
         begun.accept(next);

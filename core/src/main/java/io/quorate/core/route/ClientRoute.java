@@ -2,6 +2,7 @@ package io.quorate.core.route;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.forwarding.Route;
@@ -58,7 +59,7 @@ final class ClientRoute implements Route {
 
     @Override
     public void ask(Asked asked) {
-        var pending = new Pending(asked, router.nowNanos() + config.patience().toNanos());
+        var pending = new Pending(asked, router.nowNanos() + router.patienceNanos());
         long messageBytes = pending.messageBytesMax();
         if (messageBytes > config.messageBytesMax()) {
             router.later(() -> asked.then().accept(new Answered(tooLong(messageBytes))));
@@ -167,7 +168,12 @@ final class ClientRoute implements Route {
             return true;
         }
         pending.spanVersion = spanVersion;
-        Leaders.Leadership leads = router.leader(pending.asked.partition()).orElse(null);
+        Optional<Leaders.Leadership> copy = pending.asked.mayBeStale() && !pending.needsLeader
+                ? router.nearerCopy(pending.asked.partition())
+                : Optional.empty();
+        pending.isAtCopy = copy.isPresent();
+        Leaders.Leadership leads =
+                copy.or(() -> router.leader(pending.asked.partition())).orElse(null);
         if (leads == null) return false;
         long now = router.nowNanos();
         if (leads.epoch() <= pending.refusedEpoch && now < pending.againNanos) return false;
@@ -272,7 +278,7 @@ final class ClientRoute implements Route {
             } else {
                 pending.refusal = notWritten(why);
                 if (isLedAnew(pending) && ++pending.lostCount < LOST_MAX) {
-                    pending.untilNanos = router.nowNanos() + config.patience().toNanos();
+                    pending.untilNanos = router.nowNanos() + router.patienceNanos();
                 }
                 again.add(pending);
             }
@@ -318,7 +324,8 @@ final class ClientRoute implements Route {
                 finish(pending, pending.refusal);
             } else {
                 router.happened(RouteEvent.ASKED_AGAIN);
-                pending.refusedEpoch = pending.sentEpoch;
+                pending.needsLeader |= pending.isAtCopy;
+                pending.refusedEpoch = pending.isAtCopy ? 0 : pending.sentEpoch;
                 pending.againNanos = now + AGAIN_NANOS;
                 waiting.addFirst(pending);
             }
@@ -364,10 +371,13 @@ final class ClientRoute implements Route {
                 || router.rules().strikes(Fault.OVERDUE_ANSWER)) {
             return node + " has not answered for " + config.answerWithin().toSeconds() + " s";
         }
+        ProcessId target = session.link().name().target();
+        if (pending.isAtCopy && router.isLost(target)) return node + " has gone";
         if (!isLedAnew(pending)) return null;
-        if (router.seemsEnded(session.link().name().target())) return node + " has gone";
+        if (router.seemsEnded(target)) return node + " has gone";
         if (pending.overNanos == 0) pending.overNanos = nowNanos;
-        boolean isLost = nowNanos - pending.overNanos > config.reignOverAfter().toNanos();
+        boolean isLost =
+                nowNanos - pending.overNanos > config.reignOverAfter().toNanos() + router.nanosTo(target.node());
         return isLost ? node + " leads no more and has not answered" : null;
     }
 }

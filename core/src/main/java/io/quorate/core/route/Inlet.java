@@ -97,12 +97,14 @@ final class Inlet {
         takeWhatMay();
     }
 
-    /// Requests wait while too many bytes are kept for the sessions.
-    private void takeWhatMay() {
-        while (keptBytes < KEPT_TIMES * config.linkBytesMax()) {
+    /// Requests wait while too many bytes are kept for the sessions, and while the thread has other work.
+    void takeWhatMay() {
+        while (!isClosed && keptBytes < KEPT_TIMES * config.linkBytesMax() && router.hasTime()) {
             byte[] next = inflow.take();
             if (next == null) return;
+            long began = router.nowNanos();
             take(Ask.decode(next));
+            router.spent(router.nowNanos() - began);
         }
     }
 
@@ -161,7 +163,7 @@ final class Inlet {
     ///
     /// @return false if the other process has been silent for too long
     boolean tick(long nowNanos) {
-        outflow.tick(nowNanos);
+        outflow.tick(nowNanos, router.nanosTo(name.origin().node()));
         if (inflow.isTellingDue()) say(0, new byte[0]);
         return sessions.isEmpty() && outflow.isEmpty() || nowNanos - heardNanos <= SILENCE_NANOS;
     }

@@ -1,5 +1,6 @@
 package io.quorate.core.route;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -16,6 +17,15 @@ public interface Leaders {
     ///
     /// @param partition number in the commit log
     Optional<Leadership> of(int partition);
+
+    /// A copy of a partition that is nearer than its leader, for a read that may be stale; empty if there is none.
+    default Optional<Leadership> nearerCopy(int partition) {
+        return Optional.empty();
+    }
+
+    default Distances distances() {
+        return Distances.NONE;
+    }
 
     /// Address, as `host:port`, at which clients with a map of the cluster reach a process's node; empty if unknown.
     Optional<String> directAddress(ProcessId process);

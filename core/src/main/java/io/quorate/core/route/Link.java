@@ -109,7 +109,7 @@ final class Link {
     ///
     /// @return false if the other process has been silent for too long
     boolean tick(long nowNanos) {
-        outflow.tick(nowNanos);
+        outflow.tick(nowNanos, router.nanosTo(name.target().node()));
         boolean isSignDue = !sessions.isEmpty() && nowNanos - saidNanos > SIGN_OF_LIFE_NANOS;
         if (inflow.isTellingDue() || isSignDue) say(0, new byte[0]);
         long silenceNanos = config.silence().toNanos() + Outflow.transferNanos(outflow.bytes());

@@ -4,7 +4,9 @@ import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Seat;
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Node;
@@ -56,7 +58,30 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
                 .flatMap(state -> state.leader().map(leader -> new Leadership(leader, state.epoch())));
     }
 
-    /// A replica of a partition without a leader: this node if it has one and its clock is right, else one that it
+    /// A node with a copy of its own asks no other: that one is no newer than its own.
+    @Override
+    public Optional<Leadership> nearerCopy(int partition) {
+        Distances distances = distances();
+        PartitionState state = distances.hasRegions()
+                ? metadata.get().placements().find(PartitionId.of(partition)).orElse(null)
+                : null;
+        if (state == null || state.leader().isEmpty() || state.copies().contains(self)) return Optional.empty();
+        NodeId leader = state.leader().get().node();
+        long bound = node.isAlive(leader) ? distances.rank(leader) : Long.MAX_VALUE;
+        return distances.nearestFirst(state.copies()).stream()
+                .filter(copy -> distances.rank(copy) < bound && node.isAlive(copy))
+                .findFirst()
+                .flatMap(metadata.get().members()::find)
+                .map(member -> new Leadership(member.process(), state.epoch()));
+    }
+
+    @Override
+    public Distances distances() {
+        return node.distances();
+    }
+
+    /// A replica of a partition without a leader: this node if it has one and its clock is right, else the nearest that
+    /// it
     /// hears. Partitions differ in their first choice, which spreads the load.
     private Optional<Leadership> replicaOf(PartitionId id) {
         List<NodeId> replicas = new ArrayList<>(metadata.get()
@@ -67,8 +92,9 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
         if (!replicas.isEmpty()) Collections.rotate(replicas, id.number() % replicas.size());
         return replicas.stream()
                 .filter(replica -> replica.equals(self) || node.isAlive(replica))
-                .min(Comparator.comparing(
-                        replica -> replica.equals(self) == node.skewMillis().isPresent()))
+                .min(Comparator.comparing((NodeId replica) ->
+                                replica.equals(self) == node.skewMillis().isPresent())
+                        .thenComparingLong(distances()::rank))
                 .flatMap(metadata.get().members()::find)
                 .map(member -> new Leadership(member.process(), PartitionId.LEADERLESS_EPOCH));
     }

@@ -80,8 +80,10 @@ final class Outflow {
     }
 
     /// Repeats the oldest messages if none was acknowledged for a while.
-    void tick(long nowNanos) {
-        if (untaken.isEmpty() || nowNanos - saidNanos < againNanos + transferNanos(bytes)) return;
+    ///
+    /// @param roundTripNanos that of a distant link; else 0
+    void tick(long nowNanos, long roundTripNanos) {
+        if (untaken.isEmpty() || nowNanos - saidNanos < againNanos + roundTripNanos + transferNanos(bytes)) return;
         saidNanos = nowNanos;
         againNanos = Math.min(AGAIN_NANOS_MAX, 2 * againNanos);
         missedNumber = lastNumber;

@@ -26,6 +26,12 @@ final class Pending {
     long refusedEpoch;
     /// When the request may be offered to that leader again.
     long againNanos;
+    /// True if the request was last sent to a nearer copy, and not to the leader.
+    boolean isAtCopy;
+
+    /// True once a nearer copy has had its chance.
+    boolean needsLeader;
+
     /// Number of leaders that never answered.
     int lostCount;
 

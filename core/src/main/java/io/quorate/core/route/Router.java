@@ -16,6 +16,8 @@ import io.quorate.core.shard.forwarding.Route;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +49,12 @@ public final class Router implements RemoteLeaders, PeerService {
     /// A tick that is late by this much means that this process was paused.
     private static final long PAUSE_NANOS = 500_000_000;
 
+    /// Time for requests of other nodes after which heartbeats and other clients get their turn.
+    private static final long WORK_NANOS_MAX = 20_000_000;
+
+    /// Round trips of an election of the controller, of its decision, and of a takeover.
+    private static final int FAILOVER_ROUND_TRIPS = 8;
+
     private final ProcessId self;
     private final Env env;
     private final Leaders leaders;
@@ -67,6 +75,9 @@ public final class Router implements RemoteLeaders, PeerService {
 
     private @Nullable Shard shard;
     private long bytes;
+    private long spentNanos;
+    private boolean isResting;
+    private int restCount;
     private long lastRouteId;
     private long lastLinkNumber;
     /// Numbers the scheduled ticks: only the newest runs.
@@ -145,6 +156,44 @@ public final class Router implements RemoteLeaders, PeerService {
 
     Optional<Leaders.Leadership> leader(int partition) {
         return leaders.of(partition);
+    }
+
+    /// See [Leaders#nearerCopy].
+    Optional<Leaders.Leadership> nearerCopy(int partition) {
+        return leaders.nearerCopy(partition);
+    }
+
+    /// The round trip to a node; 0 if it is next door.
+    long nanosTo(NodeId node) {
+        return leaders.distances().nanosTo(node);
+    }
+
+    /// The time for which a request is offered to leaders: a failover takes longer between distant nodes.
+    long patienceNanos() {
+        return config.patience().toNanos()
+                + FAILOVER_ROUND_TRIPS * leaders.distances().farthestNanos();
+    }
+
+    /// False once the requests of other nodes have taken so much time that the thread should do other work first.
+    boolean hasTime() {
+        if (spentNanos < WORK_NANOS_MAX) return true;
+        if (!isResting) {
+            isResting = true;
+            env.schedule(1, () -> {
+                isResting = false;
+                spentNanos = 0;
+                // The inlets take turns to be first.
+                List<Inlet> all = new ArrayList<>(inlets.values());
+                Collections.rotate(all, restCount++);
+                all.forEach(Inlet::takeWhatMay);
+            });
+        }
+        return false;
+    }
+
+    /// Counts the time that a request of another node has taken.
+    void spent(long nanos) {
+        spentNanos += nanos;
     }
 
     /// A name that no other route of the cluster has, now or later.

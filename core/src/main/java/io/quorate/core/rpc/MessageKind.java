@@ -30,7 +30,10 @@ public enum MessageKind {
     MOVES(140),
 
     /// The sizes and loads of partitions, and hot keys.
-    LOADS(141);
+    LOADS(141),
+
+    /// Messages that one node passes on to others of its region.
+    RELAYS(142);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

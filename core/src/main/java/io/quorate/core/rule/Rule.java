@@ -465,7 +465,31 @@ public enum Rule {
     /// A node that is slow again soon waits longer for its leads.
     RELAPSE_DELAYS_LEADS(Part.REPAIR, "return the leads as soon after each relapse"),
     /// A damaged node keeps its folder while a partition has no majority without it.
-    NEEDED_FOLDER_IS_KEPT(Part.REPAIR, "give up a damaged folder with the only copy of a partition");
+    NEEDED_FOLDER_IS_KEPT(Part.REPAIR, "give up a damaged folder with the only copy of a partition"),
+
+    /// No region has the majority of the voters of `system`, if there are three regions.
+    VOTERS_SPAN_REGIONS(Part.REGION, "spread the voters of system over zones alone"),
+    /// A failed voter of `system` leaves before its successor is added.
+    FAILED_VOTER_LEAVES_FIRST(Part.REGION, "add a second voter in a region that is failing"),
+    /// A follower counts for no commit, takeover or confirmation.
+    FOLLOWER_HAS_NO_VOTE(Part.REGION, "count followers as replicas"),
+    /// A local quorum is a majority of the region's replicas, living or not.
+    LOCAL_QUORUM_COUNTS_SILENT(Part.REGION, "take a majority of the region's living replicas for a local quorum"),
+    /// A new leaderless replica copies from all replicas of the regions that change.
+    NEWCOMER_MEETS_LOCAL_QUORUMS(Part.REGION, "fill a new replica only from as many as the table's w asks for"),
+    /// Time-outs, and the chunks of a snapshot that are under way, grow with the round trip.
+    TIMEOUTS_FOLLOW_DISTANCE(Part.REGION, "use the same time-outs on every link"),
+    /// A distant learner has caught up if it has what was committed a round trip ago.
+    DISTANT_LEARNER_MAY_LAG(Part.REGION, "wait until a distant learner is level with a busy leader"),
+
+    /// Requests that have waited too long in a crowded queue are refused.
+    CROWDED_QUEUE_SHEDS(Part.OVERLOAD, "let requests wait without end"),
+    /// The users take turns in the queue, however many connections each has.
+    USERS_TAKE_TURNS(Part.OVERLOAD, "serve connections in turn, whoever their user is"),
+    /// Requests that wait for a failed node do not count against the budget.
+    STALLED_REQUESTS_MAKE_ROOM(Part.OVERLOAD, "let stalled pipelines keep all others waiting"),
+    /// A time in which the node stood still is no wait.
+    STANDSTILL_SHEDS_NOTHING(Part.OVERLOAD, "refuse the waiting requests after a pause");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -506,7 +530,13 @@ public enum Rule {
         MOVE,
 
         /// Nodes that are dead, slow or damaged.
-        REPAIR
+        REPAIR,
+
+        /// Nodes in several regions.
+        REGION,
+
+        /// More requests than a node can serve.
+        OVERLOAD
     }
 
     private final Part part;

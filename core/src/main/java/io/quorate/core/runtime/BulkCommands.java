@@ -19,6 +19,7 @@ import io.quorate.core.control.Description;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
@@ -149,13 +150,17 @@ final class BulkCommands {
         return planning;
     }
 
-    /// The nodes that have a partition and that this node hears, the leader first.
+    /// The nodes that have a partition and that this node hears, the leader first. Of several regions only the nearest.
     private List<Planning.Copy> copies(int partition) {
         Cluster known = cluster;
         if (known == null) return List.of();
         Metadata metadata = known.node().metadata();
-        return nodes(metadata, PartitionId.of(partition))
+        Distances distances = known.node().distances();
+        List<NodeId> heard = distances.nearestFirst(nodes(metadata, PartitionId.of(partition))
                 .filter(node -> !known.suspects(node))
+                .toList());
+        return heard.stream()
+                .filter(node -> distances.rank(node) == distances.rank(heard.getFirst()))
                 .flatMap(node -> metadata.members().find(node).stream())
                 .filter(member -> !member.is(Member.State.REMOVED))
                 .flatMap(member -> copyOn(member.description()).stream())
@@ -177,8 +182,8 @@ final class BulkCommands {
                     .map(seat -> seat.node());
         }
         return metadata.placements().find(id).stream()
-                .flatMap(state -> Stream.concat(
-                        state.leader().stream().map(leader -> leader.node()), state.current().nodes().stream()))
+                .flatMap(state ->
+                        Stream.concat(state.leader().stream().map(leader -> leader.node()), state.copies().stream()))
                 .distinct();
     }
 }

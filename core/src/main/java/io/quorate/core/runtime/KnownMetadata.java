@@ -70,20 +70,22 @@ record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transacti
     }
 
     /// Replicas of a partition, in the order of preference for a backup: this node's own replica first, because it
-    /// costs no traffic, and the leader last, because it has the most load.
+    /// costs no traffic, then the nearest region, and there the leader last, because it has the most load.
     @Override
     public List<NodeId> copies(int partition) {
         PartitionId id = PartitionId.of(partition);
         if (id.isLeaderless()) {
             return node.metadata().leaderless().find(id).stream()
                     .flatMap(seating -> seating.current().stream().map(Seat::node))
-                    .sorted(Comparator.comparing(copy -> !copy.equals(self)))
+                    .sorted(Comparator.comparing((NodeId copy) -> !copy.equals(self))
+                            .thenComparingLong(node.distances()::rank))
                     .toList();
         }
         Optional<PartitionState> state = node.metadata().placements().find(id);
         if (state.isEmpty()) return List.of();
         Optional<NodeId> leader = state.get().leader().map(process -> process.node());
         Comparator<NodeId> order = Comparator.comparing((NodeId copy) -> !copy.equals(self))
+                .thenComparingLong(node.distances()::rank)
                 .thenComparing(copy -> leader.filter(copy::equals).isPresent());
         return state.get().current().nodes().stream().sorted(order).toList();
     }
@@ -92,7 +94,17 @@ record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transacti
     public List<String> tablesInOutage(int partition) {
         var outage = new Outage(node.metadata(), node::isAlive);
         PartitionId id = PartitionId.of(partition);
-        return outage.has(id) ? outage.tablesOf(id).stream().map(Table::name).toList() : List.of();
+        return outage.has(id) || missesLocalQuorum(id)
+                ? outage.tablesOf(id).stream().map(Table::name).toList()
+                : List.of();
+    }
+
+    /// True if the silent replicas of a leaderless partition are enough to have acknowledged a write `AT local_quorum`.
+    private boolean missesLocalQuorum(PartitionId id) {
+        if (!id.isLeaderless() || !node.distances().hasRegions()) return false;
+        List<NodeId> replicas = copies(id.code());
+        return replicas.stream().filter(copy -> !node.isAlive(copy)).count()
+                >= node.distances().smallestLocalQuorum(replicas);
     }
 
     @Override

@@ -150,6 +150,7 @@ public final class NodeRuntime {
         services.join(self, env, node, routing.peers());
         wholeCluster = new OneServer(self, env, node, shard, map, services.exchange());
         clocks = new ClockSurvey(self, callbacks, node.membership(), node.replicas()::carry);
+        node.tables().locateWith(new RegionSurvey(node, clocks)::locate);
         loads = new ClusterLoads(self, node, shard, map);
         node.tables().distributeWith(loads);
         services.serve(shard.shard());

@@ -8,7 +8,7 @@ import java.util.Comparator;
 /// @param zones whether they must lie in different zones
 /// @param buckets number of runs of slots that are each divided by ranges; 1 for other divisions
 /// @param table the name of a range table, which shares its partitions with no other; else empty
-public record PlacementClass(int n, Zones zones, Division division, int buckets, String table)
+public record PlacementClass(int n, Zones zones, Division division, int buckets, String table, Regions regions)
         implements Comparable<PlacementClass> {
     /// The leader sends every write to every replica, so its network link limits n.
     public static final int N_MAX = 9;
@@ -23,7 +23,8 @@ public record PlacementClass(int n, Zones zones, Division division, int buckets,
             .thenComparing(PlacementClass::zones)
             .thenComparing(PlacementClass::division)
             .thenComparingInt(PlacementClass::buckets)
-            .thenComparing(PlacementClass::table);
+            .thenComparing(PlacementClass::table)
+            .thenComparing(PlacementClass::regions);
 
     public PlacementClass {
         if (n < 1 || n > N_MAX) throw new IllegalArgumentException("n: " + n + " (must be 1 to " + N_MAX + ")");
@@ -34,7 +35,16 @@ public record PlacementClass(int n, Zones zones, Division division, int buckets,
             throw new IllegalArgumentException(
                     "buckets=" + buckets + " needs partition=range: a hash table spreads its keys anyway");
         }
+        if (regions.survive() != Regions.Survive.ANY && n < Regions.VOTERS_MIN) {
+            throw new IllegalArgumentException("survive=" + TableOptions.word(regions.survive())
+                    + " needs n=3 or more: " + n + " voters have no majority without one");
+        }
         if (division != Division.RANGE) table = "";
+    }
+
+    /// A class without options about regions.
+    public PlacementClass(int n, Zones zones, Division division, int buckets, String table) {
+        this(n, zones, division, buckets, table, Regions.NONE);
     }
 
     /// A class that is not divided by ranges.
@@ -63,7 +73,7 @@ public record PlacementClass(int n, Zones zones, Division division, int buckets,
 
     /// The same class with another division, and without buckets.
     public PlacementClass with(Division other) {
-        return new PlacementClass(n, zones, other, 1, table);
+        return new PlacementClass(n, zones, other, 1, table, regions);
     }
 
     @Override

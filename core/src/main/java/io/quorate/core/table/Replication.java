@@ -26,5 +26,9 @@ public sealed interface Replication {
     record Quorum(int r, int w, Conflict conflict, boolean isSloppy) implements Replication {
         /// Stands for a majority of n.
         public static final int MAJORITY = 0;
+
+        /// Stands for a majority of the replicas in the coordinator's region, in one request. It is above every n, so
+        /// no request takes the own copy for enough.
+        public static final int LOCAL = 100;
     }
 }

@@ -29,8 +29,8 @@ public record Table(
     public Table {
         TableName.checked(name);
         if (name.equals(TableName.SYSTEM)) throw new IllegalArgumentException("table name 'system' is reserved");
-        placement =
-                new PlacementClass(placement.n(), placement.zones(), placement.division(), placement.buckets(), name);
+        placement = new PlacementClass(
+                placement.n(), placement.zones(), placement.division(), placement.buckets(), name, placement.regions());
         checkSpread(name, replication, placement, spread);
         switch (replication) {
             case Replication.Log log -> {
@@ -49,6 +49,12 @@ public record Table(
                     throw new IllegalArgumentException("table '" + name
                             + "': partition=one needs a leader, which orders the writes to all keys, and replication="
                             + "quorum has none (use replication=log, or partition=hash)");
+                }
+                Regions regions = placement.regions();
+                if (!regions.leader().isEmpty() || !regions.followers().isEmpty()) {
+                    throw new IllegalArgumentException(
+                            "table '" + name
+                                    + "': leader-region and follower-regions need leaders (use replication=log, or AT local_quorum for requests that stay in their region)");
                 }
                 check("r", quorum.r(), placement.n());
                 check("w", quorum.w(), placement.n());
@@ -165,6 +171,7 @@ public record Table(
 
     @Override
     public int levelNeeded() {
+        if (!placement.regions().equals(Regions.NONE)) return FeatureLevel.REGIONS;
         if (placement.isRanged() || !spread.equals(Spread.USUAL)) return FeatureLevel.MOVES;
         if (!commitWait().isOff()) return FeatureLevel.TRANSACTIONS;
         if (quorum().isEmpty() && !once().equals(OnceTime.USUAL)) return FeatureLevel.KEPT_ROWS;
@@ -174,6 +181,7 @@ public record Table(
 
     /// The [FeatureLevel] that a program needs to read a placement class.
     public static int levelNeeded(PlacementClass placement) {
+        if (!placement.regions().equals(Regions.NONE)) return FeatureLevel.REGIONS;
         if (placement.isRanged()) return FeatureLevel.MOVES;
         return placement.isWhole() ? FeatureLevel.ONE_PARTITION : FeatureLevel.FIRST;
     }
@@ -252,15 +260,19 @@ public record Table(
 
     /// Appends a placement class to a sink: `| n varint | zones sized |`. An unusual division follows the zones, as in
     /// `ANY/ONE` and `ANY/RANGE/buckets/table`: a class has no room for a field that older programs would skip.
+    /// Options about regions come last, as in `ANY|eu|ZONE|ap,us`.
     public static void encode(PlacementClass placement, ByteSink sink) {
         sink.putVarint(placement.n());
         String zones = placement.zones().name();
+        String text = switch (placement.division()) {
+            case HASH -> zones;
+            case ONE -> zones + "/ONE";
+            case RANGE -> zones + "/RANGE/" + placement.buckets() + "/" + placement.table();
+        };
         sink.putText(
-                switch (placement.division()) {
-                    case HASH -> zones;
-                    case ONE -> zones + "/ONE";
-                    case RANGE -> zones + "/RANGE/" + placement.buckets() + "/" + placement.table();
-                });
+                placement.regions().equals(Regions.NONE)
+                        ? text
+                        : text + "|" + placement.regions().encoded());
     }
 
     /// Decodes what [#encode(PlacementClass, ByteSink)] wrote.
@@ -268,14 +280,16 @@ public record Table(
     /// @throws MalformedException if the bytes are not a placement class
     public static PlacementClass decodePlacement(ByteSource source) {
         long n = source.getVarint();
-        String[] words = source.getText().split("/", 4);
+        String[] parts = source.getText().split("\\|", 2);
+        String[] words = parts[0].split("/", 4);
         Zones zones = ByteSource.oneOf(words[0], Zones.values());
         Division division = words.length == 1 ? Division.HASH : ByteSource.oneOf(words[1], Division.values());
         if (n < 1 || n > PlacementClass.N_MAX) throw new MalformedException("n is " + Long.toUnsignedString(n));
         try {
+            Regions regions = parts.length == 1 ? Regions.NONE : Regions.decode(parts[1]);
             return words.length < 4
-                    ? new PlacementClass((int) n, zones, division)
-                    : new PlacementClass((int) n, zones, division, Integer.parseInt(words[2]), words[3]);
+                    ? new PlacementClass((int) n, zones, division, 1, "", regions)
+                    : new PlacementClass((int) n, zones, division, Integer.parseInt(words[2]), words[3], regions);
         } catch (IllegalArgumentException wrong) {
             throw new MalformedException(String.valueOf(wrong.getMessage()));
         }

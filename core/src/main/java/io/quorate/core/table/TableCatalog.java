@@ -1,6 +1,7 @@
 package io.quorate.core.table;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Lists the tables, and creates, changes and drops them: those of a single node, or those of a cluster as one of its
@@ -81,6 +82,13 @@ public interface TableCatalog {
     ///
     /// @param then receives them, never from inside the call
     void discarded(String table, Consumer<Discarded> then);
+
+    /// Finds where a table's copies lie, and how far the regions are apart.
+    ///
+    /// @param then receives nothing unless there are several regions; perhaps from inside the call
+    default void locate(Table table, Consumer<Optional<Geography>> then) {
+        then.accept(Optional.empty());
+    }
 
     /// The partitions and the load of the tables.
     Distribution distribution();

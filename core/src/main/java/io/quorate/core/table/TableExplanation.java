@@ -160,6 +160,11 @@ public final class TableExplanation {
         String bound = replicas < table.placement().n()
                 ? ", fewer than n=" + table.placement().n() + ", since there are no more "
                         + (table.placement().zones() == Zones.SPREAD ? "zones" : "members")
+                        + switch (table.placement().regions().survive()) {
+                            case ANY -> "";
+                            case ZONE -> " in " + table.placement().regions().leader();
+                            case REGION -> " to keep a majority outside each region";
+                        }
                 : "";
         return count(replicas, "replica") + bound + ", on " + count(setting.memberCount(), "member") + " in "
                 + count(setting.zoneCount(), "zone") + ": " + count(spare, "replica") + " may be down and writes go on"

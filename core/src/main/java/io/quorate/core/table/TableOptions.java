@@ -25,6 +25,7 @@ public final class TableOptions {
         words.add("n=" + table.placement().n());
         words.add("zones=" + word(table.placement().zones()));
         PlacementClass placement = table.placement();
+        words.addAll(placement.regions().words());
         if (placement.division() != Division.HASH) words.add("partition=" + word(placement.division()));
         if (placement.buckets() > 1) words.add("buckets=" + placement.buckets());
         if (placement.isRanged() || table.spread().splitBytes() > 0)
@@ -107,7 +108,8 @@ public final class TableOptions {
                 option(options, "zones", base.placement().zones(), Zones.values()),
                 division,
                 count(options, "buckets", buckets, PlacementClass.BUCKETS_MAX),
-                base.name());
+                base.name(),
+                changed(base.placement().regions(), options));
         Durability durability = option(options, "durability", base.durability(), Durability.values());
         if (!options.isEmpty()) throw unknown(options.firstKey());
         return new Table(base.name(), wanted, durability, placement, spread).withMajorities();
@@ -137,6 +139,20 @@ public final class TableOptions {
         return new Replication.Log(ack, read, reads, once, commitWait);
     }
 
+    private static Regions changed(Regions base, SortedMap<String, String> options) {
+        Optional<String> leader = taken(options, "leader-region");
+        if (leader.filter(String::isEmpty).isPresent()) Regions.checkName("leader-region", "");
+        return new Regions(
+                leader.map(name -> name.equalsIgnoreCase(Regions.ANY) ? "" : name)
+                        .orElse(base.leader()),
+                option(options, "survive", base.survive(), Regions.Survive.values()),
+                taken(options, "follower-regions")
+                        .map(names -> names.equalsIgnoreCase(Regions.NO_FOLLOWERS)
+                                ? List.<String>of()
+                                : List.of(names.split(",", -1)))
+                        .orElse(base.followers()));
+    }
+
     private static Replication changed(Quorum base, SortedMap<String, String> options) {
         int r = taken(options, "r").map(value -> replicas("r", value)).orElse(base.r());
         int w = taken(options, "w").map(value -> replicas("w", value)).orElse(base.w());
@@ -155,8 +171,8 @@ public final class TableOptions {
 
     private static IllegalArgumentException unknown(String name) {
         return new IllegalArgumentException(
-                "option '" + name + "' (must be replication, n, zones, partition"
-                        + " or durability; with leaders ack, read, reads, once, commit-wait, split-bytes, buckets or salt; without r, w, conflict or sloppy)");
+                "option '" + name + "' (must be replication, n, zones, survive, partition"
+                        + " or durability; with leaders ack, read, reads, once, commit-wait, split-bytes, buckets, salt, leader-region or follower-regions; without r, w, conflict or sloppy)");
     }
 
     private static SortedMap<String, String> split(List<String> words) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Division;
@@ -57,6 +58,7 @@ class ChangeCodecTest {
                 new Change.TableClosed("t", 99, 63, 1_800_000_000_000L),
                 new Change.LearnerAdded(PARTITION, node(3)),
                 new Change.LearnerDropped(PARTITION),
+                new Change.FollowersSet(PARTITION, List.of(new NodeId(4), new NodeId(5))),
                 new Change.EpochGiven(PARTITION, Long.MAX_VALUE, process(1), replicas(1, 2, 3)),
                 new Change.Established(PARTITION, 12),
                 new Change.LeaderlessPlaced("carts", List.of(replicas(1), replicas(1, 2))),

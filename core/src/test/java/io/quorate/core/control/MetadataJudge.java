@@ -101,6 +101,7 @@ final class MetadataJudge {
                     Change.Leaving _,
                     Change.LearnerAdded _,
                     Change.LearnerDropped _,
+                    Change.FollowersSet _,
                     Change.UsersChanged _,
                     Change.TimeRewound _,
                     Change.Raised _ -> {}

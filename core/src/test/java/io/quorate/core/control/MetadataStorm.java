@@ -83,6 +83,7 @@ final class MetadataStorm {
             if (step % 10 == 0) apply(new Change.Marked(member, Condition.DEAD));
             apply(new Change.Substituted(member, new NodeId(100 + step / 10 * 10)));
             if (step >= 20) apply(new Change.Reborn(newcomer(spare), node()));
+            if (step >= 25) apply(new Change.FollowersSet(partition(), List.of(node())));
             metadata.leaderless().forEach((partition, seating) -> {
                 NodeId node = Seating.nodes(seating.absent().isEmpty() ? seating.current() : seating.absent())
                         .getFirst();

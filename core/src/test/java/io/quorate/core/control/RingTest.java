@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.table.Division;
 import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Regions;
 import io.quorate.core.table.Zones;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -149,6 +152,48 @@ class RingTest {
         int[][] many = SeatOrder.of(20);
         for (int arc = 0; arc < SeatOrder.ARCS; arc++) {
             assertThat(Arrays.stream(many[arc]).filter(seat -> seat < 7)).containsExactly(boxed(few[arc]));
+        }
+    }
+
+    @Test
+    void noRegionHasTheMajorityOfATableThatSurvivesOne() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            Random random = new Random(seed);
+            Map<NodeId, String> regions = new TreeMap<>();
+            List<Member> members = new ArrayList<>();
+            for (int number = 3 + random.nextInt(10); number > 0; number--) {
+                Member bare = member(number, "z" + random.nextInt(3), number - 1);
+                regions.put(bare.id(), "r" + (number <= 3 ? number : 1 + random.nextInt(4)));
+                members.add(new Member(
+                        bare.id(), bare.description().inRegion(regions.get(bare.id())), 1, bare.state(), bare.seats()));
+            }
+            var wish = new Regions("r2", Regions.Survive.REGION, List.of());
+            var placement = new PlacementClass(
+                    3 + random.nextInt(7), random.nextBoolean() ? Zones.ANY : Zones.SPREAD, Division.HASH, 1, "", wish);
+            var ring = new Ring(members, Partitioning.DEFAULT);
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                List<String> its = ring.replicas(partition, placement).stream()
+                        .map(regions::get)
+                        .toList();
+                assertThat(its)
+                        .as("seed %d", seed)
+                        .hasSizeGreaterThanOrEqualTo(3)
+                        .startsWith("r2")
+                        .allMatch(region -> 2 * Collections.frequency(its, region) < its.size());
+            }
+        }
+    }
+
+    @Test
+    void givingNodesTheirRegionOneByOneMovesNothing() {
+        List<Member> members = drawn(new Random(1));
+        var placement = new PlacementClass(3, Zones.SPREAD);
+        List<ReplicaSet> before = new Ring(members, Partitioning.DEFAULT).replicaSets(placement);
+        for (int i = 0; i < members.size(); i++) {
+            Member bare = members.get(i);
+            members.set(i, new Member(bare.id(), bare.description().inRegion("eu"), 1, bare.state(), bare.seats()));
+            assertThat(new Ring(members, Partitioning.DEFAULT).replicaSets(placement))
+                    .isEqualTo(before);
         }
     }
 

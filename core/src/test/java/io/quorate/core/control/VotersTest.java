@@ -25,7 +25,7 @@ class VotersTest {
         ReplicaSet set = voters;
         for (int steps = 0; steps < 20; steps++) {
             Optional<ReplicaSet> next =
-                    Voters.next(set, members, node -> replicas(failed(failed)).contains(node));
+                    Voters.next(set, members, node -> replicas(failed(failed)).contains(node), Rules.ALL);
             if (next.isEmpty()) return set;
             assertThat(set.differsByOne(next.get())).isTrue();
             set = next.get();

@@ -161,14 +161,14 @@ class FollowerTest {
     }
 
     private void answerAfter(int ticks) {
-        for (int i = 0; i < ticks; i++) assertThat(follower.isOverdue()).isFalse();
+        for (int i = 0; i < ticks; i++) assertThat(follower.isOverdue(0)).isFalse();
         accept(4, 4);
     }
 
     /// Leaves the follower overdue.
     private int ticksUntilOverdue() {
         int ticks = 0;
-        while (!follower.isOverdue()) ticks++;
+        while (!follower.isOverdue(0)) ticks++;
         return ticks;
     }
 
@@ -198,7 +198,7 @@ class FollowerTest {
     void aLogThatPartsIsAnAnswer() {
         follower.probe();
         accept(4, 4);
-        assertThat(follower.isOverdue()).isFalse();
+        assertThat(follower.isOverdue(0)).isFalse();
         follower.goOnFrom(5, LIFE, 100);
         assertThat(ticksUntilOverdue()).isEqualTo(2);
     }

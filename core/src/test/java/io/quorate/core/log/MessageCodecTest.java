@@ -52,6 +52,7 @@ class MessageCodecTest {
                 new Message.Mismatched(9, Position.START, EpochHistory.EMPTY),
                 new Message.PreVote(9, 300),
                 new Message.PreVoted(9, 300, 1L << 40),
+                new Message.Delegate(9, new NodeId(-5), 250),
                 new Message.LeaseGivenUp(9));
     }
 

@@ -13,7 +13,7 @@ class OutflowTest {
     private final Outflow outflow = new Outflow((number, _) -> said.add(number), Rules.ALL);
 
     private void tickAt(long millis) {
-        outflow.tick(TimeUnit.MILLISECONDS.toNanos(millis));
+        outflow.tick(TimeUnit.MILLISECONDS.toNanos(millis), 0);
     }
 
     @Test

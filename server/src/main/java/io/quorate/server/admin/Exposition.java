@@ -277,6 +277,16 @@ public final class Exposition {
                 "Log entries that the node lacks, in the partitions that this node leads.",
                 cluster,
                 MemberFigures::lagEntries);
+        links(
+                "quorate_peer_sent_bytes",
+                "Bytes sent to that node, after compression.",
+                cluster,
+                ClusterFigures.Link::sentBytes);
+        links(
+                "quorate_peer_received_bytes",
+                "Bytes received from that node.",
+                cluster,
+                ClusterFigures.Link::receivedBytes);
         clocks(
                 "quorate_clock_offset_seconds",
                 "Clock of that node minus the clock of this one.",
@@ -306,6 +316,25 @@ public final class Exposition {
                     .build());
         }
         all.metricSnapshot(gauge.build());
+    }
+
+    private void links(String name, String help, ClusterFigures cluster, ToLongFunction<ClusterFigures.Link> bytes) {
+        var counter = CounterSnapshot.builder().name(name).help(help);
+        for (MemberFigures member : cluster.members()) {
+            member.link()
+                    .ifPresent(link -> counter.dataPoint(point(
+                            bytes.applyAsLong(link),
+                            Labels.of(
+                                    "node",
+                                    member.name(),
+                                    "region",
+                                    member.region(),
+                                    "zone",
+                                    member.zone(),
+                                    "way",
+                                    link.way().name().toLowerCase(Locale.ROOT)))));
+        }
+        all.metricSnapshot(counter.build());
     }
 
     private void members(String name, String help, ClusterFigures cluster, ToLongFunction<MemberFigures> figure) {

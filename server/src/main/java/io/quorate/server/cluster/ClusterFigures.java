@@ -1,5 +1,6 @@
 package io.quorate.server.cluster;
 
+import io.quorate.core.control.Description;
 import io.quorate.core.control.LeaderlessPlacement;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
@@ -59,6 +60,21 @@ public record ClusterFigures(
         return names.getOrDefault(node, node.toString());
     }
 
+    /// The way of the bytes between two nodes.
+    public enum Way {
+        WITHIN_ZONE,
+        BETWEEN_ZONES,
+        BETWEEN_REGIONS;
+
+        static Way of(Description one, Description other) {
+            if (!one.region().equals(other.region())) return BETWEEN_REGIONS;
+            return one.zone().equals(other.zone()) ? WITHIN_ZONE : BETWEEN_ZONES;
+        }
+    }
+
+    /// The traffic between the reporting node and a member, after compression.
+    public record Link(Way way, long sentBytes, long receivedBytes) {}
+
     /// Figures of one member.
     ///
     /// @param state `member`, `spare` or `leaving`
@@ -66,14 +82,17 @@ public record ClusterFigures(
     /// @param leads partitions whose assigned leader is the member
     /// @param lagEntries log entries that the member lacks, in all partitions led by the reporting node
     /// @param clock the member's clock against that of the reporting node, if the member is heard
+    /// @param link empty for the reporting node
     public record MemberFigures(
             String name,
+            String region,
             String zone,
             String state,
             boolean isSuspected,
             int leads,
             long lagEntries,
-            Optional<ClockReading> clock) {}
+            Optional<ClockReading> clock,
+            Optional<Link> link) {}
 
     /// Collects the figures. On the shard's thread.
     public static ClusterFigures of(ClusterNode cluster) {
@@ -111,7 +130,7 @@ public record ClusterFigures(
             boolean isController = node.controller().filter(self::equals).isPresent();
             return new ClusterFigures(
                     members,
-                    node.membership().hearsMajority(),
+                    node.hearsMajority(),
                     isController,
                     metadata.index(),
                     partitions,
@@ -177,12 +196,27 @@ public record ClusterFigures(
         private MemberFigures figures(Member member) {
             return new MemberFigures(
                     member.description().name(),
+                    member.description().region(),
                     member.description().zone(),
                     member.state().name().toLowerCase(Locale.ROOT),
                     isSuspected(member.id()),
                     leads.getOrDefault(member.id(), 0),
                     lag.getOrDefault(member.id(), 0L),
-                    cluster.clockOf(member.id()));
+                    cluster.clockOf(member.id()),
+                    linkTo(member));
+        }
+
+        private Optional<Link> linkTo(Member member) {
+            return metadata.members()
+                    .find(self)
+                    .flatMap(own -> cluster.links().stream()
+                            .filter(link ->
+                                    !member.id().equals(self) && link.node().equals(Optional.of(member.id())))
+                            .findFirst()
+                            .map(link -> new Link(
+                                    Way.of(own.description(), member.description()),
+                                    link.bytesSent(),
+                                    link.bytesReceived())));
         }
     }
 }

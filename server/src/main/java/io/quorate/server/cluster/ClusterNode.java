@@ -202,8 +202,7 @@ public final class ClusterNode implements PeerListener, Membership {
 
     /// True if the cluster knows this process, which hears a majority of it.
     public boolean hasFoundCluster() {
-        return node.metadata().members().isRunning(parts.newcomer().process())
-                && node.membership().hearsMajority();
+        return node.metadata().members().isRunning(parts.newcomer().process()) && node.hearsMajority();
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class ClusterView {
         all.put("index", metadata.index());
         all.put("level", metadata.level());
         node.controller().ifPresent(controller -> all.put("controller", name(controller)));
-        all.put("hears-majority", node.membership().hearsMajority());
+        all.put("hears-majority", node.hearsMajority());
         List<Map<String, Object>> members = new ArrayList<>();
         for (Member member : metadata.members().byId().values()) members.add(member(member));
         all.put("members", members);
@@ -88,6 +88,7 @@ public final class ClusterView {
         its.put("id", member.id().toString());
         its.put("start", member.start());
         its.put("zone", member.description().zone());
+        its.put("region", member.description().region());
         its.put("level", member.description().level());
         member.description().commit().ifPresent(commit -> its.put("commit", commit));
         its.put("state", member.state().name().toLowerCase(Locale.ROOT));
@@ -125,6 +126,7 @@ public final class ClusterView {
         state.leader().ifPresent(leader -> its.put("leader", name(leader.node())));
         its.put("replicas", names(state.current().nodes()));
         state.learner().ifPresent(learner -> its.put("learner", name(learner)));
+        if (!state.followers().isEmpty()) its.put("followers", names(state.followers()));
         its.put("in-place", isInPlace(id, state));
         ledHere(id, state).ifPresent(reign -> {
             its.put("serving", reign.isServing());
@@ -151,7 +153,7 @@ public final class ClusterView {
     private List<Map<String, Object>> lag(Reign reign, PartitionState state) {
         List<NodeId> followers = new ArrayList<>(state.current().nodes());
         followers.remove(self);
-        state.learner().ifPresent(followers::add);
+        followers.addAll(state.nonVoters());
         List<Map<String, Object>> lag = new ArrayList<>();
         for (NodeId follower : followers) {
             lag.add(Map.of("node", name(follower), "entries", reign.lagEntries(follower)));

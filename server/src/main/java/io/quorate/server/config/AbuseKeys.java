@@ -34,6 +34,14 @@ public final class AbuseKeys {
             live("limits.users", new Checked("users, each with its limits", Quota::ofUsers), "", """
                 Other limits for single users, such as `batch requests=500 bytes=10mb admin connections=0`.\
                 """);
+    public static final Key<Duration> OVERLOAD_WAIT = live(
+            "limits.overload-wait",
+            new Time(Time.Unit.MS, Duration.ZERO, Duration.ofMinutes(1)),
+            Duration.ofMillis(500),
+            """
+            Wait after which a cluster's node refuses requests in an [overload](../operate/abuse.md#overload). \
+            0: they wait on, as they always do on a single node.\
+            """);
     public static final Key<Duration> LOGIN_DELAY = live(
             "limits.login-delay",
             new Time(Time.Unit.MS, Duration.ZERO, Duration.ofSeconds(30)),
@@ -79,6 +87,7 @@ public final class AbuseKeys {
                 USER_REQUESTS,
                 USER_BYTES,
                 USERS,
+                OVERLOAD_WAIT,
                 LOGIN_DELAY,
                 LOGIN_TIMEOUT,
                 AUDIT_LOG,

@@ -4,6 +4,7 @@ import io.quorate.core.membership.Membership;
 import io.quorate.core.node.Health;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Division;
+import io.quorate.core.table.Regions;
 import io.quorate.server.config.Kind.Bytes;
 import io.quorate.server.config.Kind.Choice;
 import io.quorate.server.config.Kind.Count;
@@ -86,6 +87,18 @@ public final class Keys {
     public static final Key<String> ADVERTISE = fixed("advertise", new Text("an address"), "", """
         Address at which other nodes and cluster clients reach this node, if that is not `host`. Empty: the entry \
         of `join` that is an address of this machine, else `host`.\
+        """);
+    public static final Key<String> REGION = fixed(
+            "region",
+            new Kind.Checked("a name", name -> {
+                if (!name.isEmpty()) Regions.checkName("region", name);
+            }),
+            "",
+            """
+        The [region](../operate/regions.md) that the node's zone is in. Empty: none.\
+        """);
+    public static final Key<Boolean> REGION_COMPRESSION = fixed("region-compression", new Flag(), true, """
+        Compress the traffic with nodes of other regions, if these agree.\
         """);
     public static final Key<String> ZONE = fixed("zone", new Text("a name"), "default", """
         Failure domain of the node, such as a rack or an availability zone. Replicas are spread over the zones.\

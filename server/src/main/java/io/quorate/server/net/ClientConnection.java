@@ -108,6 +108,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (state.isTls()) outlet.writeThroughPipeline();
         clients.added(this);
         throttle.connected(state.origin().network());
+        throttle.queueAt(clients.place(this::resume));
         authenticate(state.user);
         if (clients.keepsOut(ctx.channel().remoteAddress())) {
             clients.guard().audit().refused(state.origin(), Audit.Via.CLIENT, null, Keys.PROTECTED_MODE.name(), "");
@@ -245,6 +246,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             long max = clients.limits().outputBytesMax();
             if (outlet.waitingBytes() > max) closeOverLimit("limits.output-bytes", max);
         }
+        throttle.holds(connection.busyCount());
         inbox.replied();
         nearCache.tracker().replied();
         for (Reply message; (message = inbox.next()) != null; ) outlet.add(message);
@@ -257,7 +259,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public @Nullable Reply refusal(Command command) {
         if (!isOnlySubscriber() || SUBSCRIBER_COMMANDS.contains(command.name())) {
-            return clients.monitors().refusal(this, command);
+            Reply refusal = clients.monitors().refusal(this, command);
+            return refusal != null ? refusal : throttle.refusal(command);
         }
         return Reply.error("ERR Can't execute '" + command.name() + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING"
                 + " / QUIT / RESET are allowed in this context");
@@ -319,6 +322,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         isListedForFlush = false;
         ChannelHandlerContext ctx = context;
         if (ctx == null || !ctx.channel().isActive()) return;
+        throttle.holds(connection.busyCount());
         intake.settle();
         if (farewell != null && connection.unansweredCount() == 0) {
             outlet.addLast(farewell);

@@ -2,6 +2,7 @@ package io.quorate.server.net;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.identity.User;
+import io.quorate.core.overload.AdmissionQueue;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.publish.Subscriptions;
 import io.quorate.core.rule.Rules;
@@ -72,6 +73,9 @@ public final class Clients {
 
     private int peak;
 
+    /// Null on a single node.
+    private @Nullable AdmissionQueue queue;
+
     /// @param configuration the settings until [#configure]
     /// @param bugs receives exceptions thrown by requests: the node must then stop
     public Clients(
@@ -110,6 +114,17 @@ public final class Clients {
         loop.scheduleAtFixedRate(() -> guarded(this::sweep), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 
+    /// Has all clients that connect from now on take turns.
+    public void admitBy(AdmissionQueue its) {
+        queue = its;
+        its.refuseAfter(configuration.get(AbuseKeys.OVERLOAD_WAIT));
+    }
+
+    /// A new connection's place in the queue; null if there is no queue.
+    AdmissionQueue.@Nullable Place place(Runnable resume) {
+        return queue == null ? null : queue.join("", resume);
+    }
+
     /// Applies a configuration changed by `CONFIG SET`.
     public void configure(Configuration changed) {
         configuration = changed;
@@ -117,6 +132,7 @@ public final class Clients {
         memory.configure(limits);
         guard.configure(changed);
         allowances.configure(changed);
+        if (queue != null) queue.refuseAfter(changed.get(AbuseKeys.OVERLOAD_WAIT));
         limitTracking(changed);
     }
 

@@ -65,6 +65,7 @@ final class Intake {
     /// Adds bytes from the socket, which are released once they are parsed.
     void add(ByteBuf bytes) {
         int count = bytes.readableBytes();
+        if (unread.isEmpty()) throttle.received();
         receivedBytes += count;
         unreadBytes += count;
         unread.add(bytes);
@@ -84,6 +85,7 @@ final class Intake {
                 throttle.spend(1, input.consumed() - counted);
                 counted = input.consumed();
                 take(request);
+                throttle.took(connection.busyCount());
                 if (!input.hasMore() || !mayGoOn() || !throttle.lets()) break;
             }
             throttle.spend(0, input.consumed() - counted);

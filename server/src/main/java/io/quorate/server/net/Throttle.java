@@ -1,8 +1,11 @@
 package io.quorate.server.net;
 
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Reply;
+import io.quorate.core.overload.AdmissionQueue;
 import org.jspecify.annotations.Nullable;
 
-/// One connection's part in the allowances of its address and of its user.
+/// One connection's part in the allowances of its address and of its user, and in the node's queue.
 final class Throttle {
     private final Allowances all;
     private final Runnable resume;
@@ -11,6 +14,7 @@ final class Throttle {
     private String network = "";
     private @Nullable Allowance address;
     private @Nullable Allowance user;
+    private AdmissionQueue.@Nullable Place place;
     private boolean hasTurn;
     private boolean isWaiting;
 
@@ -27,13 +31,21 @@ final class Throttle {
         address = all.joinAddress(network);
     }
 
+    /// @param its null if the node has no queue
+    void queueAt(AdmissionQueue.@Nullable Place its) {
+        place = its;
+    }
+
     /// @param name null if the connection has no user any more
     void become(@Nullable String name) {
+        if (place != null) place.become(name == null ? "" : name);
         if (user != null) user.connectionCount--;
         user = name == null || address == null ? null : all.joinUser(name);
     }
 
     void disconnected() {
+        if (place != null) place.leave();
+        place = null;
         if (address != null) {
             address.waiting.remove(this);
             all.leaveAddress(network, address);
@@ -45,6 +57,10 @@ final class Throttle {
 
     /// True if the next request may be read now. If not, the connection is resumed later.
     boolean lets() {
+        return isWithinRates() && (place == null || place.lets());
+    }
+
+    private boolean isWithinRates() {
         if (!all.hasRates()) return true;
         boolean lets = (address == null || all.lets(address, this, hasTurn))
                 && (user == null || all.lets(user, this, hasTurn));
@@ -59,9 +75,30 @@ final class Throttle {
         if (user != null) user.spend(requestCount, byteCount);
     }
 
-    /// True if a limit holds the connection's input back.
+    /// See [AdmissionQueue.Place#received].
+    void received() {
+        if (place != null) place.received();
+    }
+
+    /// See [AdmissionQueue.Place#took].
+    void took(int busyCount) {
+        if (place != null) place.took(busyCount);
+    }
+
+    /// See [AdmissionQueue.Place#holds].
+    void holds(int busyCount) {
+        if (place != null) place.holds(busyCount);
+    }
+
+    /// See [AdmissionQueue.Place#refusal].
+    @Nullable
+    Reply refusal(Command command) {
+        return place == null ? null : place.refusal(command);
+    }
+
+    /// True if a limit or the queue holds the connection's input back.
     boolean isWaiting() {
-        return isWaiting;
+        return isWaiting || place != null && place.isWaiting();
     }
 
     void takeTurn() {

@@ -19,5 +19,8 @@ final class FrameKind {
     /// The next part of the long body.
     static final int PART = 8;
 
+    /// A [#FRAME] after its [Compression].
+    static final int COMPRESSED = 9;
+
     private FrameKind() {}
 }

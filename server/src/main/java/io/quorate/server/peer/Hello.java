@@ -13,7 +13,8 @@ import java.util.Optional;
 /// The first message of each end.
 ///
 /// ```
-/// | instance u64 | nonce u8 * 32 | has password u8 | introduction | use u8 | has secret u8 | newer fields |
+/// | instance u64 | nonce u8 * 32 | has password u8 | introduction | use u8 | has secret u8 | compresses u8 |
+/// | newer fields |
 /// ```
 ///
 /// @param instance random number of the process: distinguishes two processes that run from copies of one folder
@@ -21,7 +22,20 @@ import java.util.Optional;
 /// @param hasPassword whether this end requires the proof of a secret
 /// @param use what this end opens the connection for
 /// @param secrets whether this end can prove a secret, which it need not require of others
-record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction introduction, Use use, Secrets secrets) {
+/// @param compresses whether this end offers [Compression]; left out unless it does
+record Hello(
+        long instance,
+        byte[] nonce,
+        boolean hasPassword,
+        Introduction introduction,
+        Use use,
+        Secrets secrets,
+        boolean compresses) {
+    /// A message that offers no compression.
+    Hello(long instance, byte[] nonce, boolean hasPassword, Introduction introduction, Use use, Secrets secrets) {
+        this(instance, nonce, hasPassword, introduction, use, secrets, false);
+    }
+
     /// The secrets of an end.
     enum Secrets {
         /// A program that does not say this. It has a secret if it requires one, and reads one proof only.
@@ -68,6 +82,17 @@ record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction intr
         return introduction.newcomer().process();
     }
 
+    /// True if both ends offer compression, and are in different regions.
+    boolean isCompressedWith(Hello other) {
+        return compresses
+                && other.compresses
+                && !introduction
+                        .newcomer()
+                        .description()
+                        .region()
+                        .equals(other.introduction.newcomer().description().region());
+    }
+
     String name() {
         return introduction.newcomer().description().name();
     }
@@ -97,6 +122,7 @@ record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction intr
         introduction.encode(sink);
         sink.putByte(use.code);
         if (secrets != Secrets.UNKNOWN) sink.putByte(secrets == Secrets.SOME ? 1 : 0);
+        if (compresses) sink.putByte(1);
         return sink.toByteArray();
     }
 
@@ -110,6 +136,13 @@ record Hello(long instance, byte[] nonce, boolean hasPassword, Introduction intr
         Use use = source.remaining() == 0 ? Use.UNKNOWN : Use.of(source.getByte());
         Secrets secrets = Secrets.UNKNOWN;
         if (source.remaining() > 0) secrets = source.getByte() == 0 ? Secrets.NONE : Secrets.SOME;
-        return new Hello(instance, nonce, hasPassword, introduction, use, secrets);
+        return new Hello(
+                instance,
+                nonce,
+                hasPassword,
+                introduction,
+                use,
+                secrets,
+                source.remaining() > 0 && source.getByte() == 1);
     }
 }

@@ -115,6 +115,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     /// Null in plain text.
     private @Nullable Encryption encryption;
 
+    /// Null unless both ends have agreed on it.
+    private @Nullable Compression compression;
+
     private Phase phase = Phase.GREETING;
     /// The first message of each end, as sent.
     private byte[] ownHello = NOTHING;
@@ -309,6 +312,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
         }
         if (role == Role.ACCEPTOR) put(FrameKind.PROOF, proof(role));
         phase = Phase.UP;
+        if (own().isCompressedWith(hello)) compression = new Compression();
         upSince = Instant.now();
         upNanos = System.nanoTime();
         reader.allow(owner.config().limits().frameBytesMax());
@@ -372,6 +376,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
                 counters.framesReceived++;
                 owner.receive(from, body);
             }
+            case FrameKind.COMPRESSED -> {
+                if (compression == null) throw new MalformedException("a compressed frame, which was not agreed on");
+                onFrame(
+                        from,
+                        FrameKind.FRAME,
+                        compression.expand(body, owner.config().limits().frameBytesMax()));
+            }
             case FrameKind.INTRODUCTION -> owner.heard(from, Introduction.decode(new ByteSource(body)));
             default -> {} // a beat, or an unknown kind from a newer version
         }
@@ -398,7 +409,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
             return;
         }
         counters.framesSent++;
+        // Urgent frames carry `system`, with its users: their lengths must not tell what they contain.
+        byte[] compressed = compression == null || isUrgent ? null : compression.compress(frame);
         if (overtakes) queue.addUrgent(FrameKind.FRAME, frame);
+        else if (compressed != null) queue.add(FrameKind.COMPRESSED, compressed);
         else queue.add(FrameKind.FRAME, frame);
         flushAtEndOfTurn();
     }
@@ -543,6 +557,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements Frame
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         end(Ending.lost("it closed the connection"));
+        if (compression != null) compression.close();
         owner.closed(this);
     }
 

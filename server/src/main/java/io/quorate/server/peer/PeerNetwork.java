@@ -318,7 +318,14 @@ public final class PeerNetwork implements PeerSender {
             var nonce = new byte[Hello.NONCE_BYTES];
             random.nextBytes(nonce);
             PeerSecrets secrets = config.secrets();
-            return new Hello(instance, nonce, secrets.isRequired(), running().self, Hello.Use.ALL, secrets.stated());
+            return new Hello(
+                    instance,
+                    nonce,
+                    secrets.isRequired(),
+                    running().self,
+                    Hello.Use.ALL,
+                    secrets.stated(),
+                    config.compresses());
         }
 
         @Override

@@ -248,7 +248,7 @@ public final class ReplyEncoder {
     /// Writes a line. Line breaks in the text would end the reply early, so they become spaces, as in Redis.
     private static void writeLine(char type, String text, ByteBuf out) {
         out.writeByte(type);
-        ByteBufUtil.writeUtf8(out, text.replace('\r', ' ').replace('\n', ' '));
+        out.writeBytes(text.replace('\r', ' ').replace('\n', ' ').getBytes(StandardCharsets.UTF_8));
         out.writeBytes(LINE_END);
     }
 

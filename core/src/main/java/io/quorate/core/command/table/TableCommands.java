@@ -14,8 +14,11 @@ import io.quorate.core.table.Definition;
 import io.quorate.core.table.DiscardedWrite;
 import io.quorate.core.table.Distribution;
 import io.quorate.core.table.Division;
+import io.quorate.core.table.Geography;
 import io.quorate.core.table.LostWrite;
 import io.quorate.core.table.Measured;
+import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.RegionExplanation;
 import io.quorate.core.table.SpreadAdvice;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
@@ -262,13 +265,22 @@ public final class TableCommands {
         if (name.equals(TableName.DEFAULT)) throw new Refusal("ERR table default already exists: use TABLE ALTER");
         List<String> words = words(execution);
         boolean adopts = words.removeIf("ADOPT"::equalsIgnoreCase);
-        Table table = checked(() -> TableOptions.created(name, words));
+        Table table = checked(() -> placeable(TableOptions.created(name, words), PlacementClass.DEFAULT));
         return define(execution, adopts ? new Definition.Adopted(table) : new Definition.Created(table));
     }
 
     private Reply alter(Execution execution) {
         Table before = find(execution).table();
-        return define(execution, new Definition.Altered(checked(() -> TableOptions.altered(before, words(execution)))));
+        return define(
+                execution,
+                new Definition.Altered(
+                        checked(() -> placeable(TableOptions.altered(before, words(execution)), before.placement()))));
+    }
+
+    /// Other options of a table may change although its regions have shrunk since.
+    private Table placeable(Table table, PlacementClass before) {
+        if (!table.placement().equals(before)) catalog.get().setting().check(table.placement());
+        return table;
     }
 
     private Reply drop(Execution execution) {
@@ -371,12 +383,18 @@ public final class TableCommands {
                                 .distribution()
                                 .survey(
                                         table.name(),
-                                        view -> reply.complete(() -> explanation(table, setting, measured, view)))));
+                                        view -> catalog.get()
+                                                .locate(
+                                                        table,
+                                                        regions -> reply.complete(() -> explanation(
+                                                                table, setting, measured, view, regions))))));
         return reply;
     }
 
-    private Reply explanation(Table table, TableSetting setting, Measured measured, Distribution.View view) {
+    private Reply explanation(
+            Table table, TableSetting setting, Measured measured, Distribution.View view, Optional<Geography> regions) {
         List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
+        regions.ifPresent(its -> lines.addAll(new RegionExplanation(table, its).lines()));
         lines.addAll(SpreadAdvice.of(table, setting, view));
         List<String> names = catalog.get().tables().stream()
                 .map(listed -> listed.table().name())

@@ -1,9 +1,9 @@
 package io.quorate.core.node.admin;
 
 import io.quorate.core.control.Change;
-import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Outage;
+import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.identity.FeatureLevel;
@@ -15,6 +15,7 @@ import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Distribution;
+import io.quorate.core.table.Geography;
 import io.quorate.core.table.Measured;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
@@ -58,6 +59,7 @@ public final class TableRequests implements TableCatalog {
     private final NodeEnv env;
     private final List<Waiting> waiting = new ArrayList<>();
     private @Nullable Distribution distribution;
+    private BiConsumer<Table, Consumer<Optional<Geography>>> locator = TableCatalog.super::locate;
     private KeyProbe probe = (_, then) -> {
         then.accept(KeyProbe.Result.NONE);
         return () -> {};
@@ -186,16 +188,18 @@ public final class TableRequests implements TableCatalog {
 
     @Override
     public TableSetting setting() {
-        List<Member> members = metadata.get().members().takingPart();
-        long zones = members.stream()
-                .map(member -> member.description().zone())
-                .distinct()
-                .count();
-        return new TableSetting(
-                true,
-                Math.max(1, members.size()),
-                Math.max(1, (int) zones),
-                metadata.get().level() >= FeatureLevel.TRANSACTIONS);
+        return Ring.settingOf(
+                metadata.get().members().takingPart(), metadata.get().level() >= FeatureLevel.TRANSACTIONS);
+    }
+
+    @Override
+    public void locate(Table table, Consumer<Optional<Geography>> then) {
+        locator.accept(table, then);
+    }
+
+    /// Sets the source of [#locate].
+    public void locateWith(BiConsumer<Table, Consumer<Optional<Geography>>> source) {
+        locator = source;
     }
 
     @Override

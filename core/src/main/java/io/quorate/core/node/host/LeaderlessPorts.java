@@ -1,5 +1,6 @@
 package io.quorate.core.node.host;
 
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.quorum.QuorumConfig;
@@ -26,6 +27,8 @@ public interface LeaderlessPorts {
 
     /// True for a node that leaves the cluster and has not been heard for long.
     boolean isGone(NodeId node);
+
+    Distances distances();
 
     /// The times and bounds of the replica.
     QuorumConfig config();

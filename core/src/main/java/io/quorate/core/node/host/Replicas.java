@@ -3,6 +3,7 @@ package io.quorate.core.node.host;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -11,6 +12,7 @@ import io.quorate.core.log.Assignment;
 import io.quorate.core.log.CommitLogJournal;
 import io.quorate.core.log.Confirmations;
 import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.log.Message;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.log.Peers;
 import io.quorate.core.log.Reception;
@@ -52,8 +54,6 @@ public final class Replicas {
     /// Kind of the messages between copies without a leader.
     private static final int LEADERLESS = 127;
 
-    /// Interval at which messages that may be lost are sent again: a few round trips.
-    private static final long TICK_NANOS = 50_000_000;
     /// Longest delay before a record is synced for which no client waits.
     private static final long BACKGROUND_SYNC_NANOS = 1_000_000_000;
 
@@ -70,6 +70,7 @@ public final class Replicas {
     private final Outbox outbox;
     private final ProcessId self;
     private final Confirmations confirmations;
+    private final Relays relays;
     private final PartitionTable<Hosted> partitions = new PartitionTable<>();
     private final Map<Reception, Long> ignored = new EnumMap<>(Reception.class);
 
@@ -101,6 +102,7 @@ public final class Replicas {
     private QuorumConfig quorumConfig = QuorumConfig.DEFAULT;
     private Supplier<OptionalLong> skewMillis = OptionalLong::empty;
 
+    private Distances distances = Distances.NONE;
     private boolean isRecovered;
     private boolean isTurnDue;
     private boolean isSyncDue;
@@ -125,6 +127,7 @@ public final class Replicas {
         // The wall clock may be set, forwards and back, so it must not time leases.
         LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
         confirmations = new Confirmations(self, this::send, leaseTerms, clock, rules);
+        relays = new Relays(self.node(), this, node -> isReachable.test(node));
     }
 
     private void send(NodeId peer, ShardMessage message) {
@@ -144,6 +147,15 @@ public final class Replicas {
 
     public Outbox outbox() {
         return outbox;
+    }
+
+    public Distances distances() {
+        return distances;
+    }
+
+    /// Takes newer regions and round trips.
+    public void distances(Distances newer) {
+        distances = newer;
     }
 
     /// Sets the maker of copies without a leader. Called before [#recover].
@@ -206,7 +218,7 @@ public final class Replicas {
         partitions().values().forEach(Hosted::recovered);
         isRecovered = true;
         partitions().keySet().forEach(touched::add);
-        env.scheduleTick(TICK_NANOS, this::tick);
+        env.scheduleTick(Peers.TICK_NANOS, this::tick);
         endTurnSoon();
     }
 
@@ -253,6 +265,11 @@ public final class Replicas {
             }
 
             @Override
+            public Distances distances() {
+                return distances;
+            }
+
+            @Override
             public QuorumConfig config() {
                 return quorumConfig;
             }
@@ -283,14 +300,19 @@ public final class Replicas {
     }
 
     private void send(int partition, NodeId to, QuorumMessage message, boolean isPatient) {
-        ByteSink frame = isPatient ? outbox.patientlyTo(to) : outbox.to(to);
+        if (!distances.isLocal(to) && message instanceof QuorumMessage.Question)
+            relays.send(to, partition, sink -> put(partition, message, sink));
+        else put(partition, message, isPatient ? outbox.patientlyTo(to) : outbox.to(to));
+        endTurnSoon();
+    }
+
+    private static void put(int partition, QuorumMessage message, ByteSink frame) {
         frame.putByte(LEADERLESS);
         int lengthAt = frame.size();
         frame.putInt(0);
         frame.putVarint(partition);
         QuorumCodec.encode(message, frame);
         frame.setInt(lengthAt, frame.size() - lengthAt - Integer.BYTES);
-        endTurnSoon();
     }
 
     /// Forgets a copy without a leader of which nothing is left.
@@ -308,14 +330,35 @@ public final class Replicas {
             progress.recorded(partition, lsn);
             touch(partition);
         });
-        boolean isUrgent = partition == PartitionId.SYSTEM.code();
-        Peers peers = (peer, message) -> {
-            if (isRead(peer, message))
-                MessageCodec.encode(partition, message, isUrgent ? outbox.urgentlyTo(peer) : outbox.to(peer));
-        };
-        H made = own.make(new ReplicaPorts(self, partition, confirmations, journal, peers));
+
+        H made = own.make(new ReplicaPorts(self, partition, confirmations, journal, new PartitionPeers(partition)));
         partitions.put(partition, made);
         return made;
+    }
+
+    private final class PartitionPeers implements Peers {
+        private final int partition;
+
+        PartitionPeers(int partition) {
+            this.partition = partition;
+        }
+
+        @Override
+        public void send(NodeId peer, Message message) {
+            if (!isRead(peer, message)) return;
+            if (partition == PartitionId.SYSTEM.code()) {
+                MessageCodec.encode(partition, message, outbox.urgentlyTo(peer));
+            } else if (message instanceof Message.Append && !distances.isLocal(peer)) {
+                relays.send(peer, partition, sink -> MessageCodec.encode(partition, message, sink));
+            } else {
+                MessageCodec.encode(partition, message, outbox.to(peer));
+            }
+        }
+
+        @Override
+        public Distances distances() {
+            return distances;
+        }
     }
 
     /// A partition on this node; null if there is none.
@@ -417,7 +460,7 @@ public final class Replicas {
         }
         confirmations.tick();
         endTurnSoon();
-        env.scheduleTick(TICK_NANOS, this::tick);
+        env.scheduleTick(Peers.TICK_NANOS, this::tick);
     }
 
     // ---- Recycling ----
@@ -473,6 +516,7 @@ public final class Replicas {
         log.endTurn();
         syncTimes.look(log, nowNanos);
         syncLater();
+        relays.flush();
         outbox.flush();
     }
 

@@ -276,7 +276,8 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 watch,
                 refusal,
                 then,
-                shard.partitions().spanVersion(target.number())));
+                shard.partitions().spanVersion(target.number()),
+                target.mayBeStale()));
         return new Verdict.Answer(held);
     }
 

@@ -34,6 +34,7 @@ public interface Route {
     /// @param refusal the reason why this node does not carry them out; answered if no other node does, either
     /// @param then receives the answer
     /// @param spanVersion that of the partition by which the requests were routed, or [#ANY_SPAN]
+    /// @param mayBeStale whether a nearer copy may answer in the leader's place
     record Asked(
             User user,
             int partition,
@@ -42,7 +43,21 @@ public interface Route {
             Watch watch,
             Reply refusal,
             Consumer<Answered> then,
-            long spanVersion) {
+            long spanVersion,
+            boolean mayBeStale) {
+        /// Requests for the leader alone.
+        public Asked(
+                User user,
+                int partition,
+                List<byte[][]> requests,
+                boolean mayWrite,
+                Watch watch,
+                Reply refusal,
+                Consumer<Answered> then,
+                long spanVersion) {
+            this(user, partition, requests, mayWrite, watch, refusal, then, spanVersion, false);
+        }
+
         /// Requests that do not depend on the partition's span.
         public Asked(
                 User user,
@@ -57,7 +72,12 @@ public interface Route {
 
         /// The same requests, for one version of the partition's span.
         public Asked inSpan(long version) {
-            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, version);
+            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, version, mayBeStale);
+        }
+
+        /// The same requests, for the nearest copy if that may answer.
+        public Asked ofAnyCopy(boolean may) {
+            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, spanVersion, may);
         }
 
         /// One request that has no relation to watched keys.

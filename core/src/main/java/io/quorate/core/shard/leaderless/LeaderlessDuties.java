@@ -66,20 +66,16 @@ final class LeaderlessDuties {
         for (TableEntry entry : underWay) {
             if (!mustBeEmpty(entry)) continue;
             Search search = searches.computeIfAbsent(entry.version(), _ -> new Search(CellRow.startOf(slots.first())));
-            if (seating.absent().size()
-                    >= LeaderlessPartition.writers(entry.former().orElse(entry.table()))) {
+            Table its = entry.former().orElse(entry.table());
+            int holders = replica.fewestHolders(LeaderlessPartition.writers(its));
+            if (seating.absent().size() >= holders) {
                 // Absent replicas may have the only copies of some keys, and hand them over only to an open table.
                 search.hasFound = true;
                 search.isOver = true;
             }
-            if (!search.isUnderWay && !search.isOver) goOn(replica, search, readers(entry), nowMillis);
+            if (!search.isUnderWay && !search.isOver)
+                goOn(replica, search, its.placement().n() - holders + 1, nowMillis);
         }
-    }
-
-    /// Number of replicas that have every write among them.
-    private static int readers(TableEntry entry) {
-        Table its = entry.former().orElse(entry.table());
-        return its.placement().n() - LeaderlessPartition.writers(its) + 1;
     }
 
     /// True if this node is the first replica that can be reached.
@@ -95,6 +91,7 @@ final class LeaderlessDuties {
         return entry.phase() == TableEntry.Phase.DROPPING || entry.phase() == TableEntry.Phase.MOVING;
     }
 
+    /// @param readers number of replicas that have every write among them
     private void goOn(QuorumReplica replica, Search search, int readers, long nowMillis) {
         search.isUnderWay = true;
         RowKey end = CellRow.startOf(slots.first() + slots.count());

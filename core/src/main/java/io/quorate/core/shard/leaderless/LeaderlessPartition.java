@@ -6,6 +6,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Seat;
 import io.quorate.core.control.Seating;
+import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reception;
 import io.quorate.core.merge.Cell;
@@ -157,6 +158,10 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         return Reply.error("TRYAGAIN nothing was done: the clock of this node is " + Math.abs(millis) + " ms "
                 + (millis > 0 ? "ahead of" : "behind") + " the others, and it decides which write is the last: set it"
                 + " right, or write through another node");
+    }
+
+    Distances distances() {
+        return ports.distances();
     }
 
     /// The node that has this copy.
@@ -470,6 +475,11 @@ public final class LeaderlessPartition implements LeaderlessCopy {
 
         Surroundings(FillPace fillPace) {
             this.fillPace = fillPace;
+        }
+
+        @Override
+        public Distances distances() {
+            return ports.distances();
         }
 
         @Override

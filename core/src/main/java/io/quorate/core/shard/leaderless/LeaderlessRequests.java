@@ -61,6 +61,9 @@ public final class LeaderlessRequests {
 
     private static final Reply NO_TRANSACTION =
             Reply.error("ERR the table has no leaders, and this prefix needs one: use a table with replication=log");
+    private static final Reply NOT_LOCAL = Reply.error(
+            "TRYAGAIN nothing was done: no replica in this region serves these keys, and local_quorum needs a majority of them (use AT one or quorum)");
+
     /// Stands for the keys of a request that names none.
     private static final RowKey ALL = new RowKey(new byte[0]);
 
@@ -123,6 +126,13 @@ public final class LeaderlessRequests {
         LeaderlessPartition copy = LeaderlessPartition.of(request.target().partition());
         if (copy == null) return CONTINUE;
         if (request.options().has(Prefix::isForwarded)) return new Verdict.Refuse(NO_TRANSACTION);
+        boolean isLocal = request.connection()
+                .client()
+                .node()
+                .map(copy.distances()::isLocal)
+                .orElse(true);
+        if (!isLocal && request.options().find(LevelCommands.COUNT) == Count.LOCAL_QUORUM)
+            return new Verdict.Refuse(NOT_LOCAL);
         Reply refusal = request.target().mayWrite() ? copy.writeRefusal() : null;
         if (refusal != null) return forwarding.pass(request, refusal);
         if (Watermarks.isPart(request.command())) closeTime(request, copy);
@@ -141,7 +151,10 @@ public final class LeaderlessRequests {
         }
         int w = count == null ? table.replicas(options.w()) : count.in(table);
         var terms = new LeaderlessCommands.Terms(options.conflict(), r, w);
-        var run = new Run(request, copy, r + w > table.placement().n());
+        var run = new Run(
+                request,
+                copy,
+                r != Replication.Quorum.LOCAL && r + w > table.placement().n());
         run.begin(terms);
     }
 

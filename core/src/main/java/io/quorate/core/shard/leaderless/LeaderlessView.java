@@ -56,7 +56,8 @@ final class LeaderlessView implements OrderedStore.View {
             return;
         }
         Table table = copy.table().orElseThrow();
-        int wanted = table.placement().n() - LeaderlessPartition.writers(table) + 1;
+        int holders = copy.replica().fewestHolders(LeaderlessPartition.writers(table));
+        int wanted = table.placement().n() - holders + 1;
         RowKey first = from.compareTo(start) < 0 ? start : from;
         copy.replica().read(first, end, rowsMax, wanted, new Answer<Found>() {
             @Override

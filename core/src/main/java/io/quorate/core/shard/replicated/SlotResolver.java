@@ -9,6 +9,7 @@ import io.quorate.core.command.Levels;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.feature.Feature;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
@@ -143,6 +144,9 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         Connection connection = request.connection();
         RequestOptions options = request.options();
         if (options.database() != 0) throw Databases.withoutLeaders(table.name());
+        if (options.find(LevelCommands.COUNT) == Count.LOCAL_QUORUM && !map.isRaisedTo(FeatureLevel.REGIONS)) {
+            throw new Refusal("ERR the cluster has no regions, and so no local_quorum, until `quorate upgrade finish`");
+        }
         if (MultiState.isOpen(connection)) {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders, and a transaction needs one: use a"
                     + " table with replication=log");

@@ -212,6 +212,11 @@ public final class Connection implements Caller {
         return incoming.size() + held.size() + (waitsFor == null ? 0 : 1);
     }
 
+    /// As [#unansweredCount()], without a blocking command and the requests behind it: they are no load.
+    public int busyCount() {
+        return waitsFor == WaitReason.DATA || waitsFor == WaitReason.ELSEWHERE ? held.size() : unansweredCount();
+    }
+
     /// Number of replies that may not leave yet.
     public int heldCount() {
         return held.size();

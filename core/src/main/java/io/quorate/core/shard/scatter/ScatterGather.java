@@ -383,7 +383,7 @@ public final class ScatterGather {
                         new Address(part.partition(), 0, run.split().map().spanVersion(part.partition())));
     }
 
-    /// Has the leader of a partition carry out its part.
+    /// Has the leader of a partition carry out its part, or a nearer copy if the level allows that.
     private void ask(Run run, Route route, Course.Part part, Consumer<Reply> then) {
         SessionMark needs = needs(run, part);
         int partition = part.partition();
@@ -408,7 +408,8 @@ public final class ScatterGather {
                     }
                     then.accept(answered.reply());
                 })
-                .inSpan(run.split().map().spanVersion(partition)));
+                .inSpan(run.split().map().spanVersion(partition))
+                .ofAnyCopy(!mayWrite && run.split().readsCopies(part)));
     }
 
     private void redo(Run run, Course.Part part, Consumer<Reply> then) {

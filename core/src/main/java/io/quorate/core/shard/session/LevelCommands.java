@@ -55,7 +55,8 @@ public final class LevelCommands {
                 Prefix.named("at", 2)
                         .categories(Command.Category.CONNECTION)
                         .summary("Runs a command at a consistency level of its own.")
-                        .syntax("<linearizable | causal | eventual | one | quorum | all> command [arg [arg ...]]")
+                        .syntax(
+                                "<linearizable | causal | eventual | one | quorum | local_quorum | all> command [arg [arg ...]]")
                         .does((SessionPrefix) LevelCommands::parseAt),
                 named("consistency")
                         .arity(-1)

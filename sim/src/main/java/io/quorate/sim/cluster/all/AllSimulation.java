@@ -51,7 +51,8 @@ import java.util.stream.Stream;
 /// Runs seeds of whole nodes with the real control plane, under all workloads and faults.
 ///
 /// One seed in eight has every workload. The others draw a part of them, which is cheaper, and leaves room for states
-/// that a busy cluster never reaches. A new workload needs one line in [#cluster].
+/// that a busy cluster never reaches. One seed in five has three regions, and one floods. A new workload needs one line
+/// in [#cluster].
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -67,11 +68,15 @@ public final class AllSimulation {
             ClockFaults.AHEAD,
             ExportWorkload.BACKED_UP,
             ExportWorkload.READ,
+            FloodWorkload.SHED,
             LeaderlessWorkload.READ + "CRDT",
             LeaderlessWorkload.READ + "LWW",
             LeaderlessWorkload.READ + "SIBLINGS",
             LibraryWorkload.CHANGED,
             MembershipChanges.REMOVED,
+            RegionWorkload.CUT,
+            RegionWorkload.FOLLOWED,
+            RegionWorkload.LOCAL_READ,
             Reshaping.MERGED,
             Reshaping.RELOCATED,
             Reshaping.SPLIT,
@@ -94,11 +99,11 @@ public final class AllSimulation {
 
     /// The rules that this simulation tests.
     public static final List<Rule> RULES = Stream.concat(
-                    Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN), Rule.of(Rule.Part.REPAIR).stream())
+                    Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN), unitTested().keySet().stream())
             .toList();
 
-    /// The rules of repair, each with the test that fails without it. They need a node that is dead or slow for longer
-    /// than a storm lasts.
+    /// The rules of repair, regions and overload, each with the test that fails without it. Most need a fault that
+    /// lasts longer than a storm, or are about time.
     public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
@@ -109,11 +114,16 @@ public final class AllSimulation {
     /// Small enough that keys still expire.
     private static final long WALL_OFF_NANOS_MAX = 5_000_000_000L;
 
+    /// The drawn time-outs of a takeover allow no more. Stories try longer ones.
+    private static final long ROUND_TRIP_NANOS_MAX = 80_000_000;
+
     private AllSimulation() {}
 
     private static Map<Rule, String> unitTested() {
         Map<Rule, String> tests = new EnumMap<>(Rule.class);
         for (Rule rule : Rule.of(Rule.Part.REPAIR)) tests.put(rule, "RepairStoryTest.aStoryFailsWithoutItsRule");
+        for (Rule rule : Rule.of(Rule.Part.REGION)) tests.put(rule, "RegionStoryTest.aStoryFailsWithoutItsRule");
+        for (Rule rule : Rule.of(Rule.Part.OVERLOAD)) tests.put(rule, "OverloadStoryTest.aStoryFailsWithoutItsRule");
         return tests;
     }
 
@@ -129,11 +139,13 @@ public final class AllSimulation {
 
     private static SeedResult run(long seed, Rules rules) {
         return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules), seed % 8 == 0))
+                        seed, run -> cluster(run, run.faults().in(rules), seed))
                 .run(STORM_NANOS_MIN, 0);
     }
 
-    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, boolean hasEverything) {
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
+        boolean hasEverything = seed % 8 == 0;
+        boolean hasRegions = Math.floorMod(seed, 5) == 3;
         Chance chance = run.chance().split();
         if (hasEverything) run.count(EVERYTHING);
         BooleanSupplier draw = () -> hasEverything || chance.happens(0.4);
@@ -143,7 +155,14 @@ public final class AllSimulation {
         var cluster = new NodeCluster(
                 run,
                 rules,
-                Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()),
+                hasRegions
+                        ? RegionWorkload.founding(
+                                run,
+                                chance.oneOf(List.of(5, 5, 7)),
+                                partitioning.count(),
+                                chance.between(1_000_000, ROUND_TRIP_NANOS_MAX),
+                                RegionWorkload.tables())
+                        : Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()),
                 new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases));
         // The other checks need the last answer to an operator, and a cluster at rest.
         var console = new Console(run);
@@ -191,7 +210,10 @@ public final class AllSimulation {
             if (hasUsers) cluster.with(new UserLimits(run, console));
         }
         // Faults beside those of the Nemesis.
-        if (!hasAilments && !chance.oneIn(3)) cluster.with(new MembershipChanges(run, cluster, rules, losesFolders));
+        boolean hasOperator = !hasAilments && !chance.oneIn(3);
+        if (hasOperator) cluster.with(new MembershipChanges(run, cluster, rules, losesFolders));
+        if (hasRegions) cluster.with(new RegionWorkload(run, !hasAilments && !hasOperator));
+        if (Math.floorMod(seed, 5) == 4) cluster.with(new FloodWorkload(run, rules));
         if (chance.oneIn(3)) cluster.with(new StoreFaults(run));
         if (chance.oneIn(4)) cluster.with(new CommitFaults(run));
         if (!areClocksRight && chance.oneIn(2)) cluster.with(new ClockFaults(run));

@@ -6,6 +6,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;
@@ -13,17 +14,21 @@ import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaLog;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.table.Regions;
 import io.quorate.core.table.Zones;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.SimNode;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds work that the real control plane has left undone.
@@ -85,7 +90,14 @@ public final class Unfinished<P extends GovernedProcess> {
 
     private Optional<String> ofVoters(Metadata newest) {
         int memberCount = newest.members().takingPart().size();
-        int wanted = memberCount >= VOTERS_MAX ? VOTERS_MAX : Math.min(memberCount, 3);
+        Collection<Long> sizes = newest.members().takingPart().stream()
+                .collect(Collectors.groupingBy(
+                        member -> member.description().region(), TreeMap::new, Collectors.counting()))
+                .values();
+        long room = sizes.size() < 3
+                ? memberCount
+                : sizes.stream().mapToLong(size -> Math.min(2, size)).sum();
+        int wanted = room >= VOTERS_MAX ? VOTERS_MAX : Math.min(memberCount, 3);
         return view.controller()
                 .flatMap(SimNode::process)
                 .map(process -> process.node().voters())
@@ -109,9 +121,11 @@ public final class Unfinished<P extends GovernedProcess> {
     /// ones.
     private static int copyCount(Metadata newest, Placement placement) {
         List<Member> members = newest.members().takingPart();
+        if (placement.of().regions().survive() != Regions.Survive.ANY)
+            return Ring.settingOf(members, true).replicaCount(placement.of());
         long possible = placement.of().zones() == Zones.SPREAD
                 ? members.stream()
-                        .map(member -> member.description().zone())
+                        .map(member -> member.description().domain())
                         .distinct()
                         .count()
                 : members.size();
@@ -136,7 +150,7 @@ public final class Unfinished<P extends GovernedProcess> {
                 .map(Replica::log);
         if (leading.isEmpty()) return Optional.of("partition " + id + " has no leader");
         ReplicaLog whole = leading.get();
-        return replicas.nodes().stream()
+        return state.copies().stream()
                 .filter(node -> replica(node, id)
                         .map(Replica::log)
                         .filter(log -> log.committed() == whole.committed()

@@ -296,7 +296,17 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         levels.put(node, level);
     }
 
+    /// Puts the nodes into regions, before they start.
+    public void spread(Function<NodeId, String> regions, long roundTripNanos) {
+        fleet.network().spread(regions, roundTripNanos);
+    }
+
     // ---- Callbacks of the processes ----
+
+    @Override
+    public String region(NodeId node) {
+        return fleet.network().regionOf(node);
+    }
 
     @Override
     public int level(NodeId node) {

@@ -100,6 +100,11 @@ public final class Draws {
         return new Newcomer(new ProcessId(id, start), description.at(level));
     }
 
+    /// The same node in a region; the empty name stands for none.
+    public static Newcomer inRegion(Newcomer newcomer, String region) {
+        return new Newcomer(newcomer.process(), newcomer.description().inRegion(region));
+    }
+
     public static ShardConfig shard(Chance chance) {
         return new ShardConfig(
                 ShardConfig.Durability.FSYNC,

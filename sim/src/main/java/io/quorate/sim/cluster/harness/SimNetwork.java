@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The network between the nodes: frames are lost, doubled, delayed and reordered, and links are cut, each direction on
@@ -73,6 +74,9 @@ public final class SimNetwork {
     /// The time that each frame to or from a node takes longer.
     private final Map<NodeId, Long> distances = new TreeMap<>();
 
+    private Function<NodeId, String> regions = _ -> "";
+    private long regionNanos;
+
     private double loss;
     private double duplication;
     private double delay;
@@ -99,6 +103,21 @@ public final class SimNetwork {
     /// Adds a receiver of each message that is sent.
     public void watch(Consumer<WireMessage> then) {
         watcher = watcher.andThen(then);
+    }
+
+    /// Lets frames between regions take longer. That is no fault, and does not heal.
+    void spread(Function<NodeId, String> regionOf, long roundTripNanos) {
+        regions = regionOf;
+        regionNanos = roundTripNanos / 2;
+    }
+
+    /// The round trip between two regions; 0 without regions.
+    public long regionRoundTripNanos() {
+        return 2 * regionNanos;
+    }
+
+    String regionOf(NodeId node) {
+        return regions.apply(node);
     }
 
     // ---- Faults ----
@@ -236,6 +255,7 @@ public final class SimNetwork {
     private void arrive(Link link, byte[] frame) {
         long at = time.nowNanos() + chance.between(50_000, delayNanosMax);
         at += distances.getOrDefault(link.from(), 0L) + distances.getOrDefault(link.to(), 0L);
+        if (!regionOf(link.from()).equals(regionOf(link.to()))) at += regionNanos;
         if (chance.happens(delay)) {
             trace.count("frame late");
             at += chance.between(0, 2_000_000_000);

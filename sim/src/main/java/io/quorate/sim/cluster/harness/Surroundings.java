@@ -21,6 +21,11 @@ public interface Surroundings {
     /// A replica serves as leader from now on.
     void serving(int partition, Assignment assignment);
 
+    /// The region of a node; empty for none.
+    default String region(NodeId node) {
+        return "";
+    }
+
     /// A replica has received the first piece of a snapshot.
     default void snapshotBegins(int partition) {}
 

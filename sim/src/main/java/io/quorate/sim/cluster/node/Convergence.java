@@ -63,7 +63,7 @@ public final class Convergence implements ClusterWorkload {
             var replayed = new ReplayedRows(run.oracle(id.code()).committedEntries());
             all.add(replayed);
             replayed.leftover().ifPresent(row -> wrong.add("partition " + id + ": the row " + row + " is not swept"));
-            for (NodeId node : state.current().nodes()) {
+            for (NodeId node : state.copies()) {
                 replayed.difference(
                                 run.fleet().find(node).orElseThrow().machine().store(), id.code())
                         .ifPresent(what ->

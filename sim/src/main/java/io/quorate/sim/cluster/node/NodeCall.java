@@ -20,6 +20,7 @@ public final class NodeCall implements Client {
 
     private final ClusterRun<NodeProcess> run;
     private final NodeProcess process;
+    private final Connection.Kind kind;
     private final Consumer<Optional<Reply>> then;
     private int missingCount;
     private boolean isOver;
@@ -27,6 +28,13 @@ public final class NodeCall implements Client {
 
     /// @param then takes the last reply; empty if it is `UNCERTAIN`, or none came in time
     public NodeCall(ClusterRun<NodeProcess> run, NodeProcess process, Consumer<Optional<Reply>> then) {
+        this(run, process, Connection.Kind.DIRECT, then);
+    }
+
+    /// As above, on either port.
+    public NodeCall(
+            ClusterRun<NodeProcess> run, NodeProcess process, Connection.Kind kind, Consumer<Optional<Reply>> then) {
+        this.kind = kind;
         this.run = run;
         this.process = process;
         this.then = then;
@@ -36,7 +44,7 @@ public final class NodeCall implements Client {
     public void send(String... lines) {
         missingCount = lines.length;
         process.life().after(0, () -> {
-            Connection made = process.shard().connect(this);
+            Connection made = process.shard().connect(this, kind);
             connection = made;
             for (String line : lines) process.shard().receive(made, words(line));
         });

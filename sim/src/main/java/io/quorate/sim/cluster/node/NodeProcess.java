@@ -139,7 +139,9 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     }
 
     private NodeSetup setup() {
-        Newcomer newcomer = Draws.newcomer(self().node(), self().start(), env.level(self().node()));
+        Newcomer newcomer = Draws.inRegion(
+                Draws.newcomer(self().node(), self().start(), env.level(self().node())),
+                env.around().region(self().node()));
         return switch (settings.control()) {
             case Control.Real real -> new NodeSetup(newcomer, real.founding(), real.contacts(), settings.node());
             case Control.Simulated _ ->

@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.transactions;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
+import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -32,6 +33,11 @@ public final class MoveWorkload implements ClusterWorkload {
     private static final long THINK_NANOS_MAX = 400_000_000;
     /// Far less than the interval at which a node polls for its waiting clients.
     private static final long WAKE_NANOS_MAX = 300_000_000;
+
+    private static final long POLL_NANOS_MAX = 1_200_000_000;
+
+    /// Between regions: those of the push, and of a transaction over the queues.
+    private static final int WAKE_ROUND_TRIPS = 10;
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
@@ -175,9 +181,16 @@ public final class MoveWorkload implements ClusterWorkload {
         pushed.removeAll(popped);
         if (pushed.size() > uncertainPopCount) run.violate("the jobs " + pushed + " are lost");
         replies.clear();
+        var view = new ControlPlaneView<>(run.fleet());
+        long index = view.newest().index();
         pop("0", replies::add);
         run.runUntil(run.nowNanos() + chance.between(100_000_000, 2_000_000_000));
         push(() -> {});
-        if (!run.await(() -> !replies.isEmpty(), WAKE_NANOS_MAX)) run.violate("a waiting client is not woken");
+        long patience =
+                WAKE_NANOS_MAX + WAKE_ROUND_TRIPS * run.fleet().network().regionRoundTripNanos();
+        if (run.await(() -> !replies.isEmpty(), patience)) return;
+        // The news is lost with a leader, and then only the next poll finds the job.
+        if (view.newest().index() == index || !run.await(() -> !replies.isEmpty(), POLL_NANOS_MAX))
+            run.violate("a waiting client is not woken");
     }
 }

@@ -5,33 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Condition;
-import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.Health;
-import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.quorum.QuorumConfig;
-import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.fault.Ailments;
-import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
-import io.quorate.sim.cluster.node.Callers;
-import io.quorate.sim.cluster.node.NodeCall;
-import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
@@ -71,7 +60,7 @@ class RepairStoryTest {
     }
 
     private static void aSpareStandsInAndTheDeadNodeReturns(Rules rules) {
-        var story = new Story(3, rules);
+        var story = story(3, rules);
         story.ask("TABLE CREATE lax replication=quorum r=1 w=1 durability=fsync conflict=lww");
         for (int i = 0; i < KEYS; i++) story.ask("AT all SET lax:old" + i + " v");
         NodeId spare = story.cluster.join();
@@ -111,7 +100,7 @@ class RepairStoryTest {
 
     @Test
     void withoutASpareTheDeadNodeKeepsItsPlaceUntilOneStarts() {
-        var story = new Story(3, Rules.ALL);
+        var story = story(3, Rules.ALL);
         story.node(3).kill();
         story.pass(3 * REPAIR_SECONDS);
         story.now()
@@ -128,7 +117,7 @@ class RepairStoryTest {
 
     @Test
     void aPartitionWithoutItsMajorityRaisesAnAlarmWhileTheOthersAreRepaired() {
-        var story = new Story(5, Rules.ALL);
+        var story = story(5, Rules.ALL);
         story.ask("TABLE CREATE one n=1");
         story.ask("TABLE CREATE apart n=3 zones=spread");
         story.node(3).kill(); // alone in its zone
@@ -140,7 +129,7 @@ class RepairStoryTest {
 
     @Test
     void aNodeIsNotRemovedWhileOnlyADeadOneCouldTakeItsReplicas() {
-        var story = new Story(4, Rules.ALL);
+        var story = story(4, Rules.ALL);
         story.node(4).kill();
         story.await(() -> !story.now().isInvolved(new NodeId(4)));
         assertThat(new Rearrangement.Remove("n3").judge(story.now(), story.run.fleet()::isUp))
@@ -150,7 +139,7 @@ class RepairStoryTest {
 
     @Test
     void theOnlyCopyOfALeaderlessPartitionIsNotReplacedByAnEmptyOne() {
-        var story = new Story(3, Rules.ALL);
+        var story = story(3, Rules.ALL);
         story.ask("TABLE CREATE lone replication=quorum n=1 r=1 w=1");
         story.node(3).kill();
         NodeId successor = story.cluster.join();
@@ -162,7 +151,7 @@ class RepairStoryTest {
 
     @Test
     void aFullDiskHoldsUpOnlyItsOwnReplicas() {
-        var story = new Story(3, Rules.ALL);
+        var story = story(3, Rules.ALL);
         for (int n = 1; n <= 2; n++) story.ask("TABLE CREATE t" + n + " n=" + n);
         story.ask("TABLE CREATE apart n=3 zones=spread");
         for (String table : List.of("", "t1:", "t2:", "apart:"))
@@ -180,7 +169,7 @@ class RepairStoryTest {
 
     @Test
     void repairCanBeSwitchedOffAndOnAgain() {
-        var story = new Story(4, Rules.ALL);
+        var story = story(4, Rules.ALL);
         story.request(new Rearrangement.RepairAfter(0));
         story.node(3).kill();
         story.pass(Health.USUAL_REPAIR_AFTER.toSeconds() / 4);
@@ -191,7 +180,7 @@ class RepairStoryTest {
     }
 
     private static void manySilentNodesRaiseAnAlarmAndNothingMoves(Rules rules) {
-        var story = new Story(5, rules);
+        var story = story(5, rules);
         List<ReplicaSet> before = story.replicaSets("default");
         story.node(2).kill();
         story.node(5).kill();
@@ -201,7 +190,7 @@ class RepairStoryTest {
     }
 
     private static void maintenanceMovesLeadsButNoReplicas(Rules rules) {
-        var story = new Story(4, rules);
+        var story = story(4, rules);
         List<ReplicaSet> before = story.replicaSets("default");
         story.request(new Rearrangement.Maintain("n3", true));
         story.await(() -> story.leads(3) == 0);
@@ -218,7 +207,7 @@ class RepairStoryTest {
     }
 
     private static void theFewestCopiesAreRepairedFirst(Rules rules) {
-        var story = new Story(5, rules);
+        var story = story(5, rules);
         story.ask("TABLE CREATE few n=3 zones=spread");
         story.ask("TABLE ALTER default n=4");
         story.awaitRest();
@@ -234,7 +223,7 @@ class RepairStoryTest {
     }
 
     private static void aNodeThatLimpsLosesItsLeadsForThatTime(Rules rules) {
-        var story = new Story(3, rules);
+        var story = story(3, rules);
         story.ask("SET warm up");
         SimNode<NodeProcess> node = story.node(3);
         List<LongConsumer> ailments = List.of(
@@ -261,7 +250,7 @@ class RepairStoryTest {
     }
 
     private static void aNodeThatIsSlowAgainWaitsLonger(Rules rules) {
-        var story = new Story(3, rules);
+        var story = story(3, rules);
         List<Long> waits = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             story.run.fleet().network().distance(new NodeId(3), 40_000_000);
@@ -276,7 +265,7 @@ class RepairStoryTest {
     }
 
     private static void aDamagedNodeIsRebuiltOnceItIsNotNeeded(Rules rules) {
-        var story = new Story(3, rules);
+        var story = story(3, rules);
         story.ask("TABLE CREATE one n=1");
         story.ask("SET key value");
         Health health = story.node(3).running().node().health();
@@ -298,104 +287,9 @@ class RepairStoryTest {
     }
 
     /// A cluster with the default settings, but for a short `repair-after`.
-    private static final class Story {
-        private final ClusterRun<NodeProcess> run;
-        private final NodeCluster cluster;
-        private final ControlPlaneView<NodeProcess> view;
-        private final Callers callers;
-
-        Story(int nodeCount, Rules rules) {
-            List<NodeCluster> made = new ArrayList<>();
-            run = new ClusterRun<>(1, its -> {
-                made.add(new NodeCluster(
-                        its,
-                        rules,
-                        Draws.founding(its.chance(), nodeCount, 8),
-                        new NodeCluster.Clocks(Draws.WALL_RIGHT_NANOS, true, LeaseTerms.NONE),
-                        RouteConfig.DEFAULT,
-                        _ -> NodeConfig.DEFAULT));
-                return made.getFirst();
-            });
-            cluster = made.getFirst();
-            view = new ControlPlaneView<>(run.fleet());
-            callers = new Callers(run);
-            run.fleet().nodes().forEach(node -> node.machine().heal());
-            run.fleet().nodes().forEach(run::start);
-            await(view::isServing);
-            request(new Rearrangement.RepairAfter(REPAIR_SECONDS * 1_000));
-        }
-
-        Metadata now() {
-            return view.newest();
-        }
-
-        SimNode<NodeProcess> node(int number) {
-            return run.fleet().find(new NodeId(number)).orElseThrow();
-        }
-
-        Condition condition(int number) {
-            return now().members().conditionOf(new NodeId(number));
-        }
-
-        long leads(int number) {
-            return now().placements().byId().values().stream()
-                    .flatMap(placement -> placement.partitions().stream())
-                    .filter(state -> state.leader().orElseThrow().node().value() == number)
-                    .count();
-        }
-
-        List<PartitionState> partitions(String table) {
-            return now().placements()
-                    .of(now().tables().find(table).orElseThrow().table().placement())
-                    .orElseThrow()
-                    .partitions();
-        }
-
-        List<ReplicaSet> replicaSets(String table) {
-            return partitions(table).stream().map(PartitionState::current).toList();
-        }
-
-        List<String> alarms() {
-            return node(1).running().node().health().alarms();
-        }
-
-        Reply ask(String line) {
-            return callers.insist(line.split(" ", -1));
-        }
-
-        Reply askAt(SimNode<NodeProcess> node, String line) {
-            List<Optional<Reply>> replies = new ArrayList<>();
-            new NodeCall(run, node.running(), replies::add).send(line);
-            await(() -> !replies.isEmpty());
-            return replies.getFirst().orElseThrow();
-        }
-
-        void request(Rearrangement wish) {
-            List<MemberRequests.Outcome> outcomes = new ArrayList<>();
-            node(1).running().node().members().ask(wish, outcomes::add);
-            await(() -> !outcomes.isEmpty());
-            assertThat(outcomes.getFirst()).isInstanceOf(MemberRequests.Outcome.Begun.class);
-        }
-
-        void writeUntil(long nanos) {
-            while (run.nowNanos() < nanos) {
-                askAt(node(1), "SET " + run.nowNanos() + " v");
-                run.runUntil(Math.min(nanos, run.nowNanos() + SECOND / 5));
-            }
-        }
-
-        void pass(long seconds) {
-            run.runUntil(run.nowNanos() + seconds * SECOND);
-        }
-
-        void awaitRest() {
-            await(() -> NodeCluster.unfinished(run.fleet()).any().isEmpty());
-            pass(10);
-            await(() -> NodeCluster.unfinished(run.fleet()).any().isEmpty());
-        }
-
-        void await(BooleanSupplier isSo) {
-            assertThat(run.await(isSo, 900 * SECOND)).as(() -> now().toString()).isTrue();
-        }
+    private static Story story(int nodeCount, Rules rules) {
+        var story = new Story(rules, run -> Draws.founding(run.chance(), nodeCount, 8), NodeConfig.DEFAULT);
+        story.request(new Rearrangement.RepairAfter(REPAIR_SECONDS * 1_000));
+        return story;
     }
 }

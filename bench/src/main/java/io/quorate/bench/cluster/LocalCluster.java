@@ -8,8 +8,14 @@ import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -17,8 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Three nodes of Quorate with default settings, which grow and shrink. Clients use the plain ports of the first three.
-final class ElasticCluster implements AutoCloseable {
+/// Nodes of Quorate on this machine, named n1, n2 and so on, which grow and shrink. Clients use the plain ports of the
+/// first three.
+final class LocalCluster implements AutoCloseable {
     private static final int NODES = 3;
     private static final int ANSWER_MILLIS = 3_600_000;
     private static final int PORTS_A_NODE = 4;
@@ -26,18 +33,28 @@ final class ElasticCluster implements AutoCloseable {
     /// A row of `TABLE PARTITIONS`.
     record Part(String leader, long keyCount, long rate) {}
 
-    private final Settings settings;
+    private final String launcher;
+    private final Path folder;
+    private final List<Integer> adminPorts = new ArrayList<>();
     private final List<ServerProcess> servers = new ArrayList<>();
     private final String join;
 
-    ElasticCluster(Settings settings) throws IOException {
-        this.settings = settings;
-        List<Integer> ports = Ports.free(NODES * PORTS_A_NODE);
-        join = IntStream.range(0, NODES)
+    /// Three nodes with default settings.
+    LocalCluster(String launcher, Path folder) throws IOException {
+        this(launcher, folder, Collections.nCopies(NODES, List.of()));
+    }
+
+    /// @param arguments further ones for each node
+    LocalCluster(String launcher, Path folder, List<List<String>> arguments) throws IOException {
+        this.launcher = launcher;
+        this.folder = folder;
+        List<Integer> ports = Ports.free(arguments.size() * PORTS_A_NODE);
+        join = IntStream.range(0, arguments.size())
                 .mapToObj(i -> "127.0.0.1:" + ports.get(i * PORTS_A_NODE + 3))
                 .collect(Collectors.joining(","));
         try {
-            for (int i = 0; i < NODES; i++) launch(ports.subList(i * PORTS_A_NODE, (i + 1) * PORTS_A_NODE));
+            for (int i = 0; i < arguments.size(); i++)
+                launch(ports.subList(i * PORTS_A_NODE, (i + 1) * PORTS_A_NODE), arguments.get(i));
             for (ServerProcess server : servers) server.awaitReady(ServerProcess::isServing);
         } catch (IOException | RuntimeException failure) {
             close();
@@ -45,15 +62,16 @@ final class ElasticCluster implements AutoCloseable {
         }
     }
 
-    private void launch(List<Integer> ports) throws IOException {
+    private void launch(List<Integer> ports, List<String> arguments) throws IOException {
         var command = ServerCommand.member(
-                settings.launcher(), "n" + (servers.size() + 1), join, ports.get(1), ports.get(2), ports.get(3));
-        servers.add(ServerProcess.launch(command, Durability.FSYNC, settings.folder(), ports.getFirst()));
+                launcher, "n" + (servers.size() + 1), join, ports.get(1), ports.get(2), ports.get(3));
+        servers.add(ServerProcess.launch(command.with(arguments), Durability.FSYNC, folder, ports.getFirst()));
+        adminPorts.add(ports.get(2));
     }
 
     /// Starts a node that has no data yet, and returns its name.
     String join() throws IOException {
-        launch(Ports.free(PORTS_A_NODE));
+        launch(Ports.free(PORTS_A_NODE), List.of());
         String name = "n" + servers.size();
         Launch.await(
                 name + " to join", () -> String.valueOf(call("NODE REPORT")).contains('"' + name + '"'));
@@ -80,6 +98,42 @@ final class ElasticCluster implements AutoCloseable {
                     figure.apply("requests-per-second")));
         }
         return parts;
+    }
+
+    /// @param number from 1
+    ServerProcess node(int number) {
+        return servers.get(number - 1);
+    }
+
+    RespClient client(int number) throws IOException {
+        return new RespClient(node(number).address(), ANSWER_MILLIS);
+    }
+
+    /// Replaces the faults of a node that was started with `peer-faults`.
+    void setFaults(int number, String lines) throws IOException {
+        HttpURLConnection request = admin(number, "/faults");
+        request.setDoOutput(true);
+        try (var body = request.getOutputStream()) {
+            body.write(lines.getBytes(StandardCharsets.UTF_8));
+        }
+        request.getInputStream().close();
+    }
+
+    /// The sum of a node's metrics whose lines match a pattern.
+    double metric(int number, String pattern) throws IOException {
+        try (var text = admin(number, "/metrics").getInputStream()) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.matches(pattern + ".*"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .sum();
+        }
+    }
+
+    private HttpURLConnection admin(int number, String page) throws IOException {
+        return (HttpURLConnection) URI.create("http://127.0.0.1:" + adminPorts.get(number - 1) + page)
+                .toURL()
+                .openConnection(Proxy.NO_PROXY);
     }
 
     /// True while keys or replicas move.

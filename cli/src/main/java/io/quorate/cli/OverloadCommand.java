@@ -1,0 +1,49 @@
+package io.quorate.cli;
+
+import io.quorate.bench.cluster.OverloadBenchmark;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `quorate bench overload`.
+@Command(
+        name = "overload",
+        description = {
+            "Loads three nodes with five times what they can serve, by clients that retry at once.",
+            "Status 1 if a target is missed."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+final class OverloadCommand implements Callable<Integer> {
+    @Option(
+            names = "--window",
+            paramLabel = "SECONDS",
+            defaultValue = "15",
+            description = "Length of each overload (default: ${DEFAULT-VALUE} s).")
+    private double windowSeconds;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            defaultValue = "40",
+            description = "Load before the peak is measured (default: ${DEFAULT-VALUE} s).")
+    private double warmUpSeconds;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "Folder for the nodes' data (default: a temporary folder).")
+    private @Nullable Path folder;
+
+    @Override
+    @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
+    public Integer call() throws IOException {
+        return new OverloadBenchmark(BenchCommand.launcher(), BenchCommand.folder(folder), System.out)
+                        .run(BenchCommand.seconds(warmUpSeconds), BenchCommand.seconds(windowSeconds))
+                ? 0
+                : 1;
+    }
+}

@@ -1,0 +1,75 @@
+package io.quorate.sim.cluster.all;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.core.overload.AdmissionQueue;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.sim.cluster.node.NodeProcess;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A connection that takes its turns in an [AdmissionQueue], as those of the server do.
+final class FloodClient implements Client {
+    private final NodeProcess process;
+    private final Connection connection;
+    private final AdmissionQueue.Place place;
+    private final Consumer<Reply> then;
+    private final ArrayDeque<String> input = new ArrayDeque<>();
+
+    /// On the thread of the process.
+    ///
+    /// @param user for the queue alone
+    /// @param then takes each reply
+    FloodClient(NodeProcess process, AdmissionQueue queue, String user, Consumer<Reply> then) {
+        this.process = process;
+        this.then = then;
+        connection = process.shard().connect(this, Connection.Kind.PLAIN);
+        place = queue.join(user, this::readOn);
+    }
+
+    /// Sends a pipeline, on the thread of the process.
+    void send(List<String> lines) {
+        if (input.isEmpty()) place.received();
+        input.addAll(lines);
+        readOn();
+    }
+
+    private void readOn() {
+        while (!input.isEmpty() && place.lets()) {
+            process.shard()
+                    .receive(
+                            connection,
+                            Stream.of(input.remove().split(" ", -1))
+                                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                                    .toArray(byte[][]::new));
+            place.took(connection.busyCount());
+        }
+    }
+
+    /// True if all requests are answered.
+    boolean isIdle() {
+        return input.isEmpty() && connection.unansweredCount() == 0;
+    }
+
+    @Override
+    public void reply(Reply reply) {
+        place.holds(connection.busyCount());
+        then.accept(reply);
+    }
+
+    @Override
+    public @Nullable Reply refusal(Command command) {
+        return place.refusal(command);
+    }
+
+    @Override
+    public User user() {
+        return User.DEFAULT;
+    }
+}
