@@ -258,7 +258,7 @@ final class ClusterPorts {
     private void lookForCluster() {
         seeds.look(true);
         looks = loop.scheduleAtFixedRate(
-                () -> seeds.look(served == null || !served.hasFoundCluster()),
+                () -> seeds.look(served == null || !served.node().hasFoundCluster()),
                 LOOK_MILLIS,
                 LOOK_MILLIS,
                 TimeUnit.MILLISECONDS);

@@ -228,6 +228,12 @@ final class ControlPlane {
         return membership;
     }
 
+    /// See [Node#hasFoundCluster].
+    boolean hasFoundCluster(boolean hearsMajority) {
+        return system.metadata().members().isRunning(self) && hearsMajority
+                || !rules.hold(Rule.LOST_NODE_LOOKS_BY_NAME);
+    }
+
     Health health() {
         return health;
     }

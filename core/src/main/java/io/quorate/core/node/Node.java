@@ -251,6 +251,12 @@ public final class Node {
                         && 2 * voters().stream().filter(this::isAlive).count() > voters().size();
     }
 
+    /// True if the cluster knows this process, which hears a majority of it. Until then the others may have other
+    /// addresses than the metadata say, and are to be looked for.
+    public boolean hasFoundCluster() {
+        return control.hasFoundCluster(hearsMajority());
+    }
+
     /// The failure detector.
     public Membership membership() {
         return control.membership();

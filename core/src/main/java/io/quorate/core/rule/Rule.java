@@ -464,6 +464,8 @@ public enum Rule {
     UNFIT_NODE_HANDS_OVER(Part.REPAIR, "leave the leads on a slow node"),
     /// A node that is slow again soon waits longer for its leads.
     RELAPSE_DELAYS_LEADS(Part.REPAIR, "return the leads as soon after each relapse"),
+    /// A node looks its cluster up by name until it is known there, and while it hears no majority.
+    LOST_NODE_LOOKS_BY_NAME(Part.REPAIR, "rely on the addresses in the metadata"),
     /// A damaged node keeps its folder while a partition has no majority without it.
     NEEDED_FOLDER_IS_KEPT(Part.REPAIR, "give up a damaged folder with the only copy of a partition"),
 

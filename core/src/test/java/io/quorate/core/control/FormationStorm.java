@@ -3,6 +3,8 @@ package io.quorate.core.control;
 import io.quorate.core.control.Formation.Step;
 import io.quorate.core.control.Introduction.State;
 import io.quorate.core.identity.NodeId;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -18,6 +20,10 @@ final class FormationStorm {
 
     private final Random random;
     private final int nodes;
+
+    /// True if the nodes find each other by one name, and expect their number.
+    private final boolean hasOneName;
+
     /// The node that holds single-node data; 0 if there is none.
     private final int owner;
     private final SortedSet<Integer> cut = new TreeSet<>();
@@ -34,6 +40,7 @@ final class FormationStorm {
 
     private FormationStorm(long seed) {
         random = new Random(seed);
+        hasOneName = seed % 3 == 0;
         nodes = 2 + random.nextInt(random.nextBoolean() ? 2 : 4);
         owner = random.nextInt(3) == 0 ? 1 + random.nextInt(nodes) : 0;
         for (int node = 1; node <= nodes; node++) {
@@ -101,7 +108,10 @@ final class FormationStorm {
     }
 
     private void act(int node) {
-        switch (Formation.next(introduction(node), heardOf(node).values())) {
+        Collection<Introduction> others = heardOf(node).values();
+        switch (hasOneName
+                ? Formation.next(introduction(node), others, nodes)
+                : Formation.next(introduction(node), others)) {
             case Step.Promise(NodeId former) -> {
                 if (node == owner && !former.equals(Samples.node(owner))) isLost = true;
                 folders.put(node, state(node, Optional.of(former)));
@@ -117,7 +127,9 @@ final class FormationStorm {
     }
 
     private Introduction introduction(int node) {
-        return FormationTest.introduction(node, nodes, folders.getOrDefault(node, state(node, Optional.empty())));
+        Introduction listed =
+                FormationTest.introduction(node, nodes, folders.getOrDefault(node, state(node, Optional.empty())));
+        return hasOneName ? listed.listing(List.of("pool:1")) : listed;
     }
 
     private Map<Integer, Introduction> heardOf(int node) {

@@ -38,6 +38,16 @@ class ReplicaTextTest {
             "dropCount",
             // The count of messages only matters to the caller that retires the replica.
             "heardCount",
+            // Only distant links use these, and the explorer has none.
+            "windows",
+            "tickCount",
+            "graceTicks",
+            "isAskedAgain",
+            "early",
+            "delegatedOffset",
+            "dueOffset",
+            "nextDueOffset",
+            "periodTicks",
             // Checkpoints only determine how much of the journal is kept.
             "checkpoints");
 

@@ -200,11 +200,6 @@ public final class ClusterNode implements PeerListener, Membership {
         return healthWatch.alarms();
     }
 
-    /// True if the cluster knows this process, which hears a majority of it.
-    public boolean hasFoundCluster() {
-        return node.metadata().members().isRunning(parts.newcomer().process()) && node.hearsMajority();
-    }
-
     @Override
     public Duration repairAfter() {
         return node.health().repairAfter();

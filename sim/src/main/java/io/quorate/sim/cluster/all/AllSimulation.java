@@ -51,8 +51,8 @@ import java.util.stream.Stream;
 /// Runs seeds of whole nodes with the real control plane, under all workloads and faults.
 ///
 /// One seed in eight has every workload. The others draw a part of them, which is cheaper, and leaves room for states
-/// that a busy cluster never reaches. One seed in five has three regions, and one floods. A new workload needs one line
-/// in [#cluster].
+/// that a busy cluster never reaches. A fifth of the seeds each have regions, floods and new addresses. A new workload
+/// needs one line in [#cluster].
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -74,6 +74,7 @@ public final class AllSimulation {
             LeaderlessWorkload.READ + "SIBLINGS",
             LibraryWorkload.CHANGED,
             MembershipChanges.REMOVED,
+            NewAddresses.MOVED,
             RegionWorkload.CUT,
             RegionWorkload.FOLLOWED,
             RegionWorkload.LOCAL_READ,
@@ -218,6 +219,7 @@ public final class AllSimulation {
         if (chance.oneIn(4)) cluster.with(new CommitFaults(run));
         if (!areClocksRight && chance.oneIn(2)) cluster.with(new ClockFaults(run));
         if (!chance.oneIn(4)) cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+        if (Math.floorMod(seed, 5) == 2) cluster.with(new NewAddresses(run));
         return cluster;
     }
 }

@@ -111,6 +111,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Nemesis<P> nemesis;
     private boolean isOpen = true;
     private boolean isPowerLost;
+    private int moveCount;
 
     /// @param scenarios creates the scenario, which adds the nodes
     public ClusterRun(long seed, Function<ClusterRun<P>, Scenario<P>> scenarios) {
@@ -301,7 +302,17 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         fleet.network().spread(regions, roundTripNanos);
     }
 
+    /// Gives all nodes new addresses, from their next starts on.
+    public void moveAll() {
+        moveCount++;
+    }
+
     // ---- Callbacks of the processes ----
+
+    @Override
+    public int moveCount() {
+        return moveCount;
+    }
 
     @Override
     public String region(NodeId node) {

@@ -95,8 +95,13 @@ public final class Draws {
 
     /// As above, for a program of any feature level.
     public static Newcomer newcomer(NodeId id, long start, int level) {
-        var description =
-                Description.ofThisProgram(id.toString(), SimArrival.addresses(id), "zone" + id.value() % 3, 1);
+        return newcomer(id, start, level, 0);
+    }
+
+    /// As above, after all nodes have been given new addresses so many times.
+    public static Newcomer newcomer(NodeId id, long start, int level, int moveCount) {
+        var description = Description.ofThisProgram(
+                id.toString(), SimArrival.addresses(id, moveCount), "zone" + id.value() % 3, 1);
         return new Newcomer(new ProcessId(id, start), description.at(level));
     }
 

@@ -69,9 +69,14 @@ public final class SimArrival implements Arrival.Env {
     }
 
     static Addresses addresses(NodeId node) {
+        return addresses(node, 0);
+    }
+
+    /// @param moveCount how often all nodes have been given new addresses
+    static Addresses addresses(NodeId node, int moveCount) {
         String host = "10.0.0." + node.value();
         return new Addresses(
-                new Addresses.Endpoint(host, 7000),
+                new Addresses.Endpoint(host, 7000 + moveCount),
                 new Addresses.Endpoint(host, 6379),
                 new Addresses.Endpoint(host, 6380));
     }

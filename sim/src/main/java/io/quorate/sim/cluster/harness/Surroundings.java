@@ -21,6 +21,11 @@ public interface Surroundings {
     /// A replica serves as leader from now on.
     void serving(int partition, Assignment assignment);
 
+    /// How often all nodes have been given new addresses.
+    default int moveCount() {
+        return 0;
+    }
+
     /// The region of a node; empty for none.
     default String region(NodeId node) {
         return "";

@@ -140,7 +140,11 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
 
     private NodeSetup setup() {
         Newcomer newcomer = Draws.inRegion(
-                Draws.newcomer(self().node(), self().start(), env.level(self().node())),
+                Draws.newcomer(
+                        self().node(),
+                        self().start(),
+                        env.level(self().node()),
+                        env.around().moveCount()),
                 env.around().region(self().node()));
         return switch (settings.control()) {
             case Control.Real real -> new NodeSetup(newcomer, real.founding(), real.contacts(), settings.node());

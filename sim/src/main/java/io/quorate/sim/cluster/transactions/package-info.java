@@ -1,6 +1,7 @@
 /// The profile `transactions`: requests over several partitions, and cuts. Begin at [TransactionSimulation].
 ///
-/// May use `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`, `verify`, `workload`.
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`, `verify`,
+/// `workload`.
 @NullMarked
 package io.quorate.sim.cluster.transactions;
 

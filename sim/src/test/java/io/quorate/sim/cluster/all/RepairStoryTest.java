@@ -44,6 +44,7 @@ class RepairStoryTest {
             case UNFIT_NODE_HANDS_OVER -> RepairStoryTest::aNodeThatLimpsLosesItsLeadsForThatTime;
             case RELAPSE_DELAYS_LEADS -> RepairStoryTest::aNodeThatIsSlowAgainWaitsLonger;
             case NEEDED_FOLDER_IS_KEPT -> RepairStoryTest::aDamagedNodeIsRebuiltOnceItIsNotNeeded;
+            case LOST_NODE_LOOKS_BY_NAME -> RepairStoryTest::allNodesReturnUnderNewAddresses;
             default -> throw new IllegalArgumentException(rule + " has no story");
         };
     }
@@ -177,6 +178,12 @@ class RepairStoryTest {
         assertThat(story.condition(3)).isEqualTo(Condition.FIT);
         story.request(new Rearrangement.RepairAfter(1_000));
         story.await(() -> !story.now().isInvolved(new NodeId(3)));
+    }
+
+    private static void allNodesReturnUnderNewAddresses(Rules rules) {
+        var story = story(5, rules);
+        new NewAddresses(story.run).check();
+        assertThat(story.run.isClean()).isTrue();
     }
 
     private static void manySilentNodesRaiseAnAlarmAndNothingMoves(Rules rules) {
