@@ -15,6 +15,11 @@ public interface Peers {
         return Distances.NONE;
     }
 
+    /// False if the failure detector suspects a node.
+    default boolean isReachable(NodeId node) {
+        return true;
+    }
+
     /// The round trip to a node in ticks, rounded up; 0 if it is next door.
     default int ticksTo(NodeId node) {
         return (int) Math.ceilDiv(distances().nanosTo(node), TICK_NANOS);

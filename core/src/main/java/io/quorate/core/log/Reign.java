@@ -321,6 +321,7 @@ public final class Reign {
                 .filter(other -> !distances.isLocal(other.node())
                         && distances.regionOf(other.node()).equals(region))
                 .filter(other -> other.next() > base && other.committed() >= base && isCaughtUp(other.node()))
+                .filter(other -> peers.isReachable(other.node()))
                 .findFirst();
         if (near.isEmpty()) {
             snapshots.offer(follower.node(), epoch());
@@ -328,6 +329,7 @@ public final class Reign {
         }
         boolean isKept = follower.delegatedOffset() >= base && follower.delegatedOffset() != Long.MAX_VALUE;
         if (!isKept) follower.delegated(near.get().committed());
+        sendAppend(near.get(), List.of()); // an idle follower may have restarted since its last answer
         peers.send(near.get().node(), new Message.Delegate(epoch(), follower.node(), base));
     }
 

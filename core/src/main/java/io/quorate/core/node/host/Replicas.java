@@ -356,6 +356,11 @@ public final class Replicas {
         }
 
         @Override
+        public boolean isReachable(NodeId node) {
+            return isReachable.test(node);
+        }
+
+        @Override
         public Distances distances() {
             return distances;
         }

@@ -230,15 +230,29 @@ class RegionStoryTest {
     void aNewCopyComesFromItsOwnRegion() {
         Story story = story(Rules.ALL, 7, DISTANCE, "big leader-region=ap partition=one");
         fill(story, 5, 200);
-        NodeId holder = story.partitions("big").getFirst().current().nodes().stream()
-                .filter(node -> RegionWorkload.regionOf(node).equals("eu"))
-                .findFirst()
-                .orElseThrow();
+        NodeId holder = holderIn(story, "eu");
         List<NodeId> senders = new ArrayList<>();
         onChunk(story, chunk -> senders.add(chunk.from()));
         story.request(new Rearrangement.Remove(holder.toString()));
         story.await(() -> !story.now().isInvolved(holder));
         assertThat(senders).hasSizeGreaterThan(100).containsOnly(holder);
+    }
+
+    @Test
+    void aDeadCopyIsNotAskedForItsSnapshot() {
+        Story story = story(Rules.ALL, 7, DISTANCE, "big leader-region=ap partition=one");
+        fill(story, 5, 200);
+        NodeId holder = holderIn(story, "us");
+        story.request(new Rearrangement.RepairAfter(10_000));
+        story.node((int) holder.value()).kill();
+        story.await(() -> !story.partitions("big").getFirst().involves(holder));
+    }
+
+    private static NodeId holderIn(Story story, String region) {
+        return story.partitions("big").getFirst().current().nodes().stream()
+                .filter(node -> RegionWorkload.regionOf(node).equals(region))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void aSnapshotFillsALongLink(Rules rules) {
