@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class RepairTest {
     private static final int KEYS = 300;
-    private static final int FLOODERS = 200;
-    private static final int PIPELINE = 500;
+    private static final int FLOODERS = 400;
+    private static final int PIPELINE = 250;
     private static final int REPLY_MILLIS = 60_000;
     private static final long LOOK_NANOS = 200_000_000;
 

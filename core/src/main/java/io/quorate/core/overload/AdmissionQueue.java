@@ -29,9 +29,10 @@ public final class AdmissionQueue {
     ///
     /// @param budgetMin least and, with `budgetMax`, most requests under way
     /// @param crowd number of waiting connections above which requests are refused
-    public record Limits(int budgetMin, int budgetMax, int crowd) {
+    /// @param backlogBytes waiting input from which requests are refused: less only means a slow machine
+    public record Limits(int budgetMin, int budgetMax, int crowd, int backlogBytes) {
         /// The least budget is one connection's pipeline.
-        public static final Limits DEFAULT = new Limits(1_024, 65_536, 8);
+        public static final Limits DEFAULT = new Limits(1_024, 65_536, 8, 512 << 10);
     }
 
     private static final Reply OVERLOADED =
@@ -52,6 +53,12 @@ public final class AdmissionQueue {
 
     /// An overload is over if nothing was refused for this long. Outside of one, a burst may wait twice the limit.
     private static final long CALM_NANOS = 2_000_000_000L;
+
+    /// A burst whose queue shrinks may wait so many times the limit.
+    private static final int DRAINING_TIMES = 10;
+
+    /// A waiting connection counts as this much input at least.
+    private static final int CONNECTION_BYTES = 2 << 10;
 
     /// This part of the budget is each user's own, whatever the others have under way.
     private static final int OWN_PARTS = 8;
@@ -92,6 +99,10 @@ public final class AdmissionQueue {
 
     private long waitNanosMax;
     private int waitingCount;
+
+    /// The most connections that have waited since the queue was empty.
+    private int peakCount;
+
     private int underWayCount;
     private long spentNanos;
     private boolean isRoundDue;
@@ -125,8 +136,9 @@ public final class AdmissionQueue {
     /// The place of a new connection.
     ///
     /// @param resume has the connection go on with its input
-    public Place join(String user, Runnable resume) {
-        var place = new Place(resume);
+    /// @param unreadBytes the size of that input
+    public Place join(String user, Runnable resume, LongSupplier unreadBytes) {
+        var place = new Place(resume, unreadBytes);
         place.become(user);
         return place;
     }
@@ -193,12 +205,17 @@ public final class AdmissionQueue {
         boolean maySearch = waitNanosMax > 0 && waitingCount > limits.crowd() && rules.hold(Rule.CROWDED_QUEUE_SHEDS);
         if (!maySearch || clockNanos - searchedNanos < SEARCH_NANOS) return;
         searchedNanos = clockNanos;
-        long bound = nowNanos - refusedNanos < CALM_NANOS ? waitNanosMax : 2 * waitNanosMax;
-        List<Place> found = rotation.stream()
+        boolean isDraining = 10L * waitingCount < 9L * peakCount;
+        long bound = waitNanosMax * (nowNanos - refusedNanos < CALM_NANOS ? 1 : isDraining ? DRAINING_TIMES : 2);
+        List<Place> waiting = rotation.stream()
                 .flatMap(share -> Stream.concat(share.fresh.stream(), share.busy.stream()))
-                .filter(place -> place.waitedNanos + clockNanos - place.sinceNanos > bound)
                 .toList();
-        for (Place place : found) {
+        long backlogBytes = waiting.stream()
+                .mapToLong(place -> Math.max(CONNECTION_BYTES, place.unreadBytes.getAsLong()))
+                .sum();
+        if (backlogBytes < limits.backlogBytes()) return;
+        for (Place place : waiting) {
+            if (place.waitedNanos + clockNanos - place.sinceNanos <= bound) continue;
             refusedNanos = nowNanos;
             place.dequeue();
             place.isLate = true;
@@ -209,6 +226,7 @@ public final class AdmissionQueue {
     /// One connection's part in the queue.
     public final class Place {
         private final Runnable resume;
+        private final LongSupplier unreadBytes;
         private String user = "";
         private Share share = new Share();
 
@@ -230,7 +248,8 @@ public final class AdmissionQueue {
 
         private long beganNanos;
 
-        private Place(Runnable resume) {
+        private Place(Runnable resume, LongSupplier unreadBytes) {
+            this.unreadBytes = unreadBytes;
             this.resume = resume;
         }
 
@@ -328,6 +347,7 @@ public final class AdmissionQueue {
                 if (ownCount == 0) late.add(this);
             } else {
                 if (waitingCount++ == 0) movedNanos = timers.monotonicNanos();
+                peakCount = waitingCount == 1 ? 1 : Math.max(peakCount, waitingCount);
                 sinceNanos = clockNanos;
                 (isNew && ownCount == 0 ? share.fresh : share.busy).add(this);
                 rotation.add(share);

@@ -108,7 +108,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (state.isTls()) outlet.writeThroughPipeline();
         clients.added(this);
         throttle.connected(state.origin().network());
-        throttle.queueAt(clients.place(this::resume));
+        throttle.queueAt(clients.place(this::resume, intake::unreadBytes));
         authenticate(state.user);
         if (clients.keepsOut(ctx.channel().remoteAddress())) {
             clients.guard().audit().refused(state.origin(), Audit.Via.CLIENT, null, Keys.PROTECTED_MODE.name(), "");

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The client connections of one shard's thread, and what they share: limits, memory, and the writes at the end of a
@@ -121,8 +122,8 @@ public final class Clients {
     }
 
     /// A new connection's place in the queue; null if there is no queue.
-    AdmissionQueue.@Nullable Place place(Runnable resume) {
-        return queue == null ? null : queue.join("", resume);
+    AdmissionQueue.@Nullable Place place(Runnable resume, LongSupplier unreadBytes) {
+        return queue == null ? null : queue.join("", resume, unreadBytes);
     }
 
     /// Applies a configuration changed by `CONFIG SET`.

@@ -30,7 +30,10 @@ final class FloodClient implements Client {
         this.process = process;
         this.then = then;
         connection = process.shard().connect(this, Connection.Kind.PLAIN);
-        place = queue.join(user, this::readOn);
+        place = queue.join(
+                user,
+                this::readOn,
+                () -> input.stream().mapToLong(String::length).sum());
     }
 
     /// Sends a pipeline, on the thread of the process.

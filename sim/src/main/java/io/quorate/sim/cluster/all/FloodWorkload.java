@@ -24,7 +24,7 @@ final class FloodWorkload implements ClusterWorkload {
     static final String SHED = "a request is shed";
 
     /// A queue so small that a few dozen requests overload it.
-    static final AdmissionQueue.Limits LIMITS = new AdmissionQueue.Limits(2, 4, 2);
+    static final AdmissionQueue.Limits LIMITS = new AdmissionQueue.Limits(2, 4, 2, 0);
 
     private static final String COUNTER = "flood";
     private static final long PAUSE_NANOS_MAX = 6_000_000_000L;

@@ -79,9 +79,9 @@ class OverloadStoryTest {
 
     private static void aPauseIsNoOverload(Rules rules) {
         var flood = new Flood(rules);
-        flood.add("usual", 24, 4, 3);
+        flood.add("usual", 32, 4, 5);
         flood.story.pass(1);
-        flood.process.life().pauseUntil(flood.story.run.nowNanos() + 2 * WAIT_NANOS);
+        flood.process.life().pauseUntil(flood.story.run.nowNanos() + 11 * WAIT_NANOS);
         assertThat(flood.finish()).noneMatch(Answer::isShed);
     }
 
@@ -101,6 +101,24 @@ class OverloadStoryTest {
         assertThat(flood.finish())
                 .isNotEmpty()
                 .allMatch(answer -> !answer.isShed() && answer.waitNanos() < Story.SECOND);
+    }
+
+    @Test
+    void aBurstThatDrainsIsNotShed() {
+        var flood = new Flood(Rules.ALL);
+        flood.add("usual", 8_000, 1, 0);
+        assertThat(flood.finish())
+                .hasSize(8_000)
+                .noneMatch(Answer::isShed)
+                .anyMatch(answer -> answer.waitNanos() > 3 * WAIT_NANOS);
+    }
+
+    @Test
+    void aSmallBacklogIsNotShedHoweverSlowlyItMoves() {
+        var flood = new Flood(Rules.ALL);
+        flood.queue.refuseAfter(Duration.ofMillis(1));
+        flood.add("usual", 12, 100, 1);
+        assertThat(flood.finish()).noneMatch(Answer::isShed).anyMatch(answer -> answer.waitNanos() > WAIT_NANOS / 2);
     }
 
     @Test
@@ -125,7 +143,7 @@ class OverloadStoryTest {
             story = new Story(rules, run -> Draws.founding(run.chance(), 3, 8), NodeConfig.DEFAULT);
             story.awaitRest();
             process = story.node(1).running();
-            queue = new AdmissionQueue(process.env(), new AdmissionQueue.Limits(16, 16, 8), () -> 0, rules);
+            queue = new AdmissionQueue(process.env(), new AdmissionQueue.Limits(16, 16, 8, 32 << 10), () -> 0, rules);
             queue.refuseAfter(Duration.ofNanos(WAIT_NANOS));
         }
 
