@@ -37,7 +37,7 @@ public final class OverloadBenchmark {
     private static final int TIMES = 5;
 
     /// The load is aimed this much higher, because it varies.
-    private static final double MARGIN = 1.1;
+    private static final double MARGIN = 1.3;
 
     private static final int RECOVERY_SECONDS_MAX = 60;
 
