@@ -65,7 +65,7 @@ public final class AdmissionQueue {
 
     /// The connections of one user.
     private static final class Share {
-        /// Those that had nothing under way when their input came. They go first, and may exceed the budget twice over:
+        /// Connections that were idle when their input came. They go first, up to twice the budget:
         /// pipelines that wait for a lost leader must not hold them up.
         final SequencedSet<Place> fresh = new LinkedHashSet<>();
         final SequencedSet<Place> busy = new LinkedHashSet<>();
@@ -304,8 +304,7 @@ public final class AdmissionQueue {
         }
 
         /// The reply to a command of late input; null if the command is to run. Only commands on keys are refused, and
-        /// not
-        /// `WATCH`: the commands behind the others rely on them.
+        /// not `WATCH`: the commands behind the others rely on them.
         public @Nullable Reply refusal(Command command) {
             boolean isRefused = isLate
                     && equals(running)
