@@ -79,6 +79,8 @@
     <lua.version>4.0.2</lua.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <aws.version>2.59.7</aws.version>
+    <uplot.version>1.6.30</uplot.version>
     <!-- The oldest Spark that the connector supports, and the newest that it is tested on. -->
     <spark.version>4.1.3</spark.version>
     <spark.newest.version>4.2.0</spark.newest.version>
@@ -211,7 +213,7 @@
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
       </dependency>
-      <!-- Only tests depend on slf4j, because ArchUnit logs through it. One version, and java.util.logging
+      <!-- The S3 client and ArchUnit log through slf4j. One version, and java.util.logging
            behind it, as everywhere else. -->
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -38,6 +38,13 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-verify</artifactId>
     </dependency>
+    <!-- Sends the messages of libraries to the log of the node. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <version>${slf4j.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>

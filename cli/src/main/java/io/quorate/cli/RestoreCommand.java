@@ -1,10 +1,16 @@
 package io.quorate.cli;
 
+import io.quorate.core.backup.Inventory;
+import io.quorate.core.control.PartitionId;
+import io.quorate.server.backup.S3Restore;
+import io.quorate.server.config.S3Address;
 import io.quorate.storage.Backup;
 import io.quorate.storage.BackupManifest;
 import io.quorate.storage.Restore;
 import io.quorate.storage.UnusableStoreException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -15,17 +21,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Creates a data folder from a backup, a folder that the command BACKUP wrote. Every file is checked against"
-                    + " its checksum.",
-            "Then run: quorate start --data <data folder>."
+            "Creates a data folder from a backup that the command BACKUP wrote. Everything is checked against its checksum.",
+            "Then run: quorate start --data <data folder>.",
+            "To spread a cluster's backup in S3 over new nodes instead, start each with --restore s3://bucket/path."
         },
         mixinStandardHelpOptions = true)
 final class RestoreCommand implements Callable<Integer> {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "<backup>", description = "The folder of the backup.")
-    private Path backup;
+    @Parameters(index = "0", paramLabel = "<backup>", description = "The folder of the backup, or s3://bucket/path.")
+    private String backup;
 
     @Parameters(
             index = "1",
@@ -35,26 +41,41 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws UnusableStoreException {
-        var manifest = Restore.run(backup, data);
-        spec.commandLine()
-                .getOut()
-                .printf(
-                        Locale.ROOT,
-                        "restored %s keys, %,d bytes, of %s into %s%n",
-                        keyCount(manifest),
-                        manifest.bytes(),
-                        manifest.made(),
-                        data);
-        for (String gap : manifest.leftOut()) {
-            spec.commandLine().getOut().println("the backup is partial, it has left out " + gap);
+        if (S3Address.isMeant(backup)) {
+            S3Restore.Restored restored = S3Restore.toSingleNode(address(), data);
+            Inventory inventory = restored.inventory();
+            boolean hasUncounted = inventory.copies().stream()
+                    .anyMatch(copy -> PartitionId.of(copy.partition()).isLeaderless() && copy.bytes() > 0);
+            report(
+                    String.format(Locale.ROOT, hasUncounted ? "at least %,d" : "%,d", restored.keyCount()),
+                    inventory.bytes(),
+                    Instant.ofEpochMilli(inventory.madeMillis()),
+                    inventory.leftOut());
+        } else {
+            var manifest = Restore.run(Path.of(backup), data);
+            report(keyCount(manifest), manifest.bytes(), manifest.made(), manifest.leftOut());
         }
         return 0;
+    }
+
+    private S3Address address() {
+        try {
+            return S3Address.parse(backup);
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandLine.ParameterException(spec.commandLine(), backup + " " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private void report(String keyCount, long bytes, Instant made, List<String> leftOut) {
+        var out = spec.commandLine().getOut();
+        out.printf(Locale.ROOT, "restored %s keys, %,d bytes, of %s into %s%n", keyCount, bytes, made, data);
+        for (String gap : leftOut) out.println("the backup is partial, it has left out " + gap);
     }
 
     /// The data folder is complete even if the keys of leaderless tables cannot be counted.
     private String keyCount(BackupManifest manifest) {
         try {
-            return String.format(Locale.ROOT, "%,d", Backup.keyCount(backup, manifest));
+            return String.format(Locale.ROOT, "%,d", Backup.keyCount(Path.of(backup), manifest));
         } catch (UnusableStoreException _) {
             return String.format(Locale.ROOT, "at least %,d", manifest.applied().keyCount());
         }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.server.Node;
 import io.quorate.server.StartException;
+import io.quorate.server.config.BackupKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
@@ -44,7 +45,7 @@ final class StartCommand implements Callable<Integer> {
             names = "--admin-port",
             paramLabel = "P",
             description =
-                    "HTTP port for /metrics, /healthz, /readyz and /cluster (default: the port + 2000; -1: none).")
+                    "HTTP port for the console, /metrics, /healthz, /readyz and /cluster (default: the port + 2000; -1: none).")
     private @Nullable String adminPort;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the node. Required in a cluster.")
@@ -105,6 +106,13 @@ final class StartCommand implements Callable<Integer> {
 
     @Option(names = "--data", paramLabel = "DIR", description = "Folder for the data (default: ./data).")
     private @Nullable String data;
+
+    @Option(
+            names = "--restore",
+            paramLabel = "S3",
+            description =
+                    "When the nodes form a cluster: begin with the backup at s3://bucket/path. Each node fetches its share.")
+    private @Nullable String restore;
 
     @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON).")
     private @Nullable Path file;
@@ -167,7 +175,8 @@ final class StartCommand implements Callable<Integer> {
                 new Given(Keys.ZONE, zone),
                 new Given(Keys.PEER_PORT, peerPort),
                 new Given(Keys.DIRECT_PORT, directPort),
-                new Given(Keys.DATA, data));
+                new Given(Keys.DATA, data),
+                new Given(BackupKeys.RESTORE, restore));
     }
 
     private Configuration configuration() {

@@ -1,7 +1,12 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
+import io.quorate.core.backup.ObjectSink;
+import io.quorate.core.backup.UploadRun;
+import io.quorate.core.backup.ViewUpload;
 import io.quorate.core.command.Command;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.log.LogLimits;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
@@ -9,6 +14,7 @@ import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableCatalog;
+import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
 import io.quorate.storage.OriginFile;
@@ -81,5 +87,31 @@ final class AloneEngine implements Engine {
     @Override
     public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         backups.ofNode(shard, storage.store(), folder, then);
+    }
+
+    @Override
+    public void upload(UploadRun.Wish wish, ObjectSink sink, Consumer<UploadRun.Outcome> then) {
+        shard.checkpoint(outcome -> {
+            switch (outcome) {
+                case OrderedStore.Outcome.Failed(String why) -> then.accept(new UploadRun.Outcome.Failed(why));
+                case OrderedStore.Outcome.NoSpace(String why) ->
+                    then.accept(new UploadRun.Outcome.Failed("the disk is full: " + why));
+                case OrderedStore.Outcome.Done _ ->
+                    storage.store().open(Shard.ONLY_PARTITION, view -> {
+                        Consumer<UploadRun.Outcome> end = then.andThen(_ -> view.close());
+                        ViewUpload.ofSingleNode(
+                                view,
+                                wish.id(),
+                                new ViewUpload.Way(sink, wish.target(), LogLimits.DEFAULT.chunkBytesMax()),
+                                copy -> end.accept(new UploadRun.Outcome.Sent(Metadata.EMPTY, List.of(copy))),
+                                why -> end.accept(new UploadRun.Outcome.Failed(why)));
+                    });
+            }
+        });
+    }
+
+    @Override
+    public Optional<ClusterNode> clusterNode() {
+        return Optional.empty();
     }
 }

@@ -1,9 +1,13 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
+import io.quorate.core.backup.Inventory;
+import io.quorate.core.backup.UploadRun;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.server.backup.S3Backups;
 import io.quorate.server.cluster.ClusterNode;
+import io.quorate.server.config.S3Address;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.script.LibraryFile;
 import io.quorate.storage.Backup;
@@ -51,6 +55,8 @@ final class Backups implements AutoCloseable {
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("backup").daemon().factory());
 
+    private final S3Backups s3;
+
     private boolean isRunning;
     /// The open backup that rows are written to. Belongs to the writing thread.
     private @Nullable BackupWriter unfinished;
@@ -60,6 +66,7 @@ final class Backups implements AutoCloseable {
     /// @param users the present users, as a backup has them
     Backups(Executor shardThread, Path data, LongSupplier alarmFreeBytes, Supplier<byte[]> users) {
         this.users = users;
+        s3 = new S3Backups(shardThread);
         this.shardThread = shardThread;
         this.data = data;
         this.alarmFreeBytes = alarmFreeBytes;
@@ -102,6 +109,30 @@ final class Backups implements AutoCloseable {
                 });
             });
         });
+    }
+
+    /// The part that reaches S3.
+    S3Backups s3() {
+        return s3;
+    }
+
+    /// Backs up a single node or the whole cluster to S3, with everything acknowledged so far.
+    ///
+    /// @param then receives the outcome, on the shard's thread
+    void toS3(Engine engine, S3Address place, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
+        var sender = new S3Backups.Sender() {
+            @Override
+            public void send(UploadRun.Wish wish, Consumer<UploadRun.Outcome> sent) {
+                engine.upload(wish, s3, sent);
+            }
+
+            @Override
+            public S3Backups.Work<Inventory.Files> files() {
+                byte[] present = users.get();
+                return () -> new Inventory.Files(new LibraryFile(data).content(), present);
+            }
+        };
+        begin(then, end -> s3.make(place, gaps, sender, end));
     }
 
     private void begin(Consumer<OrderedStore.Outcome> then, Consumer<Consumer<OrderedStore.Outcome>> making) {
@@ -204,6 +235,7 @@ final class Backups implements AutoCloseable {
     /// Removes an unfinished backup, once the shard's thread has ended. Blocks.
     @Override
     public void close() {
+        s3.close();
         writing.shutdownNow();
         try {
             // The limit is longer than writing a piece takes. A backup left here looks like after a crash.

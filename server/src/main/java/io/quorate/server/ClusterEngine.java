@@ -1,6 +1,8 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
+import io.quorate.core.backup.ObjectSink;
+import io.quorate.core.backup.UploadRun;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.overload.AdmissionQueue;
 import io.quorate.core.rpc.Timers;
@@ -75,5 +77,15 @@ record ClusterEngine(ClusterNode node) implements Engine {
     @Override
     public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
         backups.ofCluster(node, folder, gaps, then);
+    }
+
+    @Override
+    public void upload(UploadRun.Wish wish, ObjectSink sink, Consumer<UploadRun.Outcome> then) {
+        node.runtime().backup().uploads().make(wish, then);
+    }
+
+    @Override
+    public Optional<ClusterNode> clusterNode() {
+        return Optional.of(node);
     }
 }

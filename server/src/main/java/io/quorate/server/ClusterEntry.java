@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.core.backup.Restoration;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Standing;
@@ -13,7 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// Brings a node into its cluster, whether its data folder is empty, holds a part of the cluster's data, or holds the
-/// data of a single node, which becomes the cluster's ([Adoption]).
+/// data of a single node, which becomes the cluster's ([Adoption]). A founder of a restored cluster fetches its share
+/// ([SeedFetch]).
 ///
 /// On the shard's thread.
 final class ClusterEntry {
@@ -64,9 +66,35 @@ final class ClusterEntry {
                 tables,
                 standing -> {
                     if (tables.isPresent() || Adoption.isDue(storage.store())) adopt(standing);
+                    else if (lacksSeed(standing)) restore(standing);
                     else entered.accept(standing, storage);
                 },
                 refused);
+    }
+
+    private boolean lacksSeed(Standing standing) {
+        return standing.cluster().flatMap(Standing.Belonging::seed).isPresent() && Restoration.isDue(storage.store());
+    }
+
+    private void restore(Standing standing) {
+        long began = System.nanoTime();
+        ports.waitFor("restoring a backup");
+        NodeLog.info(
+                "cluster.restores",
+                "from",
+                standing.cluster()
+                        .flatMap(Standing.Belonging::seed)
+                        .orElseThrow()
+                        .source());
+        new SeedFetch(ports.loop(), storage, ports::waitFor)
+                .begin(
+                        standing,
+                        failure -> failure.ifPresentOrElse(
+                                refused,
+                                () -> reopening.reopen(reopened -> {
+                                    NodeLog.info("cluster.restored", "millis", (System.nanoTime() - began) / 1_000_000);
+                                    entered.accept(standing, reopened);
+                                })));
     }
 
     private void adopt(Standing standing) {

@@ -12,17 +12,20 @@ import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
+import io.quorate.server.backup.S3Restore;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.FaultLines;
 import io.quorate.server.cluster.Gathering;
 import io.quorate.server.cluster.OwnAddresses;
 import io.quorate.server.cluster.Seeds;
+import io.quorate.server.config.BackupKeys;
 import io.quorate.server.config.Build;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.Ports;
+import io.quorate.server.config.S3Address;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.Transport;
@@ -67,6 +70,9 @@ final class ClusterPorts {
     /// The partitions with which its tables by hash begin then.
     private final Partitioning initial;
 
+    /// The backup with which a new cluster begins; empty for none.
+    private final String restore;
+
     private volatile @Nullable ClusterNode served;
     private @Nullable Gathering gathering;
     private @Nullable ScheduledFuture<?> ticks;
@@ -82,6 +88,7 @@ final class ClusterPorts {
             PeerBridge network,
             Division division,
             Partitioning initial,
+            String restore,
             Optional<PeerFaults> faults,
             Seeds seeds) {
         this.seeds = seeds;
@@ -93,6 +100,7 @@ final class ClusterPorts {
         this.network = network;
         this.division = division;
         this.initial = initial;
+        this.restore = restore;
         this.faults = faults;
     }
 
@@ -117,6 +125,9 @@ final class ClusterPorts {
                 if (configuration.get(Keys.EXPECT) > 0)
                     throw new ConfigurationException(
                             "join: not set (expect needs the name that the nodes are found by)");
+                if (!restoreOf(configuration).isEmpty())
+                    throw new ConfigurationException(
+                            "join: not set (restore spreads a backup over a new cluster; for a single node run `quorate restore`)");
                 refuseFaultsOfOne(configuration);
                 return Optional.empty();
             }
@@ -143,6 +154,7 @@ final class ClusterPorts {
                     network,
                     configuration.get(Keys.PARTITION),
                     new Partitioning(Math.toIntExact(configuration.get(Keys.INITIAL_PARTITIONS))),
+                    restoreOf(configuration),
                     faults,
                     new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers())));
         } catch (UnusableStoreException unusable) {
@@ -152,6 +164,11 @@ final class ClusterPorts {
         } catch (ConfigurationException wrong) {
             throw new StartException(String.valueOf(wrong.getMessage()), wrong);
         }
+    }
+
+    private static String restoreOf(Configuration configuration) {
+        String given = configuration.get(BackupKeys.RESTORE);
+        return given.isEmpty() ? "" : S3Address.parse(given).toString();
     }
 
     private static Description description(Configuration configuration, OwnAddresses addresses) {
@@ -210,6 +227,10 @@ final class ClusterPorts {
                                 "this node was started with partition=one, but table default of its cluster has partition=hash: the option counts when a cluster is formed (TABLE ALTER default partition=one changes it)"));
     }
 
+    EventLoop loop() {
+        return loop;
+    }
+
     PeerBridge network() {
         return network;
     }
@@ -250,6 +271,7 @@ final class ClusterPorts {
         gathering = its;
         listener = its;
         seeds.discovery().ifPresent(discovery -> its.expect(discovery::founderCount));
+        if (!restore.isEmpty()) its.restoreFrom(restore, S3Restore::describe);
         network.start(its.introduction(), new Relay());
         lookForCluster();
         ticks = loop.scheduleAtFixedRate(its::tick, 0, GATHERING_TICK_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,12 +1,15 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Gaps;
+import io.quorate.core.backup.ObjectSink;
+import io.quorate.core.backup.UploadRun;
 import io.quorate.core.overload.AdmissionQueue;
 import io.quorate.core.rpc.Timers;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
+import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.Topology;
 import java.nio.file.Path;
@@ -52,4 +55,12 @@ interface Engine {
     ///
     /// @param then receives the outcome, on the shard's thread
     void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then);
+
+    /// Has the same rows sent to an object store.
+    ///
+    /// @param sink takes those that a single node sends
+    void upload(UploadRun.Wish wish, ObjectSink sink, Consumer<UploadRun.Outcome> then);
+
+    /// The node in its cluster; empty for a single node.
+    Optional<ClusterNode> clusterNode();
 }

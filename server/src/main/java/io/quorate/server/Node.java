@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.control.Standing;
@@ -22,6 +23,7 @@ import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.config.OpenFiles;
 import io.quorate.server.config.Ports;
 import io.quorate.server.config.TlsKeys;
+import io.quorate.server.console.ConsoleApi;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.log.NodeLog;
@@ -336,6 +338,7 @@ public final class Node {
                 this::fail,
                 this::stop);
         host = shardHost;
+        facts.alsoWarn(() -> shardHost.backupSchedule().alarm().stream().toList());
         data.store().startScrub(() -> hostConfiguration(configuration).get(Keys.SCRUB_RATE));
         if (cluster == null) facts.alsoWarn(shardHost.timekeeper()::alarms); // a cluster's node has them with its own
         shardHost.start(() -> {
@@ -611,6 +614,15 @@ public final class Node {
                 ClusterPorts ports = cluster;
                 return ports == null ? Optional.empty() : ports.served().map(ClusterView::of);
             });
+        }
+
+        @Override
+        public Future<ConsoleApi.Answer> console(List<String> path, Account account) {
+            ShardHost shardHost = host;
+            if (shardHost == null || loop.isShuttingDown()) return noShard();
+            var answer = new CompletableFuture<ConsoleApi.Answer>();
+            onShard(() -> shardHost.console().answer(path, account, answer));
+            return answer;
         }
 
         @Override

@@ -70,6 +70,11 @@ final class NodeFacts implements Facts {
     }
 
     @Override
+    public Ports ports() {
+        return ports;
+    }
+
+    @Override
     public Credentials credentials() {
         return credentials;
     }

@@ -27,6 +27,7 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.admin.Figures;
+import io.quorate.server.backup.Schedule;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
 import io.quorate.server.command.Membership;
@@ -39,6 +40,8 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
+import io.quorate.server.config.S3Address;
+import io.quorate.server.console.ConsoleApi;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.memory.NativeBlocks;
 import io.quorate.server.net.ClientConnection;
@@ -56,6 +59,7 @@ import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
 import io.quorate.server.stats.Traffic;
 import io.quorate.server.users.Users;
+import io.quorate.storage.OriginFile;
 import io.quorate.storage.StoreEstimates;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +95,8 @@ final class ShardHost implements Figures {
     private final Engine engine;
     private final StoreCheckpoints checkpoints;
     private final Backups backups;
+    private final Schedule schedule;
+    private final ConsoleApi console;
     private final SideThread sideThread;
     private final CommandStats commandStats = new CommandStats();
     private final Encodings encodings = new Encodings();
@@ -105,6 +111,9 @@ final class ShardHost implements Figures {
     private final NodeServices services;
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
+    /// See [OriginFile].
+    private final long origin;
+
     private boolean isDiskFull;
     /// The forms of rows that the data folder is marked for.
     private final Set<RowForm> preparedForms = EnumSet.noneOf(RowForm.class);
@@ -140,6 +149,7 @@ final class ShardHost implements Figures {
                 interpreter, libraryFile::write, MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
         this.watch = watch;
+        origin = OriginFile.read(storage.folder());
         this.facts = facts;
         this.configuration = configuration;
         this.failed = failed;
@@ -164,6 +174,9 @@ final class ShardHost implements Figures {
         engine = maker.make(
                 new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
         engine.newQueue(env).ifPresent(clients::admitBy);
+        engine.clusterNode().ifPresent(node -> node.runtime().backup().uploads().sendTo(backups.s3()));
+        schedule = new Schedule(backups.s3(), new Scheduled(), System::currentTimeMillis);
+        console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode(), this::store));
         shard().rights().listen(denials);
         shard().hotKeys().sketchWith(FrequentKeys::new);
         users.onChange(() -> Revocations.apply(clients, shard().rights()));
@@ -250,13 +263,55 @@ final class ShardHost implements Figures {
                 .ifPresent(tail -> happened(new Event.TornTailCut(tail.segment(), tail.position(), tail.why())));
         clients.start();
         timekeeper.start();
-        loop.scheduleAtFixedRate(
-                () -> rates.sample(commandStats, clients.traffic(), System.nanoTime()), 0, 1, TimeUnit.SECONDS);
+        loop.scheduleAtFixedRate(this::sample, 0, 1, TimeUnit.SECONDS);
         engine.start(() -> users().whenKnown(() -> {
             whenServing.run();
             interpreter.begin(); // not before: it would take time from the start
             cacheBlocks.begin();
+            loop.scheduleAtFixedRate(schedule::tick, 0, 1, TimeUnit.SECONDS);
         }));
+    }
+
+    private void sample() {
+        rates.sample(commandStats, clients.traffic(), System.nanoTime());
+        clients.traffic().history().tick(System.currentTimeMillis());
+    }
+
+    /// The data of the console.
+    ConsoleApi console() {
+        return console;
+    }
+
+    /// Any thread may call.
+    @Override
+    public Schedule.State backupSchedule() {
+        return schedule.state();
+    }
+
+    private final class Scheduled implements Schedule.Owner {
+        @Override
+        public Configuration configuration() {
+            return configuration;
+        }
+
+        @Override
+        public String name() {
+            return engine.clusterNode()
+                    .map(node -> Long.toHexString(node.node().metadata().clusterId()))
+                    .orElseGet(() -> "node-" + Long.toHexString(origin));
+        }
+
+        @Override
+        public boolean isInCharge() {
+            return engine.clusterNode()
+                    .map(node -> node.node().controller().equals(Optional.of(node.self())))
+                    .orElse(true);
+        }
+
+        @Override
+        public void backUp(S3Address place, Consumer<OrderedStore.Outcome> then) {
+            ShardHost.this.backUp(place, new Gaps(false), then);
+        }
     }
 
     /// Hands over to other nodes before this node stops.
@@ -478,8 +533,17 @@ final class ShardHost implements Figures {
 
     @Override
     public void backUp(Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
+        withSavedLibraries(() -> engine.backUp(backups, folder, gaps, then), then);
+    }
+
+    @Override
+    public void backUp(S3Address place, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
+        withSavedLibraries(() -> backups.toS3(engine, place, gaps, then), then);
+    }
+
+    private void withSavedLibraries(Runnable backup, Consumer<OrderedStore.Outcome> then) {
         services.saveLibraries(areSaved -> {
-            if (areSaved) engine.backUp(backups, folder, gaps, then);
+            if (areSaved) backup.run();
             else then.accept(new OrderedStore.Outcome.Failed("the newest functions cannot be written to the disk"));
         });
     }

@@ -1,6 +1,8 @@
 package io.quorate.storage;
 
+import io.quorate.core.backup.Restoration;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +26,7 @@ public final class Restore {
     public static BackupManifest run(Path backup, Path target) throws UnusableStoreException {
         try {
             BackupManifest manifest = manifest(backup);
-            FolderOwner owner = FolderOwner.of(target);
-            Files.createDirectories(target);
-            requireEmpty(target);
-            PrivateFolder.close(target);
+            FolderOwner owner = prepare(target);
             fill(backup, manifest, target);
             PrivateFolder.closeAll(target);
             owner.take();
@@ -35,6 +34,69 @@ public final class Restore {
         } catch (IOException | UnusableStoreException failure) {
             throw new UnusableStoreException(
                     "nothing was restored from " + backup + " into " + target + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    /// Writes the rows of a backup that is no folder.
+    @FunctionalInterface
+    public interface Rows {
+        /// @return their mark
+        /// @throws MalformedException if the backup is damaged
+        OrderedStore.Applied writeTo(Restoration.Target<IOException> store) throws IOException;
+    }
+
+    /// As above, for a backup that is no folder.
+    ///
+    /// @return the mark of the rows
+    public static OrderedStore.Applied run(Path target, Backup.Extras extras, Rows rows)
+            throws IOException, UnusableStoreException {
+        FolderOwner owner = prepare(target);
+        OrderedStore.Applied mark;
+        try {
+            try (var store = new WaitingStore(Files.createDirectory(target.resolve(Backup.ROWS)))) {
+                mark = rows.writeTo(store);
+            } catch (MalformedException damaged) {
+                throw new IOException("the backup is damaged: " + damaged.getMessage(), damaged);
+            }
+            if (extras.functions().length > 0)
+                BackupFiles.write(target.resolve(DataFolder.FUNCTIONS), extras.functions());
+            if (extras.users().length > 0) BackupFiles.write(target.resolve(DataFolder.ACCOUNTS), extras.users());
+            complete(target, true);
+        } catch (IOException | UnusableStoreException failure) {
+            undo(target, failure);
+            throw failure;
+        }
+        PrivateFolder.closeAll(target);
+        owner.take();
+        return mark;
+    }
+
+    /// Makes sure that the target is an empty, private folder.
+    private static FolderOwner prepare(Path target) throws IOException, UnusableStoreException {
+        FolderOwner owner = FolderOwner.of(target);
+        Files.createDirectories(target);
+        requireEmpty(target);
+        PrivateFolder.close(target);
+        return owner;
+    }
+
+    /// Makes a folder with all rows and files that of a node.
+    private static void complete(Path target, boolean needsNewestFormat) throws IOException, UnusableStoreException {
+        OriginFile.draw(target);
+        BackupFiles.syncFolder(target);
+        try (DataFolder folder = DataFolder.take(target)) {
+            folder.keepsRows(); // a backup does not say which forms of rows it has
+            if (needsNewestFormat) folder.needsNewestFormat();
+        }
+    }
+
+    private static void undo(Path target, Exception failure) {
+        try {
+            BackupFiles.delete(target.resolve(Backup.ROWS));
+            for (String name : List.of(DataFolder.FUNCTIONS, DataFolder.ACCOUNTS, OriginFile.NAME))
+                Files.deleteIfExists(target.resolve(name));
+        } catch (IOException second) {
+            failure.addSuppressed(second);
         }
     }
 
@@ -74,20 +136,9 @@ public final class Restore {
             requireWhole(rows, manifest);
             BackupFiles.syncFolder(rows);
             for (BackupManifest.File extra : manifest.extras()) copy(backup, extra, target);
-            OriginFile.draw(target);
-            BackupFiles.syncFolder(target);
-            try (DataFolder folder = DataFolder.take(target)) {
-                folder.keepsRows(); // a backup does not say which forms of rows it has
-                if (manifest.isRewound()) folder.needsNewestFormat();
-            }
+            complete(target, manifest.isRewound());
         } catch (IOException | UnusableStoreException failure) {
-            try {
-                BackupFiles.delete(rows);
-                for (BackupManifest.File extra : manifest.extras()) Files.deleteIfExists(target.resolve(extra.name()));
-                Files.deleteIfExists(target.resolve(OriginFile.NAME));
-            } catch (IOException second) {
-                failure.addSuppressed(second);
-            }
+            undo(target, failure);
             throw failure;
         }
     }

@@ -241,7 +241,7 @@ final class SurvivorRows {
     /// Makes the settled rows those of a new cluster, in one durable step. The commit log is needless afterwards.
     void refound(Metadata first, NodeId founder) throws IOException {
         SortedMap<Integer, Batch> batches = new TreeMap<>(Recycling.noted(lastLsn));
-        batches.put(SYSTEM, new Batch(List.of(), StoredMetadata.first(first, founder)));
+        batches.put(SYSTEM, new Batch(List.of(), StoredMetadata.first(first, List.of(founder))));
         for (PartitionId partition : partitions) {
             batches.put(partition.code(), Adoption.asFirstCopy(partition, mark(partition.code())));
         }

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.core.backup.Restoration;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
@@ -17,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /// A [RocksStore] for a tool without an event loop: each call waits for its result. For one thread.
-final class WaitingStore implements AutoCloseable {
+final class WaitingStore implements Restoration.Target<IOException>, AutoCloseable {
     private static final int PAGE_ROWS = 10_000;
 
     /// Takes the pages of a scan.
@@ -42,15 +43,18 @@ final class WaitingStore implements AutoCloseable {
         return store;
     }
 
-    void apply(SortedMap<Integer, OrderedStore.Batch> batches) throws IOException {
+    @Override
+    public void apply(SortedMap<Integer, OrderedStore.Batch> batches) throws IOException {
         done(await(then -> store.apply(batches, then)));
     }
 
-    void clear(int partition) throws IOException {
+    @Override
+    public void clear(int partition) throws IOException {
         done(await(then -> store.clear(partition, then)));
     }
 
-    void flush() throws IOException {
+    @Override
+    public void flush() throws IOException {
         done(await(store::flush));
     }
 

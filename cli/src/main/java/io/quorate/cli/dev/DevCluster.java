@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,18 +37,36 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     /// Time for a node to hand over and to make a checkpoint; a node that takes longer hangs.
     private static final long STOP_MILLIS_MAX = 15_000;
 
+    /// The state of a node's process.
+    enum Condition {
+        RUNNING,
+        PAUSED,
+        KILLED
+    }
+
     private final Plan plan;
+    /// Further options for all nodes.
+    private final List<String> options;
+
     private final Optional<DevTls> tls;
     private final PrintWriter out;
     private final Map<String, Place> places = new LinkedHashMap<>();
     private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
     /// Null without `--chaos`.
     private final @Nullable LinkFaults faults;
+    /// Null without `--chaos`, and before the cluster is ready.
+    private volatile @Nullable Lab lab;
+
+    /// When each node's process was started.
+    private final Map<String, Long> startedNanos = new HashMap<>();
+
     private boolean isReady;
     private boolean isClosed;
 
     /// @param mayHaveFaults whether faults between the nodes are allowed
-    DevCluster(Plan plan, Optional<DevTls> tls, boolean mayHaveFaults, PrintWriter out) {
+    /// @param options further options for all nodes
+    DevCluster(Plan plan, Optional<DevTls> tls, boolean mayHaveFaults, List<String> options, PrintWriter out) {
+        this.options = options;
         this.plan = plan;
         this.tls = tls;
         this.out = out;
@@ -66,6 +86,12 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             return waiting.isEmpty() ? whyNotLed() : waiting;
         });
         moveApart();
+        if (faults != null)
+            lab = new Lab(
+                    this,
+                    faults,
+                    plan.places(),
+                    tls.flatMap(its -> DevTls.context(its.folder().path().toString())));
         synchronized (this) {
             isReady = true;
         }
@@ -85,14 +111,16 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     private synchronized void start(Place place) throws IOException {
         if (isClosed) throw new DevException("dev is stopping");
-        List<String> options = place.options(plan.places(), plan.folder());
-        options.add("--partition=" + TableOptions.word(plan.division()));
-        if (!plan.regionOf(place).isEmpty()) options.add("--region=" + plan.regionOf(place));
-        tls.ifPresent(its -> options.addAll(its.options(place)));
-        if (faults != null) options.add("--set=peer-faults=yes");
+        List<String> all = place.options(plan.places(), plan.folder());
+        all.add("--partition=" + TableOptions.word(plan.division()));
+        if (!plan.regionOf(place).isEmpty()) all.add("--region=" + plan.regionOf(place));
+        tls.ifPresent(its -> all.addAll(its.options(place)));
+        if (faults != null) all.add("--set=peer-faults=yes");
+        all.addAll(options);
+        startedNanos.put(place.name(), System.nanoTime());
         processes.put(
                 place.name(),
-                NodeProcess.start(options, place.log(plan.folder()), places.size(), ended -> tellOfEnd(place, ended)));
+                NodeProcess.start(all, place.log(plan.folder()), places.size(), ended -> tellOfEnd(place, ended)));
     }
 
     private synchronized void tellOfEnd(Place place, NodeProcess ended) {
@@ -113,12 +141,12 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     // ---- Waiting ----
 
     /// A condition to wait for.
-    private interface Condition {
+    private interface Goal {
         /// @return the reasons why it is not met; empty if it is
         List<String> lacks() throws IOException;
     }
 
-    private void await(Condition condition) throws IOException, InterruptedException {
+    private void await(Goal condition) throws IOException, InterruptedException {
         long began = System.nanoTime();
         long nextTellNanos = TELL_AFTER.toNanos();
         List<String> waiting = condition.lacks();
@@ -207,6 +235,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             case "drop" -> change(faults().drop(rest));
             case "clock" -> change(faults().clock(rest));
             case "heal" -> change(faults().heal());
+            case "lab" -> lab().answer(String.join(" ", rest));
             default -> throw new DevException("'" + words.getFirst() + "' is not a command of the running dev");
         };
     }
@@ -290,6 +319,11 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     // ---- Faults between nodes ----
 
+    private Lab lab() throws DevException {
+        faults();
+        return Objects.requireNonNull(lab);
+    }
+
     private LinkFaults faults() throws DevException {
         if (faults != null) return faults;
         throw new DevException("this cluster does not allow faults between its nodes: " + CommandName.typed()
@@ -297,7 +331,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     }
 
     /// Sends the changed faults to the nodes.
-    private String change(String said) throws IOException {
+    String change(String said) throws IOException {
         for (Place place : places.values()) {
             NodeProcess process = process(place.name());
             // A paused node is told when it resumes, and a stopped one when it runs again.
@@ -342,6 +376,27 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     }
 
     // ---- What there is to see ----
+
+    Condition condition(Place place) {
+        NodeProcess process = process(place.name());
+        return process == null || !process.isAlive()
+                ? Condition.KILLED
+                : process.isPaused() ? Condition.PAUSED : Condition.RUNNING;
+    }
+
+    /// The running nodes, best first for a view of the whole: those that reach most others, and have run longest.
+    synchronized List<Place> best() {
+        List<Place> running = places.values().stream()
+                .filter(place -> condition(place) == Condition.RUNNING)
+                .toList();
+        List<String> names = running.stream().map(Place::name).toList();
+        LinkFaults links = faults;
+        return running.stream()
+                .sorted(Comparator.<Place>comparingLong(
+                                place -> links == null ? 0 : -links.reachCount(place.name(), names))
+                        .thenComparingLong(place -> startedNanos.getOrDefault(place.name(), 0L)))
+                .toList();
+    }
 
     /// The nodes, one in each line.
     String table() {

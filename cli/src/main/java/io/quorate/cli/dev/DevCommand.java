@@ -74,6 +74,12 @@ public final class DevCommand implements Callable<Integer> {
     private boolean isTls;
 
     @Option(
+            names = "--restore",
+            paramLabel = "S3",
+            description = "Have a new cluster begin with the backup at s3://bucket/path.")
+    private @Nullable String restore;
+
+    @Option(
             names = "--port",
             paramLabel = "BASE",
             description = "Port of the first node; each further node uses the next port (default: the first free"
@@ -104,14 +110,21 @@ public final class DevCommand implements Callable<Integer> {
             Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division(), spacing);
             Optional<DevTls> tls = isTls ? Optional.of(DevTls.prepare(plan)) : Optional.empty();
             mayHaveFaults |= !plan.spacing().regions().isEmpty();
-            var cluster = new DevCluster(plan, tls, mayHaveFaults, out);
+            List<String> options = new ArrayList<>();
+            if (mayHaveFaults) options.add("--set=lab-socket=" + run.control());
+            if (restore != null) options.add("--restore=" + restore);
+            var cluster = new DevCluster(plan, tls, mayHaveFaults, options, out);
             ending.cluster = cluster;
             ending.control = Control.open(run.control(), cluster);
             cluster.start();
+            ConsolePort console = ConsolePort.open(
+                    plan.places().getFirst().admin() - 1,
+                    () -> cluster.best().stream().map(Place::admin).toList());
             greet(
                     out,
                     plan,
                     cluster,
+                    console,
                     tls.map(its -> " " + its.folder().clientOptions()).orElse(""));
         } catch (IOException failure) {
             ending.now();
@@ -175,10 +188,13 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     /// @param tls the options of a client, each behind a space
-    private void greet(PrintWriter out, Plan plan, DevCluster cluster, String tls) {
+    private void greet(PrintWriter out, Plan plan, DevCluster cluster, ConsolePort console, String tls) {
         Place first = plan.places().getFirst();
         Place last = plan.places().getLast();
         out.println(cluster.table());
+        out.println();
+        out.println("Console: " + console.address()
+                + (mayHaveFaults ? "   with a lab of faults" : "   with --chaos it has a lab of faults"));
         out.println();
         out.println("Every node answers for every key. Try:");
         out.println("  redis-cli -p " + first.port() + tls + " set greeting hello");

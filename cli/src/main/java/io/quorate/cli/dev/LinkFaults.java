@@ -140,6 +140,18 @@ final class LinkFaults {
         return clockText(node, isBehind ? -millis : millis);
     }
 
+    /// Moves a node to the side that is cut off, or back. That side is the first of a partition.
+    ///
+    /// @return the new state
+    synchronized String setApart(String node, boolean isApart) throws DevException {
+        List<String> apart = new ArrayList<>(sides.isEmpty() ? List.of() : sides.getFirst());
+        apart.remove(node);
+        if (isApart) apart.add(node);
+        if (!apart.isEmpty()) return partition(apart);
+        sides = List.of();
+        return "partition: none";
+    }
+
     /// @return the new state
     synchronized String heal() {
         clocks.clear();
@@ -165,6 +177,21 @@ final class LinkFaults {
     }
 
     // ---- What is so ----
+
+    synchronized boolean isApart(String node) {
+        return !sides.isEmpty() && sides.getFirst().contains(node);
+    }
+
+    synchronized boolean isSlow(String node) {
+        return delayMillis.containsKey(new Links(node, Links.ALL));
+    }
+
+    /// The number of other nodes that a node reaches, of some.
+    synchronized long reachCount(String node, List<String> others) {
+        return others.stream()
+                .filter(other -> !isCut(node, other) && !isCut(other, node))
+                .count();
+    }
 
     /// True if the nodes need to be told nothing.
     synchronized boolean isHealed() {

@@ -40,6 +40,13 @@ public final class Packages {
         install(installed, "pom.xml", "mvn", "-B", "-q", "dependency:copy-dependencies", "-DoutputDirectory=" + JARS);
     }
 
+    /// Runs a program among the copies of a folder's scripts, and returns its output.
+    ///
+    /// @throws IOException if it fails
+    public static String run(String name, String... words) throws IOException {
+        return Scripts.output(Scripts.start(installed(name), List.of(words), true));
+    }
+
     /// @param list file that names the packages
     /// @param command command that installs them
     private static void install(Path installed, String list, String... command) throws IOException {

@@ -3,19 +3,15 @@ package io.quorate.core.backup;
 import io.quorate.core.backup.BackupMessage.Subject;
 import io.quorate.core.backup.Section.Part;
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.host.RowPieces;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.slots.SlotMap;
-import io.quorate.core.shard.standalone.StandaloneTables;
-import io.quorate.core.store.DatabaseCounts;
-import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.TransactionRows;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
@@ -50,7 +46,7 @@ final class BackupRun {
     /// Time without a message from a node after which another copy is tried.
     private static final long SILENCE_NANOS = 5_000_000_000L;
     /// Time without any progress after which the backup fails: several failovers take less.
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    static final long PATIENCE_NANOS = 60_000_000_000L;
 
     /// Time without any progress after which partitions with too few living replicas are no longer waited for, if they
     /// may be left out or had too few from the start.
@@ -58,8 +54,6 @@ final class BackupRun {
 
     /// Most times that all views are opened again, because tables have changed between their moments.
     private static final int REOPENINGS_MAX = 10;
-    /// The log position of all rows, as if one record had written them, for the node that starts from the backup.
-    private static final long LSN = 1;
 
     private final ProcessId self;
     private final LongSupplier numbers;
@@ -75,7 +69,7 @@ final class BackupRun {
     private List<Section> sections = List.of();
 
     private final SortedMap<String, Table> tables = new TreeMap<>();
-    private final Generations generations = new Generations();
+    private final JoinedRows joined = new JoinedRows();
 
     /// The map by which the partitions own their keys, if any has ever moved or may be about to.
     private Optional<SlotMap> map = Optional.empty();
@@ -98,14 +92,8 @@ final class BackupRun {
     /// Deletes that precede the next rows.
     private List<WriteSet.Change> erasing = List.of();
 
-    private long keyCount;
-    private long expiringCount;
-    /// The counts of keys in databases above 0.
-    private DatabaseCounts others = DatabaseCounts.NONE;
-
-    private DatabaseCounts othersBefore = DatabaseCounts.NONE;
-    private long keyCountBefore;
-    private long expiringCountBefore;
+    /// The keys of the sections before the current one.
+    private SpanRow.Counts countsBefore = SpanRow.Counts.NONE;
 
     private long progressNanos;
     private boolean hasBegunInOutage;
@@ -248,9 +236,7 @@ final class BackupRun {
         current = 0;
         number = numbers.getAsLong();
         firstNumber = number;
-        keyCountBefore = 0;
-        expiringCountBefore = 0;
-        othersBefore = DatabaseCounts.NONE;
+        countsBefore = SpanRow.Counts.NONE;
         rewind(List.of(new WriteSet.Change.DeleteRange(
                 RowKey.startOf(RowKey.HEAD_SPACE), RowKey.startOf(RowKey.END_OF_DATA_SPACES))));
         begin();
@@ -326,7 +312,7 @@ final class BackupRun {
         part.view = opened.view();
         part.viewTime = opened.time();
         part.isOpen = true;
-        generations.witness(opened.time());
+        joined.generations.witness(opened.time());
         progressNanos = env.monotonicNanos();
         goOn();
     }
@@ -340,7 +326,7 @@ final class BackupRun {
         part.heardNanos = env.monotonicNanos();
         part.view = opened.view();
         part.isOpen = true;
-        generations.witness(opened.time());
+        joined.generations.witness(opened.time());
         if (!part.hasBegun) progressNanos = part.heardNanos;
         goOn();
     }
@@ -373,11 +359,9 @@ final class BackupRun {
     /// @param deletions delete the rows that were written since
     private void rewind(List<WriteSet.Change> deletions) {
         erasing = Stream.concat(erasing.stream(), deletions.stream()).distinct().toList();
-        generations.nextSlots();
+        joined.generations.nextSlots();
         homes = null;
-        keyCount = keyCountBefore;
-        expiringCount = expiringCountBefore;
-        others = othersBefore;
+        joined.counts = countsBefore;
         beginnings++;
     }
 
@@ -421,22 +405,15 @@ final class BackupRun {
         erasing = List.of();
         boolean isAlone = sections.get(current).parts().size() == 1;
         if (homes == null) homes = new TableHomes(sections.get(current));
-        for (WriteSet.Change.Put row : RowPieces.rows(piece.chunk())) {
-            if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
-            if (TransactionRows.isOne(row.key()) || strays.has(row)) continue;
-            if (row.key().kind() == RowKey.ORDER_SPACE
-                    && !PartitionId.of(part.area.partition()).isLeaderless()) continue; // a restore makes it anew
+        for (WriteSet.Change.Put row :
+                joined.take(part.area.partition(), RowPieces.rows(piece.chunk()), strays, isAlone)) {
             if (KeptRows.isKept(row.key())) part.keptTime = part.viewTime;
-            changes.add(isAlone ? row : generations.of(row));
-            if (row.key().kind() != RowKey.HEAD_SPACE) continue;
-            if (!isAlone && map.filter(SlotMap::isRelocating).isEmpty() && !homes.add(part, row.key())) {
+            changes.add(row);
+            if (row.key().kind() != RowKey.HEAD_SPACE || isAlone) continue;
+            if (map.filter(SlotMap::isRelocating).isEmpty() && !homes.add(part, row.key())) {
                 reopen();
                 return;
             }
-            Head head = Head.decode(row.value());
-            keyCount++;
-            if (head.expires()) expiringCount++;
-            others = others.plus(row.key().database(), null, head);
         }
         if (changes.isEmpty()) { // most partitions of a small table have no rows
             progressNanos = env.monotonicNanos();
@@ -457,27 +434,23 @@ final class BackupRun {
 
     private void end(Part part) {
         part.isDone = true;
-        generations.nextPartition();
+        joined.generations.nextPartition();
         passDoneSections();
     }
 
     private void passDoneSections() {
         while (current < sections.size()
                 && sections.get(current).parts().stream().allMatch(each -> each.isDone)) {
-            generations.nextSlots();
+            joined.generations.nextSlots();
             homes = null;
             current++;
-            keyCountBefore = keyCount;
-            expiringCountBefore = expiringCount;
-            othersBefore = others;
+            countsBefore = joined.counts;
         }
     }
 
     private void write(List<WriteSet.Change> changes, Runnable next) {
         isWriting = true;
-        var mark = new OrderedStore.Applied(LSN, keyCount, expiringCount, generations.latestTime());
-        var rows = new OrderedStore.Batch(List.of(new WriteSet(0, 0, 0, changes)), mark);
-        sink.write(rows, outcome -> {
+        sink.write(joined.batch(changes), outcome -> {
             isWriting = false;
             if (isOver) return;
             if (!(outcome instanceof OrderedStore.Outcome.Done)) {
@@ -506,8 +479,7 @@ final class BackupRun {
         }
         tables.putAll(cluster.tables());
         List<WriteSet.Change> last = new ArrayList<>(erasing);
-        last.add(StandaloneTables.row(tables));
-        if (!others.equals(DatabaseCounts.NONE)) last.add(others.row());
+        last.addAll(joined.last(tables));
         write(last, () -> end(new OrderedStore.Outcome.Done()));
     }
 

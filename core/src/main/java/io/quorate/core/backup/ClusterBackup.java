@@ -22,6 +22,7 @@ public final class ClusterBackup implements PeerService {
     private final PeerChannel carriage;
     private final OpenViews views;
     private final CutService cuts;
+    private final Uploads uploads;
     private @Nullable BackupRun copying;
     private long lastNumber;
 
@@ -41,6 +42,17 @@ public final class ClusterBackup implements PeerService {
         carriage = replicas.carry(this);
         views = new OpenViews(self, env, replicas, store, pieceBytesMax, this::say);
         cuts = new CutService(self, cluster::viewsOf, pieceBytesMax, this::say);
+        uploads = new Uploads(self, env, replicas, cluster, this::viewOf, pieceBytesMax, this::say);
+    }
+
+    /// The backups to an object store, which use the same views.
+    public Uploads uploads() {
+        return uploads;
+    }
+
+    private OrderedStore.@Nullable View viewOf(NodeId asker, UploadMessage.Task task) {
+        if (task.cut() != 0) return cuts.viewOf(task.partition(), task.cut());
+        return views.keep(asker, new BackupMessage.Subject(task.backup(), task.number(), task.partition(), 0));
     }
 
     /// Copies the rows of all partitions. A node makes one backup at a time.

@@ -6,7 +6,10 @@ import io.quorate.core.log.SnapshotId;
 import io.quorate.core.node.host.RowPieces;
 import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.Page;
+import io.quorate.core.store.RowKey;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,25 @@ record CutService(
             its.close(subject.cut());
         } else {
             messenger.accept(from, new BackupMessage.Opened(subject, new SnapshotId(self, 1), mark.time()));
+        }
+    }
+
+    /// The view of a cut, for a reader on this node; null if this node has none.
+    OrderedStore.@Nullable View viewOf(int partition, long cut) {
+        CutViews its = views.apply(partition);
+        OrderedStore.Applied mark = its == null ? null : its.use(cut);
+        return its == null || mark == null ? null : new CutView(its, cut, mark);
+    }
+
+    private record CutView(CutViews views, long cut, OrderedStore.Applied applied) implements OrderedStore.View {
+        @Override
+        public void read(RowKey from, int bytesMax, Consumer<OrderedStore.Fetched<Page>> then) {
+            views.read(cut, from, bytesMax, then);
+        }
+
+        @Override
+        public void close() {
+            views.close(cut);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.core.backup;
 
 import io.quorate.core.command.Layout;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.partition.CutViews;
@@ -46,6 +47,11 @@ public interface KnownCluster {
     /// The views of this node's copy of a partition; null if there is no copy.
     default @Nullable CutViews viewsOf(int partition) {
         return null;
+    }
+
+    /// The newest metadata.
+    default Metadata metadata() {
+        return Metadata.EMPTY;
     }
 
     /// The tables with their options.

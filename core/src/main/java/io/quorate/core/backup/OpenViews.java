@@ -90,11 +90,23 @@ final class OpenViews {
 
     void receive(NodeId from, BackupMessage.Open open) {
         var request = new Request(from, open.subject());
+        Shown its = keep(request);
+        if (its.rows != null) tell(request, its, its.rows);
+    }
+
+    /// Asks for a view, for a reader on this node.
+    ///
+    /// @return null while it is not open
+    OrderedStore.@Nullable View keep(NodeId asker, Subject subject) {
+        return keep(new Request(asker, subject)).rows;
+    }
+
+    private Shown keep(Request request) {
         if (shown.isEmpty()) env.schedule(TICK_NANOS, this::tick);
         long now = env.monotonicNanos();
         Shown its = shown.computeIfAbsent(request, _ -> new Shown(new SnapshotId(self, ++viewCount), now));
         its.askedNanos = now;
-        if (its.rows != null) tell(request, its, its.rows);
+        return its;
     }
 
     private void tell(Request request, Shown its, OrderedStore.View rows) {

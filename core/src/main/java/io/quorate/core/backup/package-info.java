@@ -1,4 +1,5 @@
-/// A backup of a whole cluster: one node gathers the rows of all partitions, in the form that a single node has them.
+/// A backup of a whole cluster. For a folder, one node gathers the rows of all partitions, in the form that a single
+/// node has them. For an object store, each node sends its own copies ([Uploads]), and [Restoration] reads them.
 ///
 /// Begin at [ClusterBackup]. Nodes with a copy of a partition provide its rows ([OpenViews]): a snapshot of one moment
 /// after the request, of committed rows only. The node that makes the backup ([BackupRun]) has all views opened first,
@@ -14,8 +15,9 @@
 ///
 /// Partitions without leaders are the exception to the one moment: each row is as it was when it was copied.
 ///
-/// May use `command`, `control`, `identity`, `log`, `node.host`, `partition`, `quorum`, `rpc`, `shard.coordinator`,
-/// `shard.env`, `shard.partition`, `shard.slots`, `shard.standalone`, `store`, `table`, `wire`.
+/// May use `command`, `control`, `identity`, `log`, `node.host`, `node.metadata`, `partition`, `quorum`, `rpc`,
+/// `shard.coordinator`, `shard.env`, `shard.partition`, `shard.slots`, `shard.standalone`,
+/// `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.backup;
 

@@ -40,6 +40,20 @@ public final class Arrival {
         void refused(String reason);
     }
 
+    /// Reads the description of a backup. Blocks.
+    @FunctionalInterface
+    public interface BackupReader {
+        /// @throws IllegalArgumentException with the reason, if no cluster can begin with the backup
+        Backup read(String source);
+    }
+
+    /// A backup of a cluster.
+    ///
+    /// @param metadata that of its cluster
+    public record Backup(long id, Metadata metadata) {}
+
+    private record Restore(String source, BackupReader reader) {}
+
     private final Newcomer newcomer;
     private final List<String> list;
     private final Partitioning partitioning;
@@ -50,9 +64,10 @@ public final class Arrival {
     private final Env env;
 
     /// Answers of the cluster's nodes about its formation.
-    private final SortedMap<NodeId, Optional<Change.Formed>> told = new TreeMap<>();
+    private final SortedMap<NodeId, ArrivalMessage.Told> told = new TreeMap<>();
 
     private Optional<IntSupplier> founderCount = Optional.empty();
+    private Optional<Restore> restore = Optional.empty();
     private Standing standing;
     private String waitsFor = "";
     private boolean isOver;
@@ -90,6 +105,11 @@ public final class Arrival {
         initialCount = initial.count();
     }
 
+    /// Has a new cluster begin with a backup. A cluster that exists is joined as usual.
+    public void restoreFrom(String source, BackupReader reader) {
+        restore = Optional.of(new Restore(source, reader));
+    }
+
     /// Takes the list for names with many addresses.
     ///
     /// @param count the least number of founders at any time; 0 if this node is only to join
@@ -99,7 +119,11 @@ public final class Arrival {
 
     /// The node's current introduction.
     public Introduction introduction() {
-        return new Introduction(newcomer, list, standing.state(tables.isPresent()));
+        return new Introduction(
+                newcomer,
+                list,
+                standing.state(tables.isPresent()),
+                restore.map(Restore::source).orElse(""));
     }
 
     /// The condition that the node waits for, in words; empty while it is unknown.
@@ -110,6 +134,10 @@ public final class Arrival {
     /// Takes the next step. To be called a few times a second, and after each message.
     public void tick() {
         if (isOver) return;
+        if (restore.isPresent() && tables.isPresent()) {
+            refuse("restore needs an empty data folder, and this one holds single-node data: give another with --data");
+            return;
+        }
         Formation.Step step = founderCount.isPresent()
                 ? Formation.next(introduction(), env.heard(), founderCount.get().getAsInt())
                 : Formation.next(introduction(), env.heard());
@@ -127,8 +155,8 @@ public final class Arrival {
     /// Takes the answer of a node in the cluster.
     public void receive(NodeId from, ArrivalMessage message) {
         // Members of the cluster may already send messages that this node cannot use yet; they send them again.
-        if (!(message instanceof ArrivalMessage.Told(Optional<Change.Formed> founding))) return;
-        told.put(from, founding);
+        if (!(message instanceof ArrivalMessage.Told answer)) return;
+        told.put(from, answer);
         tick();
     }
 
@@ -139,8 +167,19 @@ public final class Arrival {
             return;
         }
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
-        settle(new Standing.Belonging(
-                clusterId, Optional.of(formed(clusterId, founders).beginningWith(initialCount)), List.of()));
+        Change.Formed formed = formed(clusterId, founders).beginningWith(initialCount);
+        Optional<Seed> seed = Optional.empty();
+        if (restore.isPresent()) {
+            String source = restore.get().source();
+            try {
+                Backup backup = restore.get().reader().read(source);
+                seed = Optional.of(Seed.of(source, backup.id(), backup.metadata(), formed));
+            } catch (IllegalArgumentException unusable) {
+                refuse("no cluster was formed from " + source + ": " + unusable.getMessage());
+                return;
+            }
+        }
+        settle(new Standing.Belonging(clusterId, Optional.of(formed), List.of(), seed));
     }
 
     private Change.Formed formed(long clusterId, List<Newcomer> founders) {
@@ -156,12 +195,15 @@ public final class Arrival {
 
     /// Joins a cluster that exists. If this node is one of its founders, it must know how the cluster was formed.
     private void join(long clusterId, List<NodeId> through) {
-        Optional<Change.Formed> formed = told.values().stream()
-                .flatMap(Optional::stream)
-                .filter(each -> each.clusterId() == clusterId)
+        Optional<ArrivalMessage.Told> answer = told.values().stream()
+                .filter(each -> each.founding()
+                        .filter(its -> its.clusterId() == clusterId)
+                        .isPresent())
                 .findFirst();
+        Optional<Change.Formed> formed = answer.flatMap(ArrivalMessage.Told::founding);
         if (formed.filter(this::isFounder).isPresent()) {
-            settle(new Standing.Belonging(clusterId, formed, List.of()));
+            settle(new Standing.Belonging(
+                    clusterId, formed, List.of(), answer.orElseThrow().seed()));
         } else if (formed.isPresent() || told.keySet().containsAll(through)) {
             settle(new Standing.Belonging(clusterId, Optional.empty(), through));
         } else {

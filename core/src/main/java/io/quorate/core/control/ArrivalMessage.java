@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// ```
 /// | 255 u8 | 1 u8                    asks how the cluster was formed
-/// | 255 u8 | 2 u8 | change           it was formed by this change
+/// | 255 u8 | 2 u8 | change [| seed]  it was formed by this change
 /// | 255 u8 | 3 u8                    unknown: the answering node joined later
 /// ```
 public sealed interface ArrivalMessage {
@@ -24,7 +24,14 @@ public sealed interface ArrivalMessage {
     record Asked() implements ArrivalMessage {}
 
     /// The change that formed the cluster; empty if the answering node does not know it.
-    record Told(Optional<Change.Formed> founding) implements ArrivalMessage {}
+    ///
+    /// @param seed the backup with which the cluster has begun
+    record Told(Optional<Change.Formed> founding, Optional<Seed> seed) implements ArrivalMessage {
+        /// An answer without a backup.
+        public Told(Optional<Change.Formed> founding) {
+            this(founding, Optional.empty());
+        }
+    }
 
     /// Reads a frame; empty if it contains another kind of message.
     ///
@@ -37,7 +44,7 @@ public sealed interface ArrivalMessage {
         return Optional.of(
                 switch (what) {
                     case 1 -> new Asked();
-                    case 2 -> new Told(Optional.of(founding(source)));
+                    case 2 -> new Told(Optional.of(founding(source)), Seed.rest(source));
                     case 3 -> new Told(Optional.empty());
                     default -> throw new MalformedException(what + " is no known kind of arrival message");
                 });
@@ -54,9 +61,10 @@ public sealed interface ArrivalMessage {
         sink.putByte(KIND);
         switch (this) {
             case Asked _ -> sink.putByte(1);
-            case Told(Optional<Change.Formed> founding) -> {
+            case Told(Optional<Change.Formed> founding, Optional<Seed> seed) -> {
                 sink.putByte(founding.isPresent() ? 2 : 3);
                 founding.ifPresent(formed -> ChangeCodec.encode(formed, sink));
+                Seed.append(seed, sink);
             }
         }
         return sink.toByteArray();

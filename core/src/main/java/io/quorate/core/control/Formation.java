@@ -177,6 +177,11 @@ public final class Formation {
                 return Optional.of(self.name() + " has users, which the version of " + other.name()
                         + " does not know: upgrade " + other.name() + " first");
             }
+            boolean areBothNew = !isSettled && !(self.state() instanceof Introduction.State.Settled);
+            if (areBothNew && !self.restore().equals(other.restore())) {
+                return Optional.of("node " + self.name() + " has restore='" + self.restore() + "' and node "
+                        + other.name() + " has '" + other.restore() + "': give all nodes the same backup");
+            }
             SortedSet<String> otherList = new TreeSet<>(other.list());
             if (!isSettled && !list.equals(otherList)) {
                 return Optional.of("node " + self.name() + " lists " + list + " and node " + other.name() + " lists "

@@ -4,6 +4,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,13 +13,22 @@ import java.util.Optional;
 /// @param newcomer the sender; its description contains [Addresses]
 /// @param list peer addresses of all nodes that should form a cluster, including the sender's, in any order
 /// @param state content of the sender's folder
-public record Introduction(Newcomer newcomer, List<String> list, State state) {
+/// @param restore the address of the backup with which a new cluster is to begin; empty for none
+public record Introduction(Newcomer newcomer, List<String> list, State state, String restore) {
+    /// Prefix of the backup's entry in the encoded list. Older programs so see another list, and form no cluster.
+    private static final String RESTORE = "restore=";
+
     private static final int EMPTY = 1;
     private static final int SETTLED = 2;
     private static final int ALONE = 3;
 
     public Introduction {
         list = List.copyOf(list);
+    }
+
+    /// The introduction of a node that names no backup.
+    public Introduction(Newcomer newcomer, List<String> list, State state) {
+        this(newcomer, list, state, "");
     }
 
     /// Content of a node's folder.
@@ -38,7 +48,7 @@ public record Introduction(Newcomer newcomer, List<String> list, State state) {
     }
 
     Introduction listing(List<String> places) {
-        return new Introduction(newcomer, places, state);
+        return new Introduction(newcomer, places, state, restore);
     }
 
     String name() {
@@ -81,7 +91,9 @@ public record Introduction(Newcomer newcomer, List<String> list, State state) {
     /// Appends the encoded introduction to a sink.
     public void encode(ByteSink sink) {
         newcomer.encode(sink);
-        Fields.put(sink, list, (name, to) -> to.putText(name));
+        List<String> entries = new ArrayList<>(list);
+        if (!restore.isEmpty()) entries.add(RESTORE + restore);
+        Fields.put(sink, entries, (name, to) -> to.putText(name));
         switch (state) {
             case State.Empty empty -> {
                 sink.putByte(EMPTY);
@@ -103,8 +115,11 @@ public record Introduction(Newcomer newcomer, List<String> list, State state) {
     /// @throws MalformedException if the bytes are not an introduction
     public static Introduction decode(ByteSource source) {
         try {
-            return new Introduction(
-                    Newcomer.decode(source), Fields.list(source, 1, ByteSource::getText), state(source));
+            Newcomer newcomer = Newcomer.decode(source);
+            List<String> list = new ArrayList<>(Fields.list(source, 1, ByteSource::getText));
+            boolean restores = !list.isEmpty() && list.getLast().startsWith(RESTORE);
+            String restore = restores ? list.removeLast().substring(RESTORE.length()) : "";
+            return new Introduction(newcomer, list, state(source), restore);
         } catch (IllegalArgumentException wrong) {
             throw new MalformedException("an invalid introduction: " + wrong.getMessage());
         }

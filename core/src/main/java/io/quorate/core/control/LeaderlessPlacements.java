@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /// The partitions of the tables without leaders.
 ///
@@ -83,13 +85,17 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
         return new LeaderlessPlacements(id, Sorted.with(byId, id, new LeaderlessPlacement(id, table, partitions)));
     }
 
-    /// The same partitions, with these as their first replicas.
-    LeaderlessPlacements on(ReplicaSet replicas) {
+    /// The same partitions, with other first replicas.
+    ///
+    /// @param replicas takes the name of the table and the number of the partition
+    LeaderlessPlacements on(BiFunction<String, Integer, ReplicaSet> replicas) {
         SortedMap<Integer, LeaderlessPlacement> moved = new TreeMap<>(byId);
         moved.replaceAll((id, placement) -> new LeaderlessPlacement(
                 id,
                 placement.table(),
-                Collections.nCopies(placement.partitions().size(), Seating.born(replicas))));
+                IntStream.range(0, placement.partitions().size())
+                        .mapToObj(number -> Seating.born(replicas.apply(placement.table(), number)))
+                        .toList()));
         return new LeaderlessPlacements(lastId, moved);
     }
 

@@ -15,6 +15,7 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /// Everything that a cluster has decided about itself: its members, its tables, its users, its libraries of functions,
@@ -232,11 +233,39 @@ public record Metadata(
                 partitioning,
                 Members.NONE.joined(founder, Member.State.MEMBER, Rules.ALL),
                 tables,
-                placements.on(alone),
-                leaderless.on(alone),
+                placements.on((_, _) -> alone),
+                leaderless.on((_, _) -> alone),
                 Math.max(level, FeatureLevel.ERAS),
                 users,
                 libraries);
+    }
+
+    /// The first metadata of a new cluster that begins with a backup of this one. Tables, partitions, users and
+    /// libraries stay, and the ring places the replicas.
+    ///
+    /// @param fresh that with which the new cluster would begin otherwise
+    Metadata restoredIn(Metadata fresh) {
+        var ring = new Ring(fresh.members.takingPart(), partitioning);
+        return new Metadata(
+                index + 1,
+                fresh.clusterId,
+                partitioning,
+                fresh.members,
+                tables,
+                placements.on((placement, number) -> ReplicaSet.of(ring.replicas(placement, number))),
+                leaderless.on((name, number) -> ReplicaSet.of(ring.replicas(
+                        number, tables.find(name).orElseThrow().table().placement()))),
+                Math.max(level, fresh.level),
+                users.isUsed() ? users : fresh.users,
+                libraries);
+    }
+
+    /// True if the rows of all partitions mean the same by other metadata: only replicas and leaders may differ.
+    public boolean isLaidOutAs(Metadata other) {
+        BiFunction<Placement, Integer, ReplicaSet> anywhere = (_, _) -> ReplicaSet.of(List.of(new NodeId(1)));
+        return tables.equals(other.tables)
+                && placements.on(anywhere).equals(other.placements.on(anywhere))
+                && leaderless.byId().keySet().equals(other.leaderless.byId().keySet());
     }
 
     private Metadata formed(Change.Formed formed, Rules rules) {

@@ -81,7 +81,18 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
         return explanation(this::has);
     }
 
-    /// As above, for some of the partitions.
+    /// As [#explanation()], without the tables that are served and only cannot be backed up.
+    public Optional<String> explanationOfUnserved() {
+        return explanation(partition -> has(partition)
+                && (!partition.isLeaderless()
+                        || tablesOf(partition).stream()
+                                .anyMatch(table -> replicasOf(partition).stream()
+                                                .filter(isAlive)
+                                                .count()
+                                        < Math.max(readers(table), writers(table)))));
+    }
+
+    /// The same for some of the partitions.
     Optional<String> explanation(Predicate<PartitionId> isOut) {
         List<PartitionId> out = partitions().stream().filter(isOut).toList();
         if (out.isEmpty()) return Optional.empty();

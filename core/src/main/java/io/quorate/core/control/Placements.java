@@ -16,8 +16,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The placements in use, with the states of all their partitions.
@@ -171,14 +173,17 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
     }
 
     /// The same partitions, on other replicas and before their first epoch.
-    Placements on(ReplicaSet replicas) {
+    Placements on(BiFunction<Placement, Integer, ReplicaSet> replicas) {
         SortedMap<Integer, Placement> moved = new TreeMap<>(byId);
         moved.replaceAll((id, placement) -> new Placement(
                 id,
                 placement.of(),
-                placement.partitions().stream()
-                        .map(state -> PartitionState.born(state.generation(), replicas)
-                                .with(state.remains()))
+                IntStream.range(0, placement.partitions().size())
+                        .mapToObj(number -> {
+                            PartitionState state = placement.partitions().get(number);
+                            return PartitionState.born(state.generation(), replicas.apply(placement, number))
+                                    .with(state.remains());
+                        })
                         .toList(),
                 placement.spans()));
         return with(moved);

@@ -24,9 +24,16 @@ public record Standing(NodeId node, long starts, Optional<NodeId> pledgedTo, Opt
     /// @param clusterId identifies the cluster
     /// @param founding the change that formed the cluster, if this node is a founder
     /// @param contacts nodes through which it joins, if it is not a founder
-    public record Belonging(long clusterId, Optional<Change.Formed> founding, List<NodeId> contacts) {
+    /// @param seed the backup with which the cluster has begun, if this node is a founder
+    public record Belonging(
+            long clusterId, Optional<Change.Formed> founding, List<NodeId> contacts, Optional<Seed> seed) {
         public Belonging {
             contacts = List.copyOf(contacts);
+        }
+
+        /// Membership without a backup to fetch.
+        public Belonging(long clusterId, Optional<Change.Formed> founding, List<NodeId> contacts) {
+            this(clusterId, founding, contacts, Optional.empty());
         }
     }
 
@@ -79,6 +86,7 @@ public record Standing(NodeId node, long starts, Optional<NodeId> pledgedTo, Opt
             to.putLong(belonging.clusterId());
             Fields.put(to, belonging.founding(), ChangeCodec::encode);
             Fields.put(to, belonging.contacts(), NodeId::encode);
+            Seed.append(belonging.seed(), to);
         });
     }
 
@@ -99,7 +107,8 @@ public record Standing(NodeId node, long starts, Optional<NodeId> pledgedTo, Opt
         return new Belonging(
                 source.getLong(),
                 Fields.optional(source, Standing::founding),
-                Fields.list(source, NodeId.BYTES, NodeId::decode));
+                Fields.list(source, NodeId.BYTES, NodeId::decode),
+                Seed.rest(source));
     }
 
     private static Change.Formed founding(ByteSource source) {

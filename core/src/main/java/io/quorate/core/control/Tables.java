@@ -49,6 +49,15 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         return Optional.ofNullable(byName.get(name));
     }
 
+    /// The tables that have opened. Before that, their keys belong to `default`.
+    public SortedMap<String, Table> opened() {
+        SortedMap<String, Table> tables = new TreeMap<>();
+        byName.forEach((name, entry) -> {
+            if (entry.phase() != Phase.OPENING) tables.put(name, entry.table());
+        });
+        return tables;
+    }
+
     /// The metadata's index when a table was last created, altered or dropped.
     public long index() {
         long index = lastGone;

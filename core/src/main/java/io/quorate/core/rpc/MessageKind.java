@@ -33,7 +33,11 @@ public enum MessageKind {
     LOADS(141),
 
     /// Messages that one node passes on to others of its region.
-    RELAYS(142);
+    RELAYS(142),
+    /// The partitions that nodes send to an object store.
+    UPLOADS(143),
+    /// The figures of nodes, for the console.
+    REPORTS(144);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -8,9 +8,9 @@ import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import java.util.function.Consumer;
 
-/// A single command that another node has this one carry out, on a connection of its own. That node has admitted the
-/// command's user.
-final class Errand implements Client {
+/// A single command that this node carries out for another node or for the console, on a connection of its own. Its
+/// user has been admitted there.
+public final class Errand implements Client {
     private final Shard shard;
     private final ShardEnv env;
     private final Consumer<Reply> then;
@@ -24,7 +24,7 @@ final class Errand implements Client {
     }
 
     /// @param then receives the reply
-    static void run(Shard shard, ShardEnv env, byte[][] request, Consumer<Reply> then) {
+    public static void run(Shard shard, ShardEnv env, byte[][] request, Consumer<Reply> then) {
         shard.receive(new Errand(shard, env, then).connection, request);
     }
 

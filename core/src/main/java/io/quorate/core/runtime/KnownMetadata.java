@@ -2,11 +2,11 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.backup.KnownCluster;
 import io.quorate.core.command.Layout;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Seat;
-import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.core.shard.Transactions;
@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,14 +58,14 @@ record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transacti
                 .toList();
     }
 
-    /// Tables that are open. Before that, their keys belong to `default`.
     @Override
     public SortedMap<String, Table> tables() {
-        SortedMap<String, Table> tables = new TreeMap<>();
-        node.metadata().tables().byName().forEach((name, entry) -> {
-            if (entry.phase() != TableEntry.Phase.OPENING) tables.put(name, entry.table());
-        });
-        return tables;
+        return node.metadata().tables().opened();
+    }
+
+    @Override
+    public Metadata metadata() {
+        return node.metadata();
     }
 
     /// Replicas of a partition, in the order of preference for a backup: this node's own replica first, because it

@@ -8,6 +8,8 @@ import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -110,16 +112,20 @@ class ArrivalTest {
                 seeker.arrival.tick();
                 List<NodeId> asked = List.copyOf(seeker.asked);
                 seeker.asked.clear();
-                for (NodeId to : asked) seeker.arrival.receive(to, new ArrivalMessage.Told(foundingKnownTo(to)));
+                for (NodeId to : asked)
+                    seeker.arrival.receive(
+                            to, ArrivalMessage.decode(answerOf(to).encode()).orElseThrow());
             }
         }
     }
 
-    private Optional<Change.Formed> foundingKnownTo(NodeId node) {
+    private ArrivalMessage answerOf(NodeId node) {
         return seekers.stream()
                 .filter(seeker -> seeker.introduced.id().equals(node))
                 .findFirst()
-                .flatMap(seeker -> seeker.cluster().founding());
+                .map(seeker -> new ArrivalMessage.Told(
+                        seeker.cluster().founding(), seeker.cluster().seed()))
+                .orElseGet(() -> new ArrivalMessage.Told(Optional.empty()));
     }
 
     @Test
@@ -245,5 +251,77 @@ class ArrivalTest {
         run();
         assertThat(first.refusals).singleElement().asString().contains("give all nodes the same list");
         assertThat(first.arrived).isEmpty();
+    }
+
+    private Seeker restoring(int number, int listed, String source, Arrival.BackupReader reader) {
+        Seeker seeker = empty(number, listed);
+        seeker.arrival.restoreFrom(source, reader);
+        var sink = new ByteSink(64);
+        seeker.arrival.introduction().encode(sink);
+        seeker.introduced = Introduction.decode(new ByteSource(sink.toByteArray()));
+        return seeker;
+    }
+
+    private static Arrival.Backup backup(String source) {
+        Newcomer old = FormationTest.introduction(9, 9, new Introduction.State.Settled(5))
+                .newcomer();
+        return new Arrival.Backup(
+                source.length(),
+                Founding.metadata(Founding.formed(
+                        5, PARTITIONING, List.of(old), DEFAULT, node(9), List.of(Preset.FAST.table("t")))));
+    }
+
+    @Test
+    void allFoundersOfARestoredClusterKeepTheSameSeed() {
+        for (int number = 1; number <= 3; number++) restoring(number, 3, "s3://b/p", ArrivalTest::backup);
+        run();
+
+        Seed seed = seekers.getFirst().cluster().seed().orElseThrow();
+        assertThat(seed.metadata().clusterId())
+                .isEqualTo(seekers.getFirst().founding().clusterId());
+        assertThat(seed.metadata().tables().byName()).containsOnlyKeys("default", "t");
+        assertThat(seekers).allSatisfy(seeker -> {
+            var sink = new ByteSink(64);
+            seeker.kept.getLast().encode(sink);
+            assertThat(Standing.decode(new ByteSource(sink.toByteArray()))
+                            .cluster()
+                            .orElseThrow()
+                            .seed())
+                    .contains(seed);
+            assertThat(seed.partitionsOf(seeker.introduced.id())).hasSize(4);
+        });
+    }
+
+    @Test
+    void noClusterIsFormedUnlessAllNodesNameTheSameBackup() {
+        empty(1, 2);
+        restoring(2, 2, "s3://b/p", ArrivalTest::backup);
+        run();
+
+        assertThat(seekers)
+                .allSatisfy(seeker ->
+                        assertThat(seeker.refusals).singleElement().asString().contains("the same backup"));
+    }
+
+    @Test
+    void noClusterIsFormedFromABackupThatCannotBeRead() {
+        Seeker alone = restoring(1, 1, "s3://b/p", _ -> {
+            throw new IllegalArgumentException("it is incomplete");
+        });
+        run();
+
+        assertThat(alone.refusals).containsExactly("no cluster was formed from s3://b/p: it is incomplete");
+        assertThat(alone.arrived).isEmpty();
+    }
+
+    @Test
+    void aNodeThatNamesABackupJoinsARunningClusterWithoutIt() {
+        settled.add(FormationTest.introduction(1, 1, new Introduction.State.Settled(77)));
+        Seeker late = restoring(2, 2, "s3://b/p", _ -> {
+            throw new AssertionError("the backup is read");
+        });
+        run();
+
+        assertThat(late.cluster()).isEqualTo(new Standing.Belonging(77, Optional.empty(), List.of(node(1))));
     }
 }

@@ -17,9 +17,11 @@ import io.quorate.server.guard.Guard;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -43,7 +45,8 @@ final class AdminAccess {
             return switch (path) {
                 case "/metrics" -> new Right("info", List.of(Category.SLOW, Category.DANGEROUS));
                 case "/cluster" -> new Right("cluster|nodes", List.of(Category.SLOW));
-                case "/faults" -> new Right("config|set", List.of(Category.ADMIN, Category.SLOW, Category.DANGEROUS));
+                case "/faults", ConsolePages.LAB ->
+                    new Right("config|set", List.of(Category.ADMIN, Category.SLOW, Category.DANGEROUS));
                 default -> new Right("ping", List.of(Category.FAST, Category.CONNECTION));
             };
         }
@@ -52,6 +55,14 @@ final class AdminAccess {
     private record Login(String user, byte[] password) {}
 
     private static final String SCHEME = "basic ";
+
+    /// An open console logs in every second, and gets one line in the audit log in this time.
+    private static final long VISIT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final int VISITS_MAX = 1_000;
+
+    /// The last such line for each address and user, the oldest first.
+    private final SequencedMap<String, Long> visits = new LinkedHashMap<>();
 
     private final Guard guard;
     private final Supplier<Optional<Accounts>> accounts;
@@ -65,7 +76,12 @@ final class AdminAccess {
     ///
     /// @param isConnected false once the client has gone
     Decision decide(AdminRequest request, BooleanSupplier isConnected) throws InterruptedException {
-        String header = request.authorization();
+        Optional<String> foreign = OtherSites.refusal(request, guard.configuration());
+        if (foreign.isPresent()) {
+            audit(request, null, "other-site");
+            return refused(FORBIDDEN, foreign.get());
+        }
+        String header = request.headers().get("Authorization");
         if (header == null) return withoutLogin(request);
         Login login = login(header);
         if (login == null) return asksForLogin(request);
@@ -80,7 +96,8 @@ final class AdminAccess {
                                 FORBIDDEN,
                                 "protected mode: only loopback is served while user default needs no password");
                     }
-                    guard.audit().login(request.origin(), Audit.Via.ADMIN, account.name());
+                    if (isNewLogin(request, account))
+                        guard.audit().login(request.origin(), Audit.Via.ADMIN, account.name());
                     return byRights(request, account);
                 }
                 case Guard.Verdict.Wrong _ -> {
@@ -96,6 +113,16 @@ final class AdminAccess {
                 }
             }
         }
+    }
+
+    private synchronized boolean isNewLogin(AdminRequest request, Account account) {
+        if (!request.isOfConsole()) return true;
+        String visit = request.origin().network() + " " + account.name();
+        Long last = visits.get(visit);
+        if (last != null && System.nanoTime() - last < VISIT_NANOS) return false;
+        visits.putLast(visit, System.nanoTime());
+        if (visits.size() > VISITS_MAX) visits.pollFirstEntry();
+        return true;
     }
 
     /// True if `protected-mode` refuses the client, as it does on the ports for clients.

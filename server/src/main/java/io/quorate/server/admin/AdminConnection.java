@@ -36,6 +36,10 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     /// Enough for some lines to `/faults` for each node of a cluster.
     private static final int BODY_BYTES_MAX = 64 << 10;
 
+    /// A page loads only the node's own files, runs no text as code, and stands in no frame.
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+
     private final Channel channel;
     private final AdminAccess access;
     private final AdminPages pages;
@@ -86,7 +90,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                 Origin.of(channel.remoteAddress()),
                 message.method().name(),
                 path,
-                message.headers().get("Authorization"),
+                message.headers(),
                 ByteBufUtil.getBytes(message.content()));
         threads.execute(() -> answer(request));
     }
@@ -124,7 +128,12 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         response.headers()
                 .set("Content-Type", answer.type())
                 .setInt("Content-Length", answer.body().length)
-                .set("Connection", "close");
+                .set("Connection", "close")
+                .set("Cache-Control", "no-store")
+                .set("Content-Security-Policy", POLICY)
+                .set("Cross-Origin-Resource-Policy", "same-origin")
+                .set("Referrer-Policy", "same-origin")
+                .set("X-Content-Type-Options", "nosniff");
         if (answer.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
             response.headers().set("WWW-Authenticate", "Basic realm=\"Quorate\", charset=\"UTF-8\"");
         }

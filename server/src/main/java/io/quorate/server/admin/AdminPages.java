@@ -11,6 +11,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.server.admin.AdminServer.FaultsAnswer;
 import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
 import io.quorate.server.log.NodeLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +27,8 @@ import java.util.function.Function;
 
 /// The answers to the paths of the admin port. They wait for the shard's thread, and so run on virtual threads.
 final class AdminPages {
-    static final List<String> PATHS = List.of("/metrics", "/healthz", "/readyz", "/cluster", "/faults");
+    static final List<String> PATHS =
+            List.of("/", ConsolePages.LAB, "/metrics", "/healthz", "/readyz", "/cluster", "/faults");
 
     /// A shard that does not answer for longer counts as unhealthy.
     private static final long ANSWER_SECONDS_MAX = 2;
@@ -36,13 +38,16 @@ final class AdminPages {
 
     private final AdminServer.Source source;
     private final Audit audit;
+    private final ConsolePages console;
 
-    AdminPages(AdminServer.Source source, Audit audit) {
+    AdminPages(AdminServer.Source source, Guard guard) {
         this.source = source;
-        this.audit = audit;
+        audit = guard.audit();
+        console = new ConsolePages(source, guard);
     }
 
     Answer answer(AdminRequest request, AdminAccess.Admitted asker) throws InterruptedException {
+        if (request.isOfConsole()) return console.answer(request, asker);
         var faults = source.faults();
         if (faults.isPresent() && request.path().equals("/faults")) return faults(request, asker, faults.get());
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
@@ -53,7 +58,9 @@ final class AdminPages {
             case "/healthz" -> inTime(source.pulse()).isPresent() ? Answer.text(OK, "ok") : NO_ANSWER;
             case "/readyz" -> readiness(asker);
             case "/cluster" -> inTime(source.cluster()).map(AdminPages::cluster).orElse(NO_ANSWER);
-            default -> Answer.text(NOT_FOUND, "not found: there are /metrics, /healthz, /readyz and /cluster");
+            default ->
+                Answer.text(
+                        NOT_FOUND, "not found: there are the console at /, /metrics, /healthz, /readyz and /cluster");
         };
     }
 
@@ -94,7 +101,7 @@ final class AdminPages {
     }
 
     /// The answer of the shard's thread; empty if it takes too long, or if there is no shard.
-    private static <T> Optional<T> inTime(Future<T> asked) throws InterruptedException {
+    static <T> Optional<T> inTime(Future<T> asked) throws InterruptedException {
         if (asked.isCancelled()) return Optional.empty();
         try {
             return Optional.of(asked.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS));

@@ -1,14 +1,18 @@
 package io.quorate.server.admin;
 
+import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.server.guard.Origin;
-import org.jspecify.annotations.Nullable;
 
 /// A request to the admin port.
 ///
 /// @param path without its query
-/// @param authorization the header of that name; null if there is none
-record AdminRequest(
-        Origin origin, String method, String path, @Nullable String authorization, byte[] body) {
+
+record AdminRequest(Origin origin, String method, String path, HttpHeaders headers, byte[] body) {
+    /// True for the console's files and its API.
+    boolean isOfConsole() {
+        return path.equals("/") || path.startsWith("/console/") || path.startsWith("/api/");
+    }
+
     /// A text without the password.
     @Override
     public String toString() {

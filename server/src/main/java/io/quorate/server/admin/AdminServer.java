@@ -8,8 +8,10 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.console.ConsoleApi;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.net.Transport;
@@ -18,6 +20,7 @@ import io.quorate.server.tls.Handshakes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.ExecutorService;
@@ -46,6 +49,11 @@ public final class AdminServer implements AutoCloseable {
 
         /// The node's view of its cluster, in JSON, built on the shard's thread; empty for a single node.
         Future<Optional<String>> cluster();
+
+        /// The answer of the console's API to a user.
+        ///
+        /// @param path the steps behind `/api/v1/`
+        Future<ConsoleApi.Answer> console(List<String> path, Account account);
 
         /// The reason why the node does not serve, or has not caught up with its cluster; empty if it is ready.
         Optional<String> whyNotReady();
@@ -79,7 +87,7 @@ public final class AdminServer implements AutoCloseable {
         handshakes = new Handshakes(credentials);
         handshakes.auditTo(guard.audit(), Audit.Via.ADMIN);
         access = new AdminAccess(guard, source::accounts);
-        pages = new AdminPages(source, guard.audit());
+        pages = new AdminPages(source, guard);
     }
 
     /// Opens a port.

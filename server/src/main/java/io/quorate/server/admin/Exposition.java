@@ -45,6 +45,7 @@ public final class Exposition {
         exposition.commitLog();
         exposition.rows();
         exposition.store();
+        exposition.backups();
         cluster.ifPresent(exposition::cluster);
         if (cluster.isPresent()) exposition.transactions();
         return exposition.all.build();
@@ -214,6 +215,18 @@ public final class Exposition {
                     store.backgroundErrorCount());
             gauge("quorate_store_waiting_reads", "Reads that wait for a reader thread.", store.waitingReadCount());
         });
+    }
+
+    private void backups() {
+        var schedule = node.backupSchedule();
+        gauge(
+                "quorate_backup_overdue",
+                "1 if the newest scheduled backup is too old.",
+                schedule.alarm().isPresent() ? 1 : 0);
+        gauge(
+                "quorate_backup_last_success_timestamp_seconds",
+                "Beginning of the newest scheduled backup, in seconds since 1970; 0 if none is known.",
+                schedule.newestMillis() / 1e3);
     }
 
     private void transactions() {

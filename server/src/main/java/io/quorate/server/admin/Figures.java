@@ -1,6 +1,7 @@
 package io.quorate.server.admin;
 
 import io.quorate.core.time.LatencyBuckets;
+import io.quorate.server.backup.Schedule;
 import io.quorate.server.command.Host;
 import io.quorate.storage.StoreEstimates;
 import java.util.Map;
@@ -10,6 +11,9 @@ import java.util.Optional;
 public interface Figures extends Host {
     /// Duration of the commit log's syncs.
     LatencyBuckets syncs();
+
+    /// The state of the scheduled backups.
+    Schedule.State backupSchedule();
 
     /// Number of events by kind.
     Map<String, Long> events();

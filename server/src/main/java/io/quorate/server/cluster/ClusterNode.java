@@ -206,7 +206,7 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     /// This node's newest measurement of another node's clock; empty if there is none.
-    Optional<ClockReading> clockOf(NodeId other) {
+    public Optional<ClockReading> clockOf(NodeId other) {
         return runtime.clocks().reading(other);
     }
 
@@ -271,7 +271,7 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     /// The clock of the protocols.
-    long monotonicNanos() {
+    public long monotonicNanos() {
         return env.monotonicNanos();
     }
 
@@ -324,7 +324,7 @@ public final class ClusterNode implements PeerListener, Membership {
         if (newcomers.isEmpty()) {
             node.receive(from, frame);
         } else if (newcomers.get() instanceof ArrivalMessage.Asked) {
-            parts.network().send(from, new ArrivalMessage.Told(belonging.founding()).encode(), false);
+            parts.network().send(from, new ArrivalMessage.Told(belonging.founding(), belonging.seed()).encode(), false);
         }
     }
 

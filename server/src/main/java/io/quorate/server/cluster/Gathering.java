@@ -77,6 +77,11 @@ public final class Gathering implements PeerListener {
         arrival.expect(count);
     }
 
+    /// See [Arrival#restoreFrom].
+    public void restoreFrom(String source, Arrival.BackupReader reader) {
+        arrival.restoreFrom(source, reader);
+    }
+
     /// The node's introduction to others.
     public Introduction introduction() {
         return arrival.introduction();

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.server.config.Ports;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.tls.Credentials;
 import java.util.List;
@@ -20,6 +21,9 @@ public interface Facts {
 
     /// The port for clients with TLS; 0 if there is none.
     int tlsPort();
+
+    /// The numbers of all ports.
+    Ports ports();
 
     /// The node's key, certificates and authorities.
     Credentials credentials();

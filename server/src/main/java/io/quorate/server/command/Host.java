@@ -5,6 +5,7 @@ import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.S3Address;
 import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.LatencyMonitor;
@@ -79,6 +80,9 @@ public interface Host {
     ///
     /// @param then receives the outcome, on the shard's thread
     void backUp(Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then);
+
+    /// As above, to a place in S3 that has no backup yet.
+    void backUp(S3Address place, Gaps gaps, Consumer<OrderedStore.Outcome> then);
 
     /// Carries out work that may wait for a disk, while the shard's thread serves clients.
     ///

@@ -20,6 +20,7 @@ import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.server.config.S3Address;
 import io.quorate.server.net.ClientConnection;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /// `TIME ROLE LASTSAVE SAVE BGSAVE BACKUP WAIT SHUTDOWN`.
 final class ServerCommands {
@@ -78,8 +80,8 @@ final class ServerCommands {
                         .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
                         .since("0.1.0")
                         .complexity("O(N) where N is the size of the data")
-                        .summary("Backs up all data of the node, or of its whole cluster, to a folder on this node,"
-                                + " while clients are served.")
+                        .summary(
+                                "Backs up all data of the node, or of its whole cluster, to a folder on this node or to `s3://bucket/path`, while clients are served.")
                         .syntax("folder [PARTIAL]")
                         .does(this::backUp),
                 named("wait")
@@ -138,16 +140,34 @@ final class ServerCommands {
     private Reply backUp(Execution execution) {
         boolean isPartial = execution.count() == 3 && execution.says(2, "PARTIAL");
         if (execution.count() > 2 && !isPartial) throw new Refusal(Errors.SYNTAX);
-        Path folder;
+        String target = Arguments.text(execution, 1);
+        var reply = new Reply.Later();
+        var gaps = new Gaps(isPartial);
+        Consumer<OrderedStore.Outcome> then = outcome -> reply.complete(() -> answer(outcome, gaps));
+        if (S3Address.isMeant(target)) {
+            S3Address place = placeOf(target);
+            execution.effect(() -> host.backUp(place, gaps, then));
+        } else {
+            Path folder = folderOf(target);
+            execution.effect(() -> host.backUp(folder, gaps, then));
+        }
+        return reply;
+    }
+
+    private static S3Address placeOf(String target) {
         try {
-            folder = Path.of(Arguments.text(execution, 1)).toAbsolutePath();
+            return S3Address.parse(target);
+        } catch (IllegalArgumentException wrong) {
+            throw new Refusal("ERR the address " + wrong.getMessage());
+        }
+    }
+
+    private static Path folderOf(String target) {
+        try {
+            return Path.of(target).toAbsolutePath();
         } catch (InvalidPathException wrong) {
             throw new Refusal("ERR not a folder: " + wrong.getMessage());
         }
-        var reply = new Reply.Later();
-        var gaps = new Gaps(isPartial);
-        execution.effect(() -> host.backUp(folder, gaps, outcome -> reply.complete(() -> answer(outcome, gaps))));
-        return reply;
     }
 
     private static Reply answer(OrderedStore.Outcome outcome, Gaps gaps) {

@@ -9,6 +9,7 @@ import io.quorate.server.config.Kind.Time;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /// The keys that defend a node against its clients: limits, the audit log, and access to the admin port.
 public final class AbuseKeys {
@@ -76,6 +77,12 @@ public final class AbuseKeys {
                 Paths of the admin port that everybody may ask for without a login, separated by spaces.\
                 """);
 
+    public static final Key<String> ADMIN_HOSTS =
+            live("admin-hosts", new Checked("names, separated by commas", AbuseKeys::hosts), "", """
+            Further host names under which browsers may open the [console](../operate/console.md#access), such as \
+            `db.example.com` or `*.db.example.com`.\
+            """);
+
     private AbuseKeys() {}
 
     static List<Key<?>> all() {
@@ -94,12 +101,22 @@ public final class AbuseKeys {
                 AUDIT_LOG_BYTES,
                 AUDIT_LOG_FILES,
                 ADMIN_TRUSTS_LOOPBACK,
-                ADMIN_OPEN_PATHS);
+                ADMIN_OPEN_PATHS,
+                ADMIN_HOSTS);
     }
 
     /// True if a key with this name exists, and its value is no secret.
     public static boolean isPlain(String name) {
         return Keys.all().stream().anyMatch(key -> key.name().equals(name) && !key.isSecret());
+    }
+
+    /// The names in a value of `admin-hosts`, in lower case.
+    public static List<String> hosts(String text) {
+        List<String> names = Arrays.stream(text.toLowerCase(Locale.ROOT).split("[\\s,]+", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
+        if (names.stream().allMatch(name -> name.matches("(\\*\\.)?[a-z0-9_][a-z0-9_.-]*"))) return names;
+        throw new IllegalArgumentException("must be host names without a port, each perhaps behind '*.'");
     }
 
     /// The paths in a value of `admin-open-paths`.

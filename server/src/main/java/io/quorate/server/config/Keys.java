@@ -34,7 +34,7 @@ public final class Keys {
         `peer-port`.\
         """);
     public static final Key<Long> ADMIN_PORT = fixed("admin-port", new Count(-1, 65535), 0L, """
-        HTTP port for `/metrics`, `/healthz`, `/readyz` and `/cluster`, on the same host. 0: `port` + 2000. -1: \
+        HTTP port for the console, `/metrics`, `/healthz`, `/readyz` and `/cluster`, on the same host. 0: `port` + 2000. -1: \
         no admin port.\
         """);
     public static final Key<String> DATA =
@@ -123,6 +123,11 @@ public final class Keys {
         Lets anybody who reaches the admin port isolate this node from others, drop and delay its messages to \
         them, or set its clock wrong, through `/faults`. Only for test clusters: `quorate dev --chaos` sets it.\
         """);
+
+    public static final Key<String> LAB_SOCKET = fixed("lab-socket", new Text("a file"), "", """
+            Socket of the `quorate dev --chaos` that runs this node, which sets it: the console then has its \
+            [lab](../operate/console.md#the-lab). Empty: no lab.\
+            """);
 
     public static final Key<String> REQUIREPASS = add(new Key<>(
             "requirepass", new Text("a password"), "", true, true, "Password for `AUTH`. Empty: no password."));
@@ -367,6 +372,8 @@ public final class Keys {
 
         // Abuse and audit.
         all.addAll(AbuseKeys.all());
+        // Backups.
+        all.addAll(BackupKeys.all());
 
         return List.copyOf(all);
     }

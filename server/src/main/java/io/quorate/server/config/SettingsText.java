@@ -139,6 +139,7 @@ final class SettingsText {
     /// HOCON's finer rules decide what its value is.
     private void refuseHiddenSecret(int number, String content, Matcher setting) {
         boolean isPlain = setting.matches() && !setting.group(2).isEmpty();
+        if (isPlain && setting.group(2).matches("\"[^\"]*\"")) return; // one text, which may name a key
         for (Key<?> key : Keys.all()) {
             if (!key.isSecret() || isPlain && setting.group(1).equals(key.name())) continue;
             Matcher hidden = Pattern.compile("(?<![\\w.-])\"?" + Pattern.quote(key.name()) + "\"?(?![\\w.-])(.*)")

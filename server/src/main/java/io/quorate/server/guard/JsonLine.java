@@ -1,7 +1,5 @@
 package io.quorate.server.guard;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -51,7 +49,7 @@ final class JsonLine {
                 quote("... (" + (values.size() - i) + " more arguments)");
                 break;
             }
-            quote(decoded(values.get(i)));
+            quote(Legible.of(values.get(i), 0, values.get(i).length, TEXT_MAX));
         }
         line.append(']');
         return this;
@@ -64,16 +62,6 @@ final class JsonLine {
 
     private void name(String name) {
         line.append(",\"").append(name).append("\":");
-    }
-
-    /// The beginning of an argument as text. A byte that is no UTF-8 becomes `\xNN`, as in `MONITOR`.
-    private static String decoded(byte[] bytes) {
-        var in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, TEXT_MAX));
-        var out = CharBuffer.allocate(4 * in.remaining());
-        var decoder = StandardCharsets.UTF_8.newDecoder();
-        while (decoder.decode(in, out, true).isError())
-            out.put("\\x" + HexFormat.of().toHexDigits(in.get()));
-        return out.flip() + (bytes.length > TEXT_MAX ? "... (" + (bytes.length - TEXT_MAX) + " more bytes)" : "");
     }
 
     private void quote(String text) {

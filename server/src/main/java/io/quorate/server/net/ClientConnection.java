@@ -234,6 +234,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void reply(Reply reply) {
         if (reply instanceof Reply.Error error) clients.traffic().failed(error.text());
+        intake.stopwatch().replied(reply, state.lastCommand);
         long bytes = outlet.add(reply);
         if (bytes > 0) {
             intake.answered(bytes);

@@ -25,6 +25,7 @@ final class Intake {
     private final PausedRequest paused;
     private final HeldLogin login;
     private final Throttle throttle;
+    private final Stopwatch stopwatch;
     private final KeyByKey.Watcher keyByKey;
     /// Input that was read from the socket but not parsed, because too much was in progress.
     private final Deque<ByteBuf> unread = new ArrayDeque<>();
@@ -48,6 +49,7 @@ final class Intake {
             HeldLogin login,
             Throttle throttle) {
         this.login = login;
+        stopwatch = new Stopwatch(clients.traffic().history());
         this.throttle = throttle;
         this.clients = clients;
         this.nearCache = nearCache;
@@ -112,6 +114,7 @@ final class Intake {
 
     private void carryOut(byte[][] request) {
         if (isQuit(request[0])) hasQuit = true;
+        stopwatch.began(connection.unansweredCount());
         try {
             nearCache.carryOut(request);
         } catch (RuntimeException bug) {
@@ -138,6 +141,10 @@ final class Intake {
 
     private boolean isHeld() {
         return paused.isThere() || login.isThere();
+    }
+
+    Stopwatch stopwatch() {
+        return stopwatch;
     }
 
     /// The shard has answered a request.

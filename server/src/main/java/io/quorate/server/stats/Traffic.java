@@ -36,6 +36,7 @@ public final class Traffic {
 
     private static final String OTHER_ERRORS = "OTHER";
 
+    private final RequestHistory history = new RequestHistory();
     private long connectionsReceived;
     private long connectionsRejected;
     private final Map<Closed, Long> closed = new EnumMap<>(Closed.class);
@@ -44,6 +45,11 @@ public final class Traffic {
     private long outputBytes;
     private long errorReplies;
     private final Map<String, Long> errorsByCode = new TreeMap<>();
+
+    /// The last hour, which no reset changes.
+    public RequestHistory history() {
+        return history;
+    }
 
     /// Counts a client that has connected.
     public void connected() {

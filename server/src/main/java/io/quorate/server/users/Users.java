@@ -175,6 +175,7 @@ public final class Users {
         // Only a founder knows without asking that its cluster has begun without users.
         isKnown = !joined.hadUsers()
                 && !keepsOthersOut()
+                && belonging.seed().isEmpty()
                 && belonging.founding().filter(formed -> !formed.bringsUsers()).isPresent();
         return joined;
     }

@@ -3,6 +3,8 @@ package io.quorate.server.admin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.server.config.Configuration;
@@ -41,7 +43,19 @@ class AdminAccessTest {
     }
 
     private int status(Origin origin, String path, @Nullable String header) throws InterruptedException {
-        var request = new AdminRequest(origin, "GET", path, header, new byte[0]);
+        HttpHeaders headers = new DefaultHttpHeaders().set("Host", "127.0.0.1:9001");
+        if (header != null) headers.set("Authorization", header);
+        return status(new AdminRequest(origin, "GET", path, headers, new byte[0]));
+    }
+
+    /// @param headers names and values in turn
+    private int statusHere(String method, String path, String... headers) throws InterruptedException {
+        HttpHeaders all = new DefaultHttpHeaders().set("Host", "localhost:9001");
+        for (int i = 0; i < headers.length; i += 2) all.set(headers[i], headers[i + 1]);
+        return status(new AdminRequest(HERE, method, path, all, new byte[0]));
+    }
+
+    private int status(AdminRequest request) throws InterruptedException {
         return access.decide(request, () -> false) instanceof AdminAccess.Refused refused
                 ? refused.answer().status().code()
                 : 200;
@@ -109,5 +123,41 @@ class AdminAccessTest {
 
         assertThat(status(FAR, "/metrics", basic("scraper:p"))).isEqualTo(503);
         assertThat(status(HERE, "/readyz", null)).isEqualTo(200);
+    }
+
+    @Test
+    void anotherSiteNeitherReadsNorActs() throws Exception {
+        for (String path : AdminPages.PATHS) {
+            for (String origin : List.of("http://evil.example", "http://localhost:9002", "null"))
+                assertThat(statusHere("POST", path, "Origin", origin)).isEqualTo(403);
+            assertThat(statusHere("POST", path, "Origin", "http://localhost:9001"))
+                    .isEqualTo(200);
+            assertThat(statusHere("GET", path, "Sec-Fetch-Site", "same-site", "Sec-Fetch-Dest", "script"))
+                    .isEqualTo(403);
+            assertThat(statusHere("GET", path, "Host", "evil.example:9001", "Accept-Language", "en"))
+                    .isEqualTo(403);
+        }
+        assertThat(statusHere("GET", "/", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"))
+                .as("a link")
+                .isEqualTo(200);
+        assertThat(statusHere("GET", "/api/v1/lab", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"))
+                .isEqualTo(403);
+    }
+
+    @Test
+    void theConsoleKnowsItsNamesAndToolsMayUseAny() throws Exception {
+        set("admin-hosts=db.example.com,*.pods.example.com");
+        set("join=n1.lan:17001,n2.lan");
+        for (String host :
+                List.of("10.1.2.3", "[::1]:9001", "DB.example.com.:443", "a.pods.example.com", "n1.lan:9001"))
+            assertThat(statusHere("GET", "/api/v1/overview", "Host", host))
+                    .as(host)
+                    .isEqualTo(200);
+        for (String host :
+                List.of("", "127.0.0.1.evil.example", "localhost.evil.example", "xpods.example.com", "a:b:c"))
+            assertThat(statusHere("GET", "/api/v1/overview", "Host", host))
+                    .as(host)
+                    .isEqualTo(403);
+        assertThat(statusHere("GET", "/metrics", "Host", "any.name")).isEqualTo(200);
     }
 }

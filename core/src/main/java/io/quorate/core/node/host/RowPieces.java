@@ -32,20 +32,30 @@ public final class RowPieces {
     /// Encodes a page of rows as a piece.
     public static SnapshotChunk piece(byte[] after, Page page) {
         var sink = new ByteSink(PIECE_BYTES);
+        append(page, sink);
+        byte[] next = page.next().map(RowKey::bytes).orElse(new byte[0]);
+        return new SnapshotChunk(after, next, sink.toByteArray());
+    }
+
+    /// Appends the bytes of a piece to a sink.
+    public static void append(Page page, ByteSink sink) {
         for (Page.Row row : page.rows()) {
             sink.putSized(row.key().bytes());
             sink.putSized(row.value());
         }
-        byte[] next = page.next().map(RowKey::bytes).orElse(new byte[0]);
-        return new SnapshotChunk(after, next, sink.toByteArray());
     }
 
     /// Decodes the rows of a piece, in order.
     ///
     /// @throws io.quorate.core.wire.MalformedException if the bytes are not rows
     public static List<WriteSet.Change.Put> rows(SnapshotChunk piece) {
+        return rows(piece.bytes());
+    }
+
+    /// As above, for the bytes of any number of pieces.
+    public static List<WriteSet.Change.Put> rows(byte[] pieces) {
         List<WriteSet.Change.Put> rows = new ArrayList<>();
-        for (var source = new ByteSource(piece.bytes()); source.remaining() > 0; ) {
+        for (var source = new ByteSource(pieces); source.remaining() > 0; ) {
             rows.add(new WriteSet.Change.Put(new RowKey(source.getSized()), source.getSized()));
         }
         return rows;

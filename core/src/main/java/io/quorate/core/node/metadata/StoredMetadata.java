@@ -34,9 +34,9 @@ public final class StoredMetadata {
         return metadata;
     }
 
-    /// The mark of a `system` that begins with this metadata and one voter, as if its first entry had been truncated.
-    public static OrderedStore.Applied first(Metadata metadata, NodeId voter) {
-        var sets = new ReplicaSets(List.of(new ReplicaSets.Named(FIRST.offset(), List.of(voter))));
+    /// The mark of a `system` that begins with this metadata and some voters, as if its first entry had been truncated.
+    public static OrderedStore.Applied first(Metadata metadata, List<NodeId> voters) {
+        var sets = new ReplicaSets(List.of(new ReplicaSets.Named(FIRST.offset(), voters)));
         var coverage = new Coverage(FIRST, EpochHistory.EMPTY.with(FIRST), sets, 0);
         return new OrderedStore.Applied(FIRST.offset(), 0, 0, 0, new SystemState.Kept(coverage, metadata).encode());
     }

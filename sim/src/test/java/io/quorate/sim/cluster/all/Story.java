@@ -41,8 +41,12 @@ final class Story {
     private final Callers callers;
 
     Story(Rules rules, Function<ClusterRun<NodeProcess>, Change.Formed> founding, NodeConfig config) {
+        this(1, rules, founding, config);
+    }
+
+    Story(long seed, Rules rules, Function<ClusterRun<NodeProcess>, Change.Formed> founding, NodeConfig config) {
         List<NodeCluster> made = new ArrayList<>();
-        run = new ClusterRun<>(1, its -> {
+        run = new ClusterRun<>(seed, its -> {
             made.add(new NodeCluster(
                     its,
                     rules,

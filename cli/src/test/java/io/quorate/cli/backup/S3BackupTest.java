@@ -1,0 +1,234 @@
+package io.quorate.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.server.Node;
+import io.quorate.server.QuorateCluster;
+import io.quorate.server.StartException;
+import io.quorate.server.backup.S3Restore;
+import io.quorate.server.client.RespClient;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.S3Address;
+import io.quorate.server.config.Sources;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Gatherers;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Backups in a real S3 server. The nodes run in this process, whose system properties name the server.
+@Tag("slow")
+class S3BackupTest {
+    private static final int KEYS = 300;
+    private static final List<String> TABLES = List.of("", "ranged:", "lax:", "whole:");
+    private static final String LIBRARY = "#!lua name=lib\nredis.register_function('seven', function() return 7 end)";
+
+    @TempDir
+    private static Path shared;
+
+    private static S3Server s3;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        s3 = S3Server.start(shared);
+        s3.properties().forEach(System::setProperty);
+    }
+
+    @AfterAll
+    static void stopServer() {
+        s3.properties().keySet().forEach(System::clearProperty);
+        s3.close();
+    }
+
+    private static String at(String path) {
+        return "s3://" + S3Server.BUCKET + "/" + path;
+    }
+
+    private static Node single(Path data, String... settings) throws StartException {
+        Configuration configuration = Configuration.defaults();
+        for (String setting : List.of("port=0", "admin-port=-1", "data=" + data))
+            configuration = Sources.set(configuration, setting);
+        for (String setting : settings) configuration = Sources.set(configuration, setting);
+        return Node.start(configuration);
+    }
+
+    private static void stop(Node node) {
+        node.stop();
+        assertThat(node.awaitEnd()).isZero();
+    }
+
+    /// The first reply that does not ask to try again.
+    private static @Nullable Object ask(RespClient client, String... request) throws IOException {
+        Object reply = client.ask(request);
+        while (reply instanceof RespClient.Refused(String why)
+                && why.matches("(TRYAGAIN|CLUSTERDOWN).*")
+                && !Thread.interrupted()) reply = client.ask(request);
+        return reply;
+    }
+
+    private static void fill(RespClient client, List<String> tables) throws IOException {
+        List<String[]> requests = new ArrayList<>();
+        for (String table : tables) {
+            for (int i = 0; i < KEYS; i++) {
+                requests.add(new String[] {"SET", table + "k" + i, "v" + i});
+                requests.add(new String[] {"HSET", table + "h" + i % 3, "f" + i, "v".repeat(100) + i});
+            }
+        }
+        for (List<String[]> some :
+                requests.stream().gather(Gatherers.windowFixed(100)).toList()) {
+            client.send(some);
+            for (int i = 0; i < some.size(); i++)
+                assertThat(client.receive()).isNotInstanceOf(RespClient.Refused.class);
+        }
+        client.call("SET", "large", "x".repeat(9 << 20), "EX", "100000");
+        client.call("FUNCTION", "LOAD", LIBRARY);
+        client.call("ONCE", "token", "INCR", "counter");
+        client.call("ACL", "SETUSER", "app", "on", ">secret", "~*", "+@all");
+    }
+
+    private static void check(RespClient client, List<String> tables) throws IOException {
+        assertThat(ask(client, "ONCE", "token", "INCR", "counter")).isEqualTo(1L);
+        client.call("AUTH", "app", "secret");
+        for (String table : tables) {
+            for (int i = 0; i < KEYS; i += 7)
+                assertThat(ask(client, "GET", table + "k" + i)).isEqualTo("v" + i);
+            assertThat(ask(client, "HLEN", table + "h1")).isEqualTo(KEYS / 3L);
+            assertThat(ask(client, "HGET", table + "h2", "f5")).isEqualTo("v".repeat(100) + 5);
+        }
+        assertThat(ask(client, "DBSIZE")).isEqualTo(tables.size() * (KEYS + 3L) + 2);
+        assertThat(ask(client, "STRLEN", "large")).isEqualTo(9L << 20);
+        assertThat((Long) ask(client, "TTL", "large")).isPositive();
+        assertThat(ask(client, "FCALL", "seven", "0")).isEqualTo(7L);
+    }
+
+    @Test
+    void aClusterComesBackAsOneNodeAndSpreadOverFour() throws Exception {
+        try (var cluster = QuorateCluster.start(3, folder.resolve("old"), _ -> List.of("initial-partitions=8"));
+                var client = new RespClient(cluster.port(0))) {
+            client.call("TABLE", "CREATE", "ranged", "partition=range");
+            client.call("TABLE", "CREATE", "whole", "partition=one");
+            client.call("TABLE", "CREATE", "lax", "replication=quorum", "r=2", "w=2", "conflict=crdt");
+            fill(client, TABLES);
+            client.call("TABLE", "SPLIT", "ranged", "ranged:h1");
+            client.call("TABLE", "SPLIT", "ranged", "ranged:k2");
+            cluster.stop(2);
+
+            assertThat(client.ask("BACKUP", at("cluster"))).isEqualTo("OK");
+            assertThat(client.ask("BACKUP", at("cluster/"))).asString().contains("there is one already");
+            assertThat(client.ask("BACKUP", "s3://missing/x")).asString().contains("there is no bucket missing");
+        }
+
+        S3Restore.toSingleNode(S3Address.parse(at("cluster")), folder.resolve("one"));
+        Node node = single(folder.resolve("one"));
+        try (var client = new RespClient(node.port())) {
+            check(client, List.of("", "ranged:", "whole:"));
+        } finally {
+            stop(node);
+        }
+
+        try (var cluster = QuorateCluster.start(4, folder.resolve("new"), _ -> List.of("restore=" + at("cluster")));
+                var client = new RespClient(cluster.port(0))) {
+            // No replica has had to be sent: each node has fetched its own.
+            cluster.stop(3);
+            check(client, TABLES);
+            assertThat(ask(client, "TABLE", "PARTITIONS", "ranged"))
+                    .asInstanceOf(InstanceOfAssertFactories.LIST)
+                    .hasSize(3);
+            assertThat(ask(client, "RANGE", "ranged", "[ranged:k199", "+", "LIMIT", "2"))
+                    .asString()
+                    .contains("ranged:k199", "ranged:k2");
+            for (String table : TABLES)
+                assertThat(ask(client, "SET", table + "k0", "new")).isEqualTo("OK");
+
+            s3.delete("cluster/BACKUP");
+            cluster.start(3);
+            cluster.stop(1);
+            try (var other = new RespClient(cluster.port(3))) {
+                for (String table : TABLES)
+                    assertThat(ask(other, "GET", table + "k0")).isEqualTo("new");
+            }
+        }
+    }
+
+    @Test
+    void aSingleNodeComesBackUnlessItsBackupIsDamagedOrIncomplete() throws Exception {
+        Node node = single(folder.resolve("old"));
+        try (var client = new RespClient(node.port())) {
+            client.call("TABLE", "CREATE", "ranged", "partition=range");
+            fill(client, List.of("", "ranged:"));
+            assertThat(client.ask("BACKUP", at("single/1"))).isEqualTo("OK");
+        } finally {
+            stop(node);
+        }
+        S3Address place = S3Address.parse(at("single/1"));
+        Path target = folder.resolve("new");
+        String object = s3.keys("single/1/rows/").getLast();
+        byte[] right = s3.get(object);
+        byte[] wrong = right.clone();
+        wrong[wrong.length / 2] ^= 1;
+
+        s3.put(object, wrong);
+        assertThatThrownBy(() -> S3Restore.toSingleNode(place, target)).hasMessageContaining("damaged");
+        s3.delete(object);
+        assertThatThrownBy(() -> S3Restore.toSingleNode(place, target)).hasMessageContaining("the backup lacks");
+        assertThatThrownBy(() -> S3Restore.toSingleNode(S3Address.parse(at("single")), target))
+                .hasMessageContainingAll("no complete backup", at("single/1"));
+        assertThatThrownBy(() -> S3Restore.describe(at("single/1"))).hasMessageContaining("quorate restore");
+        assertThat(target).isEmptyDirectory();
+
+        s3.put(object, right);
+        S3Restore.toSingleNode(place, target);
+        Node restored = single(target);
+        try (var client = new RespClient(restored.port())) {
+            check(client, List.of("", "ranged:"));
+            assertThat(client.ask("RANGE", "ranged", "[ranged:k199", "+", "LIMIT", "2"))
+                    .asString()
+                    .contains("ranged:k199", "ranged:k2");
+        } finally {
+            stop(restored);
+        }
+    }
+
+    private static List<String> complete() {
+        return s3.keys("nightly/").stream()
+                .filter(key -> key.endsWith("/BACKUP"))
+                .toList();
+    }
+
+    @Test
+    void aScheduleKeepsTheNewestBackupsAndRaisesAnAlarmWhenItFails() throws Exception {
+        List<String> foreign = List.of("nightly/2001-01-01T00-00-00Z-5f3a/rows/1", "nightly/notes.txt");
+        foreign.forEach(key -> s3.put(key, new byte[] {1}));
+        s3.put("nightly/2001-01-01T00-00-00Z-node-0/rows/abandoned", new byte[] {1});
+        Node node = single(
+                folder, "backup.to=" + at("nightly"), "backup.every=1s", "backup.keep=2", "backup.alarm-after=1h");
+        try (var client = new RespClient(node.port())) {
+            client.call("SET", "k", "v");
+            Set<String> seen = new TreeSet<>();
+            while (seen.size() < 4 && !Thread.interrupted()) seen.addAll(complete());
+            assertThat(client.text("INFO")).doesNotContain("backup in s3");
+
+            client.call("CONFIG", "SET", "backup.to", "s3://missing/nightly", "backup.alarm-after", "1s");
+            String info = "";
+            while (!info.contains("there is no bucket missing") && !Thread.interrupted()) info = client.text("INFO");
+            assertThat(info).contains("there is no backup in s3://missing/nightly");
+            assertThat(complete()).hasSize(2).doesNotContain(seen.iterator().next());
+            assertThat(s3.keys("nightly/")).containsAll(foreign).noneMatch(key -> key.endsWith("abandoned"));
+        } finally {
+            stop(node);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package io.quorate.server.backup;
+
+import io.quorate.server.config.S3Address;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.NonRetryableException;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Error;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.Md5Utils;
+
+/// The objects in S3, or in a store with the same protocol. Endpoint, region and credentials come from where the AWS
+/// tools have them. All methods block, and any thread may call.
+public final class Bucket implements AutoCloseable {
+    /// Most objects that one request deletes.
+    private static final int DELETIONS_MAX = 1_000;
+
+    /// Time for a request with all its retries.
+    private static final Duration CALL_MAX = Duration.ofSeconds(60);
+
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+
+    private interface Call<T> {
+        T on(S3Client client) throws IOException;
+    }
+
+    /// Null until the first request: most nodes never load the library.
+    private @Nullable S3Client client;
+
+    public Bucket() {}
+
+    /// The content of an object; empty if there is none.
+    Optional<byte[]> get(S3Address place, String name, int bytesMax) throws IOException {
+        return call(place, s3 -> {
+            try {
+                return Optional.of(s3.getObject(
+                        request -> request.bucket(place.bucket()).key(place.key(name)), (response, in) -> {
+                            if (response.contentLength() != null && response.contentLength() > bytesMax)
+                                throw NonRetryableException.create(name + " is larger than " + bytesMax + " bytes");
+                            try {
+                                return in.readAllBytes();
+                            } catch (IOException broken) {
+                                throw RetryableException.create(String.valueOf(broken.getMessage()), broken);
+                            }
+                        }));
+            } catch (NoSuchKeyException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /// Stores an object.
+    ///
+    /// @param mustBeNew whether an object of that name makes the request fail
+    void put(S3Address place, String name, byte[] content, boolean mustBeNew) throws IOException {
+        call(
+                place,
+                s3 -> s3.putObject(
+                        request -> request.bucket(place.bucket())
+                                .key(place.key(name))
+                                .contentMD5(Md5Utils.md5AsBase64(content))
+                                .ifNoneMatch(mustBeNew ? "*" : null),
+                        RequestBody.fromBytes(content)));
+    }
+
+    /// Passes on the names of the objects below a place that begin with a text.
+    void list(S3Address place, String start, Consumer<String> names) throws IOException {
+        int length = place.key("").length();
+        call(place, s3 -> {
+            s3.listObjectsV2Paginator(request -> request.bucket(place.bucket()).prefix(place.key(start)))
+                    .contents()
+                    .forEach(object -> names.accept(object.key().substring(length)));
+            return place;
+        });
+    }
+
+    /// The names of the folders right below a place, in order.
+    List<String> folders(S3Address place) throws IOException {
+        int length = place.key("").length();
+        return call(
+                place,
+                s3 -> s3
+                        .listObjectsV2Paginator(request -> request.bucket(place.bucket())
+                                .prefix(place.key(""))
+                                .delimiter("/"))
+                        .commonPrefixes()
+                        .stream()
+                        .map(folder -> folder.prefix()
+                                .substring(length, folder.prefix().length() - 1))
+                        .sorted()
+                        .toList());
+    }
+
+    void delete(S3Address place, List<String> names) throws IOException {
+        for (int from = 0; from < names.size(); from += DELETIONS_MAX) {
+            List<ObjectIdentifier> some = names.subList(from, Math.min(names.size(), from + DELETIONS_MAX)).stream()
+                    .map(name -> ObjectIdentifier.builder().key(place.key(name)).build())
+                    .toList();
+            List<S3Error> errors = call(
+                    place,
+                    s3 -> s3.deleteObjects(request -> request.bucket(place.bucket())
+                                    .delete(all -> all.objects(some).quiet(true)))
+                            .errors());
+            if (!errors.isEmpty())
+                throw new IOException(errors.getFirst().key() + " was not deleted: "
+                        + errors.getFirst().message());
+        }
+    }
+
+    private <T> T call(S3Address place, Call<T> call) throws IOException {
+        try {
+            return call.on(client());
+        } catch (NoSuchBucketException missing) {
+            throw new IOException("there is no bucket " + place.bucket() + ": create it first", missing);
+        } catch (S3Exception refused) {
+            AwsErrorDetails details = refused.awsErrorDetails();
+            String words = details == null || details.errorCode() == null
+                    ? ""
+                    : " " + details.errorCode() + ": " + details.errorMessage();
+            throw new IOException("S3 answers " + refused.statusCode() + oneLine(words), refused);
+        } catch (SdkException | IllegalArgumentException | UncheckedIOException failure) {
+            String why = oneLine(String.valueOf(failure.getMessage()));
+            throw new IOException(
+                    why.contains("Unable to load credentials")
+                            ? "there are no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, in the environment"
+                            : "S3 cannot be used: " + why + " (see AWS_ENDPOINT_URL and AWS_REGION)",
+                    failure);
+        }
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("\\p{Cntrl}+", " ");
+    }
+
+    private synchronized S3Client client() {
+        if (client == null) client = connect();
+        return client;
+    }
+
+    private static S3Client connect() {
+        Optional<URI> endpoint = Stream.of(
+                        System.getProperty("aws.endpointUrlS3"),
+                        System.getProperty("aws.endpointUrl"),
+                        System.getenv("AWS_ENDPOINT_URL_S3"),
+                        System.getenv("AWS_ENDPOINT_URL"))
+                .filter(text -> text != null && !text.isBlank())
+                .findFirst()
+                .map(Bucket::endpoint);
+        return S3Client.builder()
+                .endpointOverride(endpoint.orElse(null))
+                .region(region())
+                .crossRegionAccessEnabled(endpoint.isEmpty())
+                .credentialsProvider(
+                        endpoint.isEmpty()
+                                ? DefaultCredentialsProvider.builder().build()
+                                : withoutMachineRole())
+                // Other stores know neither buckets in host names, nor the newer checksums.
+                .serviceConfiguration(options ->
+                        options.pathStyleAccessEnabled(endpoint.isPresent()).chunkedEncodingEnabled(false))
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .addPlugin(LegacyMd5Plugin.create())
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .connectionTimeout(Duration.ofSeconds(3))
+                        .socketTimeout(SILENCE_MAX))
+                .overrideConfiguration(options -> options.apiCallTimeout(CALL_MAX))
+                .build();
+    }
+
+    private static URI endpoint(String text) {
+        if (text.strip().matches("https?://.+")) return URI.create(text.strip());
+        throw new IllegalArgumentException("the endpoint '" + text + "' must begin with http:// or https://");
+    }
+
+    private static Region region() {
+        try {
+            return new AwsRegionProviderChain(new SystemSettingsRegionProvider(), new AwsProfileRegionProvider())
+                    .getRegion();
+        } catch (SdkException _) {
+            return Region.of(Objects.requireNonNullElse(System.getenv("AWS_DEFAULT_REGION"), Region.US_EAST_1.id()));
+        }
+    }
+
+    /// The role of a machine in AWS means nothing to another store, so the machine is not asked for it.
+    private static AwsCredentialsProvider withoutMachineRole() {
+        return AwsCredentialsProviderChain.of(
+                SystemPropertyCredentialsProvider.create(),
+                EnvironmentVariableCredentialsProvider.create(),
+                WebIdentityTokenFileCredentialsProvider.create(),
+                ProfileCredentialsProvider.create());
+    }
+
+    @Override
+    public synchronized void close() {
+        if (client != null) client.close();
+        client = null;
+    }
+}

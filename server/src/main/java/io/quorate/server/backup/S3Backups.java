@@ -1,0 +1,181 @@
+package io.quorate.server.backup;
+
+import io.quorate.core.backup.Gaps;
+import io.quorate.core.backup.Inventory;
+import io.quorate.core.backup.ObjectSink;
+import io.quorate.core.backup.UploadRun;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.store.OrderedStore;
+import io.quorate.server.config.S3Address;
+import io.quorate.server.log.NodeLog;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Makes backups in S3, and stores the objects that this node sends for any node's backup.
+///
+/// Called on the shard's thread, except [#close()]. The requests run on threads of their own.
+public final class S3Backups implements ObjectSink, AutoCloseable {
+    private static final int THREADS = 4;
+
+    /// The node whose data, or whose cluster's data, is sent. On the shard's thread.
+    public interface Sender {
+        /// Sends the rows. The metadata of a single node is [Metadata#EMPTY].
+        void send(UploadRun.Wish wish, Consumer<UploadRun.Outcome> then);
+
+        /// The present functions and users; the result may wait for the disk.
+        Work<Inventory.Files> files();
+    }
+
+    /// A step that blocks.
+    @FunctionalInterface
+    public interface Work<T> {
+        T run() throws IOException;
+    }
+
+    private final Executor shardThread;
+    private final Bucket bucket = new Bucket();
+
+    /// The threads end after a second without work.
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("s3").daemon().factory());
+
+    public S3Backups(Executor shardThread) {
+        this.shardThread = shardThread;
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    public void put(String target, String name, byte[] bytes, Consumer<Optional<String>> then) {
+        aside(
+                () -> {
+                    at(S3Address.parse(target)).putRows(name, bytes);
+                    return Optional.<String>empty();
+                },
+                then,
+                why -> then.accept(Optional.of(why)));
+    }
+
+    /// Makes a backup at a place that has none.
+    ///
+    /// @param then receives the outcome, once
+    public void make(S3Address place, Gaps gaps, Sender sender, Consumer<OrderedStore.Outcome> then) {
+        new Making(at(place), gaps, sender, then).begin();
+    }
+
+    private final class Making {
+        private final StoredBackup stored;
+        private final Gaps gaps;
+        private final Sender sender;
+        private final Consumer<OrderedStore.Outcome> then;
+        private final long id = new SecureRandom().nextLong();
+        private final long beganNanos = System.nanoTime();
+
+        Making(StoredBackup stored, Gaps gaps, Sender sender, Consumer<OrderedStore.Outcome> then) {
+            this.stored = stored;
+            this.gaps = gaps;
+            this.sender = sender;
+            this.then = then;
+        }
+
+        void begin() {
+            aside(
+                    stored::isComplete,
+                    isTaken -> {
+                        if (isTaken) refuse("there is one already; give a new path");
+                        else sender.send(new UploadRun.Wish(id, stored.place().toString(), gaps), this::ended);
+                    },
+                    this::refuse);
+        }
+
+        private void ended(UploadRun.Outcome outcome) {
+            switch (outcome) {
+                case UploadRun.Outcome.Failed(String why) ->
+                    aside(() -> stored.giveUp(id), _ -> refuse(why), _ -> refuse(why));
+                case UploadRun.Outcome.Sent sent -> complete(sent);
+            }
+        }
+
+        private void complete(UploadRun.Outcome.Sent sent) {
+            Work<Inventory.Files> files = sender.files();
+            List<String> leftOut = gaps.lines();
+            Optional<Metadata> cluster = Optional.of(sent.metadata()).filter(metadata -> metadata.index() > 0);
+            aside(
+                    () -> {
+                        var inventory = new Inventory(
+                                id, System.currentTimeMillis(), cluster, files.run(), sent.copies(), leftOut);
+                        stored.complete(inventory);
+                        return inventory;
+                    },
+                    _ -> made(sent),
+                    why -> aside(
+                            () -> stored.giveUp(id),
+                            isComplete -> {
+                                if (isComplete) made(sent);
+                                else refuse(why);
+                            },
+                            _ -> then.accept(new OrderedStore.Outcome.Failed("the backup in " + stored.place()
+                                    + " is complete only if it has the object BACKUP: " + why))));
+        }
+
+        private void made(UploadRun.Outcome.Sent sent) {
+            for (String gap : gaps.lines()) NodeLog.warn("backup.left-out", "folder", stored.place(), "what", gap);
+            NodeLog.info(
+                    "backup.made",
+                    "folder",
+                    stored.place(),
+                    "bytes",
+                    sent.copies().stream().mapToLong(Inventory.Copy::bytes).sum(),
+                    "millis",
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos));
+            then.accept(new OrderedStore.Outcome.Done());
+        }
+
+        private void refuse(String why) {
+            then.accept(new OrderedStore.Outcome.Failed("no backup was made in " + stored.place() + ": " + why));
+        }
+    }
+
+    StoredBackup at(S3Address place) {
+        return new StoredBackup(bucket, place);
+    }
+
+    /// Runs a step on another thread, and passes its result or the reason of its failure to the shard's thread.
+    <T> void aside(Work<T> work, Consumer<T> then, Consumer<String> failed) {
+        threads.execute(() -> {
+            Runnable answer;
+            try {
+                T result = work.run();
+                answer = () -> then.accept(result);
+            } catch (IOException failure) {
+                answer = () -> failed.accept(String.valueOf(failure.getMessage()));
+            } catch (RuntimeException bug) {
+                NodeLog.bug("backup.failed", bug);
+                answer = () -> failed.accept(bug.toString());
+            }
+            try {
+                shardThread.execute(answer);
+            } catch (RejectedExecutionException _) {
+                // The node has stopped: nobody waits for the result.
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        bucket.close();
+    }
+}

@@ -1,0 +1,196 @@
+package io.quorate.server.console;
+
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Reign;
+import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
+import io.quorate.server.cluster.ClusterNode;
+import io.quorate.server.command.Facts;
+import io.quorate.server.command.Host;
+import io.quorate.server.config.Ports;
+import io.quorate.server.stats.RequestHistory;
+import io.quorate.server.stats.SlowLog;
+import io.quorate.storage.StoreEstimates;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/// What a node says about itself.
+///
+/// @param adminScheme `http` or `https`; empty if it has no admin port
+/// @param whyNotReady empty once it has caught up with its cluster
+/// @param lags of the followers of the partitions that it leads, if they lack entries
+/// @param slow its newest slow requests, if they were asked for
+/// @param wallMillis its clock
+/// @param steps the part of its [RequestHistory] that the asking node lacks
+record NodeReport(
+        String version,
+        String adminScheme,
+        int adminPort,
+        Usage usage,
+        String whyNotReady,
+        List<String> alarms,
+        List<Lag> lags,
+        List<Slow> slow,
+        long wallMillis,
+        SortedMap<Long, RequestHistory.Step> steps) {
+    /// Most slow requests of a node, and most of their arguments.
+    private static final int SLOW_MAX = 10;
+
+    private static final int ARGUMENTS_MAX = 8;
+
+    record Usage(long upMillis, long diskFreeBytes, long dataBytes, long memoryBytes, long clientCount) {}
+
+    record Lag(int partition, NodeId follower, long entries) {}
+
+    record Slow(long millis, long micros, String request, String client) {}
+
+    /// The report of this node.
+    ///
+    /// @param knownStep the last step that the asking node has
+    static NodeReport of(ConsoleApi.Parts parts, long knownStep, boolean withSlow) {
+        Host host = parts.host();
+        Facts facts = host.facts();
+        long now = System.currentTimeMillis();
+        var usage = new Usage(
+                Math.max(0, now - facts.startedMillis()),
+                facts.diskFreeBytes(),
+                parts.store().get().map(StoreEstimates::fileBytes).orElse(0L),
+                facts.residentBytes(),
+                host.clients().count());
+        Ports ports = facts.ports();
+        boolean isTls = ports.tlsAdmin() != Ports.NONE;
+        int port = isTls ? ports.tlsAdmin() : ports.admin();
+        return new NodeReport(
+                facts.version(),
+                port == Ports.NONE ? "" : isTls ? "https" : "http",
+                port,
+                usage,
+                parts.cluster().flatMap(ClusterNode::whyNotCaughtUp).orElse(""),
+                facts.alarms(),
+                parts.cluster().map(NodeReport::lags).orElse(List.of()),
+                host.slowLog().newest(withSlow ? SLOW_MAX : 0).stream()
+                        .map(NodeReport::slow)
+                        .toList(),
+                now,
+                host.clients().traffic().history().after(knownStep));
+    }
+
+    private static List<Lag> lags(ClusterNode cluster) {
+        List<Lag> lags = new ArrayList<>();
+        cluster.node().metadata().placements().forEach((id, state) -> {
+            HostedReplica hosted = cluster.node().replicas().replica(id.code());
+            Reign reign = hosted == null ? null : hosted.replica().reign();
+            if (reign == null || reign.epoch() != state.epoch()) return;
+            for (NodeId follower : state.copies()) {
+                long entries = follower.equals(cluster.self()) ? 0 : reign.lagEntries(follower);
+                if (entries > 0) lags.add(new Lag(id.code(), follower, entries));
+            }
+        });
+        return lags;
+    }
+
+    private static Slow slow(SlowLog.Entry entry) {
+        String request =
+                entry.arguments().stream().limit(ARGUMENTS_MAX).map(Json::text).collect(Collectors.joining(" "));
+        return new Slow(
+                entry.unixSeconds() * 1_000,
+                entry.micros(),
+                request + (entry.arguments().size() > ARGUMENTS_MAX ? " ..." : ""),
+                entry.address());
+    }
+
+    /// The same report without its steps, which are kept only as a sum.
+    NodeReport withoutSteps() {
+        return new NodeReport(
+                version,
+                adminScheme,
+                adminPort,
+                usage,
+                whyNotReady,
+                alarms,
+                lags,
+                slow,
+                wallMillis,
+                Collections.emptySortedMap());
+    }
+
+    void encode(ByteSink sink) {
+        sink.putText(version);
+        sink.putText(adminScheme);
+        sink.putInt(adminPort);
+        LongStream.of(
+                        usage.upMillis(),
+                        usage.diskFreeBytes(),
+                        usage.dataBytes(),
+                        usage.memoryBytes(),
+                        usage.clientCount())
+                .forEach(sink::putVarint);
+        sink.putText(whyNotReady);
+        put(sink, alarms, sink::putText);
+        put(sink, lags, lag -> {
+            sink.putInt(lag.partition());
+            lag.follower().encode(sink);
+            sink.putVarint(lag.entries());
+        });
+        put(sink, slow, its -> {
+            sink.putVarint(its.millis());
+            sink.putVarint(its.micros());
+            sink.putText(its.request());
+            sink.putText(its.client());
+        });
+        sink.putVarint(wallMillis);
+        put(sink, steps.entrySet(), step -> {
+            sink.putVarint(step.getKey());
+            step.getValue().encode(sink);
+        });
+    }
+
+    /// @throws MalformedException if the bytes are no report
+    static NodeReport decode(ByteSource source) {
+        return new NodeReport(
+                source.getText(),
+                source.getText(),
+                source.getInt(),
+                new Usage(
+                        source.getVarint(),
+                        source.getVarint(),
+                        source.getVarint(),
+                        source.getVarint(),
+                        source.getVarint()),
+                source.getText(),
+                list(source, source::getText),
+                list(source, () -> new Lag(source.getInt(), NodeId.decode(source), source.getVarint())),
+                list(
+                        source,
+                        () -> new Slow(source.getVarint(), source.getVarint(), source.getText(), source.getText())),
+                source.getVarint(),
+                steps(source));
+    }
+
+    private static SortedMap<Long, RequestHistory.Step> steps(ByteSource source) {
+        SortedMap<Long, RequestHistory.Step> steps = new TreeMap<>();
+        for (int left = source.getCount(1); left > 0; left--)
+            steps.put(source.getVarint(), RequestHistory.Step.decode(source));
+        return steps;
+    }
+
+    private static <T> void put(ByteSink sink, Collection<T> all, Consumer<T> each) {
+        sink.putVarint(all.size());
+        all.forEach(each);
+    }
+
+    private static <T> List<T> list(ByteSource source, Supplier<T> next) {
+        List<T> all = new ArrayList<>();
+        for (int left = source.getCount(1); left > 0; left--) all.add(next.get());
+        return all;
+    }
+}
