@@ -68,8 +68,8 @@ public final class Node {
 
     private static final int FAILED = 1;
 
-    /// Read by Netty when it loads its first class.
-    private static final String NETTY_NATIVE_FOLDER = "io.netty.native.workdir";
+    /// The properties that Netty and Zstandard read when they unpack their native libraries.
+    private static final List<String> NATIVE_FOLDERS = List.of("io.netty.native.workdir", "ZstdTempFolder");
 
     private enum State {
         STARTING,
@@ -139,8 +139,9 @@ public final class Node {
     private static void chooseNativeFolder(Configuration configuration) throws StartException {
         try {
             Path folder = NativeFolder.find(Path.of(configuration.get(Keys.DATA)));
-            if (System.getProperty(NETTY_NATIVE_FOLDER) == null) {
-                System.setProperty(NETTY_NATIVE_FOLDER, folder.toAbsolutePath().toString());
+            for (String property : NATIVE_FOLDERS) {
+                if (System.getProperty(property) != null) continue;
+                System.setProperty(property, folder.toAbsolutePath().toString());
             }
         } catch (UnusableStoreException none) {
             throw new StartException(String.valueOf(none.getMessage()), none);
