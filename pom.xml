@@ -47,6 +47,8 @@
          modules on Spark ignore it: all their tests are slow. -->
     <quorate.tags/>
     <quorate.module.tags>${quorate.tags}</quorate.module.tags>
+    <!-- Where the profile `tarball` collects files for dist/package. -->
+    <quorate.parts>${maven.multiModuleProjectDirectory}/target/parts</quorate.parts>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -391,6 +393,21 @@
         </configuration>
       </plugin>
 
+      <!-- `mvn install` puts the sources beside each jar. Not at `package`, which ./quorate runs before a command. -->
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- Wall: formatting. To format all sources: ./quorate mvn -q spotless:apply. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -473,6 +490,7 @@
       <properties>
         <enforcer.skip>true</enforcer.skip>
         <forbiddenapis.skip>true</forbiddenapis.skip>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <directory>${project.basedir}/target/quick</directory>

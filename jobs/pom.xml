@@ -102,4 +102,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For ./quorate package: the Maven with which `quorate batch fetch-spark` downloads Spark. -->
+    <profile>
+      <id>tarball</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>maven</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.apache.maven:apache-maven:3.9.16:tar.gz:bin</artifact>
+                  <outputDirectory>${quorate.parts}/batch</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -23,13 +23,17 @@ import picocli.CommandLine.Parameters;
 
 /// `quorate batch`: commands for jobs of Apache Spark.
 ///
-/// Only the doctor runs here. The script `quorate` of a checkout starts the jobs on Spark's class path.
+/// Only the doctor runs here. The script `quorate` fetches Spark, and starts the jobs on its class path.
 @Command(
         name = "batch",
         description = "Runs SQL and standard jobs on Apache Spark, and examines any job of Spark.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "All commands but doctor need a checkout, and download Spark on first use."})
+        footer = {
+            "",
+            "Jobs need Apache Spark: set SPARK_HOME, or run fetch-spark once.",
+            "A checkout downloads its own on first use."
+        })
 final class BatchCommand implements Runnable {
     @CommandLine.Spec
     private CommandSpec spec;
@@ -48,18 +52,39 @@ final class BatchCommand implements Runnable {
         add(batch, "page-rank", "Ranks Debian's packages by the packages that depend on them.");
         add(batch, "active-users", "Counts the users of each day, although logins are late.");
         add(batch, "export", "Exports a table or a file to Parquet.");
-        return batch.addSubcommand("doctor", new Doctor());
+        return batch.addSubcommand("fetch-spark", new FetchSpark()).addSubcommand("doctor", new Doctor());
     }
 
     private static void add(CommandLine batch, String name, String description) {
         Callable<Integer> refusal = () -> {
-            throw new UnsupportedOperationException("needs Apache Spark, which this installation does not contain:"
-                    + " run ./quorate batch " + name + " in a checkout of Quorate");
+            throw withoutScript(name);
         };
         CommandSpec job = CommandSpec.wrapWithoutInspection(refusal).name(name);
         job.usageMessage().description(description);
         job.parser().unmatchedArgumentsAllowed(true);
         batch.addSubcommand(name, job);
+    }
+
+    private static UnsupportedOperationException withoutScript(String name) {
+        return new UnsupportedOperationException("needs Apache Spark, which only the start script finds: run"
+                + " bin/quorate batch " + name + " of the tarball, or ./quorate batch " + name + " in a checkout");
+    }
+
+    /// The help of `quorate batch fetch-spark`.
+    @Command(
+            name = "fetch-spark",
+            description = {
+                "Downloads Apache Spark for the jobs, 280 MB.",
+                "It comes from Maven Central, or the mirror in ~/.m2/settings.xml.",
+                "The tarball verifies the checksums, and keeps Spark in ~/.cache/quorate,",
+                "or in $XDG_CACHE_HOME/quorate."
+            },
+            mixinStandardHelpOptions = true)
+    static final class FetchSpark implements Runnable {
+        @Override
+        public void run() {
+            throw withoutScript("fetch-spark");
+        }
     }
 
     /// `quorate batch doctor`.

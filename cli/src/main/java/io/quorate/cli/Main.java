@@ -22,6 +22,7 @@ import picocli.CommandLine.ParseResult;
             "From a checkout also:",
             "  ./quorate test     the fast tests; with --slow all others",
             "  ./quorate mvn ...  Maven on the right JDK",
+            "  ./quorate install  client, connector and embedded node for Maven",
             "  ./quorate package  a tarball with its own runtime"
         })
 public final class Main implements Runnable {
