@@ -1,0 +1,137 @@
+package io.quorate.cli.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.typesafe.config.Config;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The command lines of the Containerfile and of the Compose file, on the image's files.
+@Tag("slow")
+class ImageTest {
+    /// Needs quotes in a settings file, and so shows that it arrives unchanged.
+    private static final String PASSWORD = "a \"long\" pass#word";
+
+    /// Makes the folders that everybody may write to read-only, but for the volume `$1`. Then runs a command as the
+    /// user `$2`. The mounts end with the process.
+    private static final String LOCKED_DOWN = """
+        set -e
+        volume=$1 user=$2
+        shift 2
+        for folder in /tmp /var/tmp; do mount --bind $folder $folder; mount -o remount,bind,ro $folder; done
+        mount --bind "$volume" "$volume"
+        mount -o remount,bind,rw "$volume"
+        chown "$user" "$volume"
+        exec setpriv --reuid "${user%:*}" --regid "${user#*:}" --clear-groups --no-new-privs "$@"
+        """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theComposeFileFormsACluster() throws Exception {
+        Config services = Prometheus.json(compose()
+                        .with("QUORATE_PASSWORD", PASSWORD)
+                        .with("QUORATE_CLUSTER_SECRET", "of the nodes")
+                        .output())
+                .getConfig("services");
+        Config build = services.getConfig("n1.build");
+        assertThat(Path.of(build.getString("context"), build.getString("dockerfile")))
+                .hasSameTextualContentAs(Release.ROOT.resolve("Containerfile"));
+        List<String> names = services.root().keySet().stream().sorted().toList();
+        assertThat(names).hasSize(3);
+        Path hosts = Files.write(
+                folder.resolve("hosts"),
+                names.stream().map(name -> address(names, name) + " " + name).toList());
+
+        List<Container> nodes = new ArrayList<>();
+        try {
+            for (String name : names) {
+                Config service = services.getConfig(name);
+                assertThat(service.getBoolean("read_only")).isTrue();
+                var node = new Container(folder.resolve(name), address(names, name), hosts);
+                nodes.add(node);
+                service.getObject("environment").unwrapped().forEach((key, value) -> node.set(key, value.toString()));
+                node.start(node.entry(service.getStringList("command")));
+            }
+            for (Container node : nodes) {
+                List<String> check =
+                        services.getStringList(names.get(nodes.indexOf(node)) + ".healthcheck.test").stream()
+                                .skip(1)
+                                .map(word -> word.replace("127.0.0.1", node.address()))
+                                .toList();
+                node.await(() -> assertThat(node.exec(check).output()).isEqualTo("ready"));
+            }
+
+            Container first = nodes.getFirst();
+            Container last = nodes.getLast();
+            first.await(() -> assertThat(redis(first, "SET greeting hello")).isEqualTo("OK"));
+            assertThat(first.stop()).isZero();
+            last.await(() -> assertThat(redis(last, "GET greeting")).isEqualTo("hello"));
+            assertThat(Program.of("redis-cli", "-h", last.address(), "GET", "greeting")
+                            .output())
+                    .startsWith("NOAUTH");
+            assertThat(last.exec(List.of("quorate", "status", "--host", last.address()))
+                            .output())
+                    .contains(names);
+        } finally {
+            nodes.forEach(Container::close);
+        }
+    }
+
+    @Test
+    void theComposeFileAsksForItsSecrets() throws Exception {
+        assertThat(compose().refusal()).contains("put it into .env");
+    }
+
+    @Test
+    void aNodeNeedsNoRootAndWritesOnlyToItsVolume() throws Exception {
+        boolean mayMount = Program.of("unshare", "--mount", "true").run().status() == 0;
+        assumeTrue(mayMount || System.getenv("CI") != null, "mounts need root, which the build server has");
+        Path root = Release.get().folder().resolve("locked-down");
+        Path hosts = Files.writeString(folder.resolve("hosts"), "");
+        try (var node = new Container(root, "127.0.44.1", hosts)) {
+            Files.createDirectories(node.path(Container.instructionText("VOLUME")));
+            Program.of("chmod", "-R", "a+rX", root).output();
+            node.set("REDISCLI_AUTH", PASSWORD);
+            node.set("QUORATE_PASSWORD", PASSWORD);
+            // The JVM then refuses to start without the start-up cache.
+            node.set("QUORATE_JAVA_OPTS", "-XX:AOTMode=on");
+            var words = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", LOCKED_DOWN, "sh"));
+            words.addAll(List.of(Container.instructionText("VOLUME"), Container.instructionText("USER")));
+            words.addAll(Container.instruction("ENTRYPOINT"));
+            words.addAll(Container.instruction("CMD"));
+            // A node of a region loads Zstandard.
+            words.addAll(List.of("--name", "n1", "--join", node.address(), "--region", "eu"));
+            node.start(node.exec(words));
+
+            node.await(() -> assertThat(redis(node, "EVAL \"return redis.call('INCR', KEYS[1]) > 0\" 1 visits"))
+                    .isEqualTo("1"));
+            assertThat(redis(node, "INFO server")).contains("epoll");
+            assertThat(node.stop()).isZero();
+            assertThat(node.log()).doesNotContain("peer.uncompressed");
+        }
+    }
+
+    private static Program compose() throws IOException, InterruptedException {
+        Path file = Release.get().home().resolve("deploy/compose.yaml");
+        return Program.of("docker-compose", "--file", file, "config", "--format", "json");
+    }
+
+    private static String address(List<String> names, String name) {
+        return "127.0.43." + (names.indexOf(name) + 1);
+    }
+
+    private static String redis(Container node, String request) throws IOException, InterruptedException {
+        return node.exec(List.of("redis-cli", "-h", node.address()))
+                .reading(request)
+                .output();
+    }
+}
