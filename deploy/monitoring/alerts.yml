@@ -134,6 +134,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of free disk"
           description: Grow the volume. A full disk refuses all writes, also deletions.
+      - alert: QuorateBackupOverdue
+        expr: max by (job) (quorate_backup_overdue) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The newest scheduled backup of {{ $labels.job }} is too old"
+          description: The console, or the log of the controller, says why no backup is made.
       - alert: QuorateDiskFillsUp
         expr: predict_linear(quorate_disk_free_bytes[6h], 24 * 3600) < 0
         for: 1h

@@ -79,6 +79,7 @@ final class ClusterEntry {
     private void restore(Standing standing) {
         long began = System.nanoTime();
         ports.waitFor("restoring a backup");
+        ports.answerFounders();
         NodeLog.info(
                 "cluster.restores",
                 "from",

@@ -254,6 +254,16 @@ final class ClusterPorts {
             gathered.accept(standing);
             return;
         }
+        Gathering its = listen(tables, gathered, refused);
+        ticks = loop.scheduleAtFixedRate(its::tick, 0, GATHERING_TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Has a node that belongs to a cluster, and does not serve yet, tell the other founders how that was formed.
+    void answerFounders() {
+        if (listener == null) listen(Optional.empty(), _ -> {}, _ -> {});
+    }
+
+    private Gathering listen(Optional<List<Table>> tables, Consumer<Standing> gathered, Consumer<String> refused) {
         var its = new Gathering(
                 network, file, standing, newcomer, addresses.list(), division, initial, tables, new Gathering.Owner() {
                     @Override
@@ -274,7 +284,7 @@ final class ClusterPorts {
         if (!restore.isEmpty()) its.restoreFrom(restore, S3Restore::describe);
         network.start(its.introduction(), new Relay());
         lookForCluster();
-        ticks = loop.scheduleAtFixedRate(its::tick, 0, GATHERING_TICK_MILLIS, TimeUnit.MILLISECONDS);
+        return its;
     }
 
     private void lookForCluster() {

@@ -27,6 +27,7 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.admin.Figures;
+import io.quorate.server.backup.S3Backups;
 import io.quorate.server.backup.Schedule;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
@@ -59,7 +60,7 @@ import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
 import io.quorate.server.stats.Traffic;
 import io.quorate.server.users.Users;
-import io.quorate.storage.OriginFile;
+import io.quorate.storage.SeriesFile;
 import io.quorate.storage.StoreEstimates;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,8 +112,7 @@ final class ShardHost implements Figures {
     private final NodeServices services;
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
-    /// See [OriginFile].
-    private final long origin;
+    private final Path folder;
 
     private boolean isDiskFull;
     /// The forms of rows that the data folder is marked for.
@@ -149,7 +149,7 @@ final class ShardHost implements Figures {
                 interpreter, libraryFile::write, MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
         this.watch = watch;
-        origin = OriginFile.read(storage.folder());
+        folder = storage.folder();
         this.facts = facts;
         this.configuration = configuration;
         this.failed = failed;
@@ -295,10 +295,10 @@ final class ShardHost implements Figures {
         }
 
         @Override
-        public String name() {
-            return engine.clusterNode()
-                    .map(node -> Long.toHexString(node.node().metadata().clusterId()))
-                    .orElseGet(() -> "node-" + Long.toHexString(origin));
+        public S3Backups.Work<String> name() {
+            Optional<String> cluster = engine.clusterNode()
+                    .map(node -> Long.toHexString(node.node().metadata().clusterId()));
+            return cluster.isPresent() ? cluster::get : () -> SeriesFile.readOrDraw(folder);
         }
 
         @Override

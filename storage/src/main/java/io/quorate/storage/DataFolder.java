@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// ACCOUNTS   the ids of a single node's users, and the users of a restored backup
 /// USERS      empty; there if the node's cluster has users
 /// ORIGIN     a random number, if the folder was restored ([OriginFile])
+/// SERIES     the name of a single node's scheduled backups ([SeriesFile])
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open

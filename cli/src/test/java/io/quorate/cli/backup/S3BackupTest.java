@@ -212,12 +212,15 @@ class S3BackupTest {
     void aScheduleKeepsTheNewestBackupsAndRaisesAnAlarmWhenItFails() throws Exception {
         List<String> foreign = List.of("nightly/2001-01-01T00-00-00Z-5f3a/rows/1", "nightly/notes.txt");
         foreign.forEach(key -> s3.put(key, new byte[] {1}));
-        s3.put("nightly/2001-01-01T00-00-00Z-node-0/rows/abandoned", new byte[] {1});
-        Node node = single(
-                folder, "backup.to=" + at("nightly"), "backup.every=1s", "backup.keep=2", "backup.alarm-after=1h");
+        String[] settings = {"backup.to=" + at("nightly"), "backup.every=1s", "backup.keep=2", "backup.alarm-after=1h"};
+        Node node = single(folder.resolve("lost"), settings);
         try (var client = new RespClient(node.port())) {
             client.call("SET", "k", "v");
             Set<String> seen = new TreeSet<>();
+            while (seen.isEmpty() && !Thread.interrupted()) seen.addAll(complete());
+            String abandoned =
+                    seen.iterator().next().replaceFirst("/.*Z-(.*)/BACKUP", "/2001-01-01T00-00-00Z-$1/abandoned");
+            s3.put(abandoned, new byte[] {1});
             while (seen.size() < 4 && !Thread.interrupted()) seen.addAll(complete());
             assertThat(client.text("INFO")).doesNotContain("backup in s3");
 
@@ -229,6 +232,16 @@ class S3BackupTest {
             assertThat(s3.keys("nightly/")).containsAll(foreign).noneMatch(key -> key.endsWith("abandoned"));
         } finally {
             stop(node);
+        }
+
+        List<String> ofLostDisk = complete();
+        Node empty = single(folder.resolve("empty"), settings);
+        try {
+            Set<String> seen = new TreeSet<>();
+            while (seen.size() < 6 && !Thread.interrupted()) seen.addAll(complete());
+            assertThat(complete()).containsAll(ofLostDisk);
+        } finally {
+            stop(empty);
         }
     }
 }

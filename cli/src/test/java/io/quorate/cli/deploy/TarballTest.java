@@ -2,7 +2,10 @@ package io.quorate.cli.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.backup.S3Server;
+import io.quorate.cli.status.AdminPort;
 import io.quorate.server.QuorateCluster;
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The tarball, unpacked outside the checkout: manual, client, connector and jobs.
+/// The tarball, unpacked outside the checkout: manual, cluster, console, client, connector and jobs.
 @Tag("slow")
 class TarballTest {
     /// A link to another file.
@@ -143,6 +146,58 @@ class TarballTest {
                         .with("SPARK_HOME", own)
                         .output())
                 .containsPattern("5,?050");
+    }
+
+    @Test
+    void aClusterShowsItsConsoleAndComesBackFromS3() throws Exception {
+        String place = "s3://" + S3Server.BUCKET + "/tarball";
+        try (var s3 = S3Server.start(folder.resolve("s3"))) {
+            inDev(s3, "first", List.of(), client -> {
+                client.call("SET", "k", "v");
+                assertThat(client.ask("BACKUP", place)).isEqualTo("OK");
+            });
+            inDev(
+                    s3,
+                    "second",
+                    List.of("--restore", place),
+                    client -> assertThat(client.ask("GET", "k")).isEqualTo("v"));
+            assertThat(release.quorate("restore", place, "single")
+                            .in(folder)
+                            .with(s3.environment())
+                            .output())
+                    .startsWith("restored 1 keys");
+        }
+    }
+
+    private interface Visit {
+        void with(RespClient client) throws IOException;
+    }
+
+    /// Runs a cluster of one node, and checks its console.
+    private void inDev(S3Server s3, String name, List<String> options, Visit visit) throws Exception {
+        Path log = folder.resolve(name + ".log");
+        Process dev = release.quorate("dev", "--nodes=1", "--data", name)
+                .and(options)
+                .in(folder)
+                .with(s3.environment())
+                .start(log);
+        try {
+            Await.until(() -> assertThat(log).content().contains("Ctrl-C"));
+            String said = Files.readString(log);
+            var console = new AdminPort(
+                    "127.0.0.1",
+                    Integer.parseInt(said.replaceFirst("(?s).*Console: http://127.0.0.1:(\\d+)/.*", "$1")));
+            assertThat(console.get("/").body()).contains("<title>Quorate");
+            assertThat(console.get("/console/uplot.js").isOk()).isTrue();
+            Await.until(() -> assertThat(console.get("/api/v1/overview").body()).contains("\"hears-majority\":true"));
+            try (var client =
+                    new RespClient(Integer.parseInt(said.replaceFirst("(?s).*?redis-cli -p (\\d+).*", "$1")))) {
+                visit.with(client);
+            }
+        } finally {
+            dev.destroy();
+            dev.waitFor();
+        }
     }
 
     private Program batch(String... words) {

@@ -175,6 +175,8 @@ public final class UploadRun {
             cutAfterChange();
             return;
         }
+        // Users and libraries are as new as the cut.
+        metadata = cluster.metadata();
         progressNanos = env.monotonicNanos();
         keptNanos = progressNanos;
         hasBegunInOutage = cluster.outage().isPresent();
@@ -334,7 +336,13 @@ public final class UploadRun {
 
     private void finish() {
         // Without a cut, a span may have left one view and not have reached another.
-        if (Objects.requireNonNull(scope).cut() == 0 && !cluster.metadata().isLaidOutAs(metadata)) {
+        BackupStart.Scope its = Objects.requireNonNull(scope);
+        Set<Integer> inCut = new TreeSet<>(its.inCut());
+        boolean lacksCut = its.cut() == 0
+                || its.areas().stream()
+                        .anyMatch(area -> !inCut.contains(area.partition())
+                                && !PartitionId.of(area.partition()).isLeaderless());
+        if (lacksCut && !cluster.metadata().isLaidOutAs(metadata)) {
             cutAfterChange();
             return;
         }

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 /// Brings a node with an empty or single-node folder into a cluster: one that it forms with the other nodes of its
 /// list, or one that they belong to already. [Formation] decides. Each step is durable before other nodes learn of it.
 public final class Arrival {
-    /// The surroundings of an arrival. Nothing follows after [#arrived] or [#refused].
+    /// The surroundings of an arrival. Only answers follow after [#arrived] or [#refused].
     public interface Env {
         /// Stores the node's standing in its folder. Blocks until it is durable, since the node serves no
         /// requests yet.
@@ -90,6 +90,7 @@ public final class Arrival {
             RandomGenerator random,
             Env env) {
         this.standing = standing;
+        isOver = standing.cluster().isPresent();
         this.newcomer = newcomer;
         this.list = List.copyOf(list);
         this.partitioning = partitioning;
@@ -152,8 +153,11 @@ public final class Arrival {
         }
     }
 
-    /// Takes the answer of a node in the cluster.
+    /// Takes the answer of a node in the cluster. A node that has arrived, and still fetches its data, answers.
     public void receive(NodeId from, ArrivalMessage message) {
+        if (message instanceof ArrivalMessage.Asked)
+            standing.cluster()
+                    .ifPresent(its -> env.send(from, new ArrivalMessage.Told(its.founding(), its.seed()).encode()));
         // Members of the cluster may already send messages that this node cannot use yet; they send them again.
         if (!(message instanceof ArrivalMessage.Told answer)) return;
         told.put(from, answer);

@@ -32,6 +32,7 @@ class ArrivalTest {
         private final List<Standing> kept = new ArrayList<>();
         private final List<String> refusals = new ArrayList<>();
         private final List<NodeId> asked = new ArrayList<>();
+        private final List<ArrivalMessage> answers = new ArrayList<>();
         private Optional<String> diskFailure = Optional.empty();
         private Optional<Standing> arrived = Optional.empty();
         private Introduction introduced;
@@ -76,8 +77,9 @@ class ArrivalTest {
 
         @Override
         public void send(NodeId to, byte[] frame) {
-            assertThat(ArrivalMessage.decode(frame)).contains(new ArrivalMessage.Asked());
-            asked.add(to);
+            ArrivalMessage message = ArrivalMessage.decode(frame).orElseThrow();
+            if (message instanceof ArrivalMessage.Asked) asked.add(to);
+            else answers.add(message);
         }
 
         @Override
@@ -123,8 +125,10 @@ class ArrivalTest {
         return seekers.stream()
                 .filter(seeker -> seeker.introduced.id().equals(node))
                 .findFirst()
-                .map(seeker -> new ArrivalMessage.Told(
-                        seeker.cluster().founding(), seeker.cluster().seed()))
+                .map(seeker -> {
+                    seeker.arrival.receive(node, new ArrivalMessage.Asked());
+                    return seeker.answers.removeLast();
+                })
                 .orElseGet(() -> new ArrivalMessage.Told(Optional.empty()));
     }
 

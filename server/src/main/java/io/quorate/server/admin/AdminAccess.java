@@ -76,12 +76,9 @@ final class AdminAccess {
     ///
     /// @param isConnected false once the client has gone
     Decision decide(AdminRequest request, BooleanSupplier isConnected) throws InterruptedException {
-        Optional<String> foreign = OtherSites.refusal(request, guard.configuration());
-        if (foreign.isPresent()) {
-            audit(request, null, "other-site");
-            return refused(FORBIDDEN, foreign.get());
-        }
         String header = request.headers().get("Authorization");
+        Optional<Decision> foreign = refusalOfOtherSite(request, header != null);
+        if (foreign.isPresent()) return foreign.get();
         if (header == null) return withoutLogin(request);
         Login login = login(header);
         if (login == null) return asksForLogin(request);
@@ -90,6 +87,8 @@ final class AdminAccess {
             if (known.isEmpty()) return notYet();
             switch (guard.check(known.get(), request.origin(), Audit.Via.ADMIN, login.user(), login.password())) {
                 case Guard.Verdict.Accepted(Account account) -> {
+                    foreign = refusalOfOtherSite(request, !account.needsNoPassword());
+                    if (foreign.isPresent()) return foreign.get();
                     if (isKeptOut(request, known.get())) {
                         audit(request, account.name(), Keys.PROTECTED_MODE.name());
                         return refused(
@@ -113,6 +112,12 @@ final class AdminAccess {
                 }
             }
         }
+    }
+
+    private Optional<Decision> refusalOfOtherSite(AdminRequest request, boolean hasPassword) {
+        Optional<String> why = OtherSites.refusal(request, guard.configuration(), hasPassword);
+        if (why.isPresent()) audit(request, null, "other-site");
+        return why.map(its -> refused(FORBIDDEN, its));
     }
 
     private synchronized boolean isNewLogin(AdminRequest request, Account account) {

@@ -21,18 +21,23 @@ final class OtherSites {
     /// A name or an address, and perhaps a port.
     private static final Pattern AUTHORITY = Pattern.compile("(\\[[0-9a-f:.]+]|[^:\\[\\]]+?)\\.?(:\\d{1,5})?");
 
+    /// These tell nothing, and some health checks send languages as a browser does.
+    private static final List<String> PROBES = List.of("/healthz", "/readyz");
+
     private OtherSites() {}
 
     /// The reason why a request is refused; empty if it is not of another site.
-    static Optional<String> refusal(AdminRequest request, Configuration configuration) {
+    ///
+    /// @param hasPassword true if the request stands or falls with a password, which another site does not know
+    static Optional<String> refusal(AdminRequest request, Configuration configuration, boolean hasPassword) {
         HttpHeaders headers = request.headers();
         String host = headers.get("Host", "").toLowerCase(Locale.ROOT);
         String origin = headers.get("Origin");
         if (origin != null && !origin.equalsIgnoreCase("http://" + host) && !origin.equalsIgnoreCase("https://" + host)
                 || isForeign(request)) return Optional.of("requests from other sites are refused");
         // Tools ask the other paths under any name. Every browser sends its languages, and no page can prevent that.
-        boolean isTrustedBrowser =
-                !headers.contains("Authorization") && (origin != null || headers.contains("Accept-Language"));
+        boolean isTrustedBrowser = !hasPassword
+                && (origin != null || headers.contains("Accept-Language") && !PROBES.contains(request.path()));
         if (!request.isOfConsole() && !isTrustedBrowser || isOwn(host, configuration)) return Optional.empty();
         return Optional.of(
                 "the node does not know this host name: use its address, or add the name to the setting admin-hosts");

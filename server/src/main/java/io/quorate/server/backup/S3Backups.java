@@ -102,8 +102,7 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
 
         private void ended(UploadRun.Outcome outcome) {
             switch (outcome) {
-                case UploadRun.Outcome.Failed(String why) ->
-                    aside(() -> stored.giveUp(id), _ -> refuse(why), _ -> refuse(why));
+                case UploadRun.Outcome.Failed(String why) -> giveUp(why);
                 case UploadRun.Outcome.Sent sent -> complete(sent);
             }
         }
@@ -116,18 +115,37 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
                     () -> {
                         var inventory = new Inventory(
                                 id, System.currentTimeMillis(), cluster, files.run(), sent.copies(), leftOut);
+                        stored.check(inventory);
+                        return inventory;
+                    },
+                    inventory -> seal(inventory, sent),
+                    this::giveUp);
+        }
+
+        private void seal(Inventory inventory, UploadRun.Outcome.Sent sent) {
+            aside(
+                    () -> {
                         stored.complete(inventory);
                         return inventory;
                     },
                     _ -> made(sent),
                     why -> aside(
-                            () -> stored.giveUp(id),
-                            isComplete -> {
-                                if (isComplete) made(sent);
-                                else refuse(why);
+                            stored::findInventory,
+                            found -> {
+                                if (found.isEmpty()) doubt(why);
+                                else if (found.get().id() == id) made(sent);
+                                else giveUp(why);
                             },
-                            _ -> then.accept(new OrderedStore.Outcome.Failed("the backup in " + stored.place()
-                                    + " is complete only if it has the object BACKUP: " + why))));
+                            _ -> doubt(why)));
+        }
+
+        private void doubt(String why) {
+            then.accept(new OrderedStore.Outcome.Failed(
+                    "the backup in " + stored.place() + " is complete only if it has the object BACKUP: " + why));
+        }
+
+        private void giveUp(String why) {
+            aside(() -> stored.giveUp(id), _ -> refuse(why), _ -> refuse(why));
         }
 
         private void made(UploadRun.Outcome.Sent sent) {

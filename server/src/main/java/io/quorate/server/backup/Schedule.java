@@ -38,8 +38,9 @@ public final class Schedule {
     public interface Owner {
         Configuration configuration();
 
-        /// Tells this cluster's backups from those of another, such as a restored one with the same settings.
-        String name();
+        /// Tells this cluster's backups from those of another, such as a restored one with the same settings. The
+        /// result may wait for the disk.
+        S3Backups.Work<String> name();
 
         /// True if this node is to make the backups now.
         boolean isInCharge();
@@ -52,6 +53,9 @@ public final class Schedule {
     /// @param newestMillis the beginning of the newest complete backup; 0 if none is known
     /// @param alarm empty unless that is too old
     public record State(long newestMillis, Optional<String> alarm) {}
+
+    /// @param millis 0 if the owner has no backup
+    private record Newest(String name, long millis) {}
 
     private final S3Backups backups;
     private final Owner owner;
@@ -120,14 +124,14 @@ public final class Schedule {
     /// Learns of the newest backup, which another node may have made, and makes the next if it is still due.
     private void look(S3Address place, long every) {
         isBusy = true;
-        String name = owner.name();
+        S3Backups.Work<String> naming = owner.name();
         long latest = clock.getAsLong() + every;
         backups.aside(
-                () -> newest(place, name, latest),
+                () -> newest(place, naming.run(), latest),
                 newest -> {
-                    newestMillis = newest;
+                    newestMillis = newest.millis();
                     long now = clock.getAsLong();
-                    if (isDue(now, every) && owner.isInCharge()) make(place, name, now - now % 1_000);
+                    if (isDue(now, every) && owner.isInCharge()) make(place, newest.name(), now - now % 1_000);
                     else end("");
                 },
                 this::end);
@@ -160,10 +164,10 @@ public final class Schedule {
     // ---- On the threads for S3 ----
 
     /// @param latest a backup after this time was made by a wrong clock, and must not hold the next ones off
-    private long newest(S3Address place, String name, long latest) throws IOException {
+    private Newest newest(S3Address place, String name, long latest) throws IOException {
         for (long millis : times(place, name))
-            if (millis <= latest && at(place, millis, name).isComplete()) return millis;
-        return 0;
+            if (millis <= latest && at(place, millis, name).isComplete()) return new Newest(name, millis);
+        return new Newest(name, 0);
     }
 
     /// Deletes the backups before the newest that are not to be kept.

@@ -44,8 +44,8 @@ record StoredBackup(Bucket bucket, S3Address place) {
         }
     }
 
-    /// Writes the inventory, once the store lists every object that it names. Deletes those of abandoned attempts.
-    void complete(Inventory inventory) throws IOException {
+    /// Makes sure that the store lists every object that an inventory names. Deletes those of abandoned attempts.
+    void check(Inventory inventory) throws IOException {
         Set<String> present = new HashSet<>();
         bucket.list(place, Inventory.folderOf(inventory.id()), present::add);
         for (Inventory.Copy copy : inventory.copies()) {
@@ -61,16 +61,18 @@ record StoredBackup(Bucket bucket, S3Address place) {
             NodeLog.warn("backup.not-removed", "place", place, "why", String.valueOf(failure.getMessage()));
         }
         if (isComplete()) throw new IOException("another backup was made there meanwhile; give a new path");
+    }
+
+    /// Writes the inventory. After a failure it may still arrive, so its objects must stay.
+    void complete(Inventory inventory) throws IOException {
         bucket.put(place, INVENTORY, inventory.encode(), true);
     }
 
-    /// Deletes the objects of a backup that has failed, unless its inventory has arrived after all.
+    /// Deletes the objects of a backup that will get no inventory.
     ///
-    /// @return true if it has, and the backup is complete
-    boolean giveUp(long id) throws IOException {
-        if (findInventory().filter(inventory -> inventory.id() == id).isPresent()) return true;
-        deleteAll(Inventory.folderOf(id));
-        return false;
+    /// @return their number
+    int giveUp(long id) throws IOException {
+        return deleteAll(Inventory.folderOf(id));
     }
 
     /// Deletes the inventory first: what is left at any time does not look like a backup.
@@ -79,10 +81,11 @@ record StoredBackup(Bucket bucket, S3Address place) {
         deleteAll("");
     }
 
-    private void deleteAll(String start) throws IOException {
+    private int deleteAll(String start) throws IOException {
         List<String> names = new ArrayList<>();
         bucket.list(place, start, names::add);
         bucket.delete(place, names);
+        return names.size();
     }
 
     // ---- Reading ----
@@ -100,7 +103,7 @@ record StoredBackup(Bucket bucket, S3Address place) {
                 + (below.isEmpty() ? "" : ". Give one of those below it, such as " + String.join(" or ", below)));
     }
 
-    private Optional<Inventory> findInventory() throws IOException {
+    Optional<Inventory> findInventory() throws IOException {
         try {
             return bucket.get(place, INVENTORY, BYTES_MAX).map(Inventory::decode);
         } catch (MalformedException unusable) {

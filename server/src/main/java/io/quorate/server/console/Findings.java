@@ -35,12 +35,15 @@ final class Findings {
     /// The nodes that raise each alarm.
     private final Map<String, List<String>> alarms = new LinkedHashMap<>();
 
+    /// The nodes that this one suspects.
+    private List<String> silent = List.of();
+
     /// Takes the findings that follow from this node's view of its cluster.
     void look(ClusterNode cluster, ClusterFigures figures) {
         Node node = cluster.node();
         var copies = new Outage(node.metadata(), node::isAlive);
         Optional<String> outage = copies.explanationOfUnserved();
-        List<String> silent = figures.members().stream()
+        silent = figures.members().stream()
                 .filter(ClusterFigures.MemberFigures::isSuspected)
                 .map(ClusterFigures.MemberFigures::name)
                 .sorted()
@@ -53,7 +56,7 @@ final class Findings {
                     "If they run, mend the network between them, or look at the console of another node. Until then "
                             + self + " serves only what needs no majority.");
         }
-        outage.ifPresent(words -> add(Severity.CRITICAL, words));
+        outage.ifPresent(words -> add(Severity.CRITICAL, sentence(words)));
         if (!silent.isEmpty() && outage.isEmpty()) {
             boolean isWhole = copies.explanation().isEmpty();
             Duration repairAfter = cluster.repairAfter();
@@ -101,8 +104,9 @@ final class Findings {
     /// @param self the name of this node
     void addTo(Json answer, String self) {
         alarms.forEach((alarm, names) -> {
-            // This node's own view says the same sooner, or says that it is over.
-            if (alarm.startsWith("too few copies") || alarm.matches("\\S+ is silent.*")) return;
+            // This node's own view has said the same.
+            if (alarm.startsWith("too few copies") && !silent.isEmpty()
+                    || silent.stream().anyMatch(name -> alarm.startsWith(name + " is silent"))) return;
             int colon = alarm.indexOf(": ");
             boolean isShared = names.size() > 1 && names.contains(self);
             add(

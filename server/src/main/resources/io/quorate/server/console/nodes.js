@@ -106,7 +106,7 @@ function row(node) {
     h('b', {}, node.name),
     [badge(tone, words), h('small', {}, node.reach === 'down' ? ` for ${span(node['since-ms'])}` : '')],
     [node.region, node.zone].filter(Boolean).join(' / '),
-    [report?.version ?? '–', h('small', {}, ` ${node.commit ?? ''}`)],
+    [report?.version ?? (node.commit ? '' : '–'), h('small', {}, ` ${node.commit ?? ''}`)],
     count(node.leads),
     short(isOld ? null : report['requests-per-second']),
     count(node['lag-entries']),

@@ -42,6 +42,9 @@ function range() {
   return chosen ?? [...MINUTES].find(([, minutes]) => known <= minutes * 60_000)?.[0] ?? '1 hour';
 }
 
+/** Sets what stands in backticks as code. @param {string} text */
+const prose = text => text.split('`').map((part, i) => (i % 2 ? h('code', {}, part) : part));
+
 /** @param {Overview} now */
 function health(now) {
   const tone = /** @type {const} */ ({ healthy: 'good', degraded: 'warning', unavailable: 'critical' })[now.status];
@@ -52,7 +55,7 @@ function health(now) {
     unavailable: now['hears-majority'] ? 'Some keys are unavailable' : `${now.node} has no majority`,
   }[now.status];
   const items = now.findings.map(({ severity, what, advice }) =>
-    h('li', {}, sign(severity), h('div', {}, h('b', {}, `${what}.`), advice && ` ${advice}`)));
+    h('li', {}, sign(severity), h('div', {}, h('b', {}, prose(`${what}.`)), advice && prose(` ${advice}`))));
   const rest = items.splice(FINDINGS_SHOWN);
   return h(`section.health.${tone}`, { 'data-key': 'health', 'aria-label': 'Health' }, sign(tone), h('div', {},
     h('h1', {}, title),

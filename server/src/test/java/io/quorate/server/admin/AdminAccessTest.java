@@ -135,13 +135,22 @@ class AdminAccessTest {
             assertThat(statusHere("GET", path, "Sec-Fetch-Site", "same-site", "Sec-Fetch-Dest", "script"))
                     .isEqualTo(403);
             assertThat(statusHere("GET", path, "Host", "evil.example:9001", "Accept-Language", "en"))
-                    .isEqualTo(403);
+                    .isEqualTo(path.endsWith("z") ? 200 : 403);
         }
         assertThat(statusHere("GET", "/", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"))
                 .as("a link")
                 .isEqualTo(200);
         assertThat(statusHere("GET", "/api/v1/lab", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"))
                 .isEqualTo(403);
+    }
+
+    @Test
+    void aLoginWithoutAPasswordDoesNotExcuseAnUnknownName() throws Exception {
+        String[] headers = {"Host", "evil.example", "Accept-Language", "en", "Authorization", basic("default:a:\u00FC")
+        };
+        assertThat(statusHere("GET", "/cluster", headers)).isEqualTo(200);
+        accounts = Optional.of(Accounts.OPEN);
+        assertThat(statusHere("GET", "/cluster", headers)).isEqualTo(403);
     }
 
     @Test

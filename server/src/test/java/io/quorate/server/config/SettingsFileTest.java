@@ -137,4 +137,9 @@ class SettingsFileTest {
     void aListIsJoined() throws IOException {
         assertThat(read("join = [10.0.0.1, \"10.0.0.2:7\"]").get(Keys.JOIN)).isEqualTo("10.0.0.1,10.0.0.2:7");
     }
+
+    @Test
+    void aQuotedValueMayNameASecretKey() throws IOException {
+        assertThat(password("data = \"/run/cluster-secret\"\nrequirepass = p")).isEqualTo("p");
+    }
 }

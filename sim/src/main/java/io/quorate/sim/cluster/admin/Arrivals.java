@@ -220,6 +220,11 @@ final class Arrivals implements ClusterWorkload {
             /// Only members are asked, and they answer from their folders.
             @Override
             public void send(NodeId to, byte[] frame) {
+                if (ArrivalMessage.decode(frame).orElseThrow() instanceof ArrivalMessage.Told told) {
+                    if (!folder.cluster().map(Standing.Belonging::founding).equals(Optional.of(told.founding())))
+                        violate(id + " tells what its folder does not hold");
+                    return;
+                }
                 Standing asked = nodes.get((int) to.value() - 1).folder;
                 var answer =
                         new ArrivalMessage.Told(asked.cluster().orElseThrow().founding());
