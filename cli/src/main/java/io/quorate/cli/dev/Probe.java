@@ -118,7 +118,7 @@ final class Probe {
 
     private synchronized void acknowledged(long nanos) {
         acknowledgedCount++;
-        latencyMillis = (double) (nanos / 10_000) / 100;
+        latencyMillis = Math.rint(nanos / 1e4) / 100;
         note(ACKNOWLEDGED, "");
     }
 
