@@ -102,6 +102,9 @@ final class Arrivals implements ClusterWorkload {
                 Candidate node = chance.oneOf(nodes);
                 Candidate other = nodes.get(chance.below(LISTED_COUNT));
                 if (!node.equals(other)) node.heard.put(other.id, other.arrival.introduction());
+                // Node 3 may join the cluster that it hears first. Node 4 hears both at once.
+                if (setup == Setup.TWO_CLUSTERS && node.equals(nodes.getLast()))
+                    for (Candidate each : nodes.subList(0, 2)) node.heard.put(each.id, each.arrival.introduction());
                 if (!mail.isEmpty()) mail.remove(chance.below(mail.size())).run();
                 node.arrival.tick();
                 if (!isCalm && chance.oneIn(20)) node.restart();
