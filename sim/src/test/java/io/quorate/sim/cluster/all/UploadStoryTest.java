@@ -259,6 +259,57 @@ class UploadStoryTest {
     }
 
     @Test
+    void aNodeThatLagsBacksUpTheMetadataOfTheCut() {
+        Story story = story(1);
+        Runnable release = story.run
+                .fleet()
+                .network()
+                .hold(message -> message.to().value() == 1 || message.from().value() == 1);
+        long known = story.node(1).running().node().metadata().index();
+        story.await(() -> story.now().index() > known);
+        long newest = story.now().index();
+        assertThat(story.node(1).running().node().metadata().index()).isLessThan(newest);
+
+        begin(story, new Gaps(false));
+        story.run.after(Story.SECOND / 10, release);
+        story.await(() -> !outcomes.isEmpty());
+
+        assertThat(inventory().cluster().orElseThrow().index()).isGreaterThanOrEqualTo(newest);
+    }
+
+    @Test
+    void aTableThatComesOrGoesDuringTheCutIsWholeOrAbsent() {
+        Story story = story(1);
+        for (int round = 0; round < 24; round++) {
+            outcomes.clear();
+            story.run.after(round / 2 * (round / 2) * Story.SECOND / 1_000, () -> begin(story, new Gaps(false)));
+            story.askAt(
+                    story.node(2),
+                    round % 2 == 0 ? "TABLE CREATE t" + round + " partition=range" : "TABLE DROP t" + (round - 1));
+            story.await(() -> !outcomes.isEmpty());
+
+            Inventory inventory = inventory();
+            assertThat(inventory.copies()).hasSameSizeAs(new TableMap(inventory.cluster()::orElseThrow).partitions());
+        }
+    }
+
+    @Test
+    void aBackupWithPartitionsOutsideItsCutBeginsAgainAfterAChange() {
+        Story story = story(1);
+        story.ask("TABLE CREATE lone n=1");
+        story.node(3).kill();
+        story.pass(20);
+
+        begin(story, new Gaps(true));
+        story.pass(5);
+        assertThat(outcomes).isEmpty();
+        story.ask("TABLE SPLIT ranged ranged:k16");
+        story.await(() -> !outcomes.isEmpty());
+
+        assertThat(inventory().cluster().orElseThrow().isLaidOutAs(story.now())).isTrue();
+    }
+
+    @Test
     void aDamagedObjectOrInventoryIsNoticed() {
         Story story = story(1);
         begin(story, new Gaps(false));
