@@ -5,6 +5,7 @@ import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Introduction;
 import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.Seed;
 import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -303,6 +304,15 @@ final class ClusterPorts {
     /// Connects the node's protocols to the other nodes from now on.
     void serve(ClusterNode node, Standing settled) {
         waitsFor = "the cluster's metadata is not known yet";
+        String source = settled.cluster()
+                .flatMap(Standing.Belonging::seed)
+                .map(Seed::source)
+                .orElse("");
+        if (!restore.isEmpty() && !restore.equals(source))
+            NodeLog.warn(
+                    "restore.unused",
+                    "why",
+                    "the cluster exists already: " + restore + " needs empty folders on all nodes");
         boolean isFirst = listener == null;
         listener = node;
         served = node;

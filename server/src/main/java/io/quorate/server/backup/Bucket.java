@@ -65,10 +65,12 @@ public final class Bucket implements AutoCloseable {
             try {
                 return Optional.of(s3.getObject(
                         request -> request.bucket(place.bucket()).key(place.key(name)), (response, in) -> {
-                            if (response.contentLength() != null && response.contentLength() > bytesMax)
-                                throw NonRetryableException.create(name + " is larger than " + bytesMax + " bytes");
                             try {
-                                return in.readAllBytes();
+                                if (Objects.requireNonNullElse(response.contentLength(), 0L) <= bytesMax) {
+                                    byte[] content = in.readNBytes(bytesMax);
+                                    if (in.read() < 0) return content;
+                                }
+                                throw NonRetryableException.create(name + " is larger than " + bytesMax + " bytes");
                             } catch (IOException broken) {
                                 throw RetryableException.create(String.valueOf(broken.getMessage()), broken);
                             }

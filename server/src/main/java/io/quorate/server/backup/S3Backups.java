@@ -70,7 +70,7 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
 
     /// Makes a backup at a place that has none.
     ///
-    /// @param then receives the outcome, once
+    /// @param then receives the outcome, once. After a failure with `UNCERTAIN` the backup may be complete
     public void make(S3Address place, Gaps gaps, Sender sender, Consumer<OrderedStore.Outcome> then) {
         new Making(at(place), gaps, sender, then).begin();
     }
@@ -140,8 +140,8 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
         }
 
         private void doubt(String why) {
-            then.accept(new OrderedStore.Outcome.Failed(
-                    "the backup in " + stored.place() + " is complete only if it has the object BACKUP: " + why));
+            then.accept(new OrderedStore.Outcome.Failed("UNCERTAIN the backup in " + stored.place()
+                    + " is complete only if it has the object BACKUP: " + why));
         }
 
         private void giveUp(String why) {

@@ -179,7 +179,8 @@ final class ServerCommands {
         return switch (outcome) {
             case OrderedStore.Outcome.Done _ -> Reply.OK;
             case OrderedStore.Outcome.NoSpace full -> Reply.error("MISCONF the disk is full: " + full.message());
-            case OrderedStore.Outcome.Failed failed -> Reply.error("ERR " + failed.message());
+            case OrderedStore.Outcome.Failed(String why) ->
+                Reply.error(why.startsWith("UNCERTAIN ") ? why : "ERR " + why);
         };
     }
 
