@@ -27,7 +27,6 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.admin.Figures;
-import io.quorate.server.backup.S3Backups;
 import io.quorate.server.backup.Schedule;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
@@ -60,7 +59,6 @@ import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
 import io.quorate.server.stats.Traffic;
 import io.quorate.server.users.Users;
-import io.quorate.storage.SeriesFile;
 import io.quorate.storage.StoreEstimates;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,8 +110,6 @@ final class ShardHost implements Figures {
     private final NodeServices services;
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
-    private final Path folder;
-
     private boolean isDiskFull;
     /// The forms of rows that the data folder is marked for.
     private final Set<RowForm> preparedForms = EnumSet.noneOf(RowForm.class);
@@ -149,7 +145,6 @@ final class ShardHost implements Figures {
                 interpreter, libraryFile::write, MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
         this.watch = watch;
-        folder = storage.folder();
         this.facts = facts;
         this.configuration = configuration;
         this.failed = failed;
@@ -175,7 +170,8 @@ final class ShardHost implements Figures {
                 new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
         engine.newQueue(env).ifPresent(clients::admitBy);
         engine.clusterNode().ifPresent(node -> node.runtime().backup().uploads().sendTo(backups.s3()));
-        schedule = new Schedule(backups.s3(), new Scheduled(), System::currentTimeMillis);
+        schedule = new Schedule(
+                backups.s3(), new ScheduledNode(this, engine, storage.folder()), System::currentTimeMillis);
         console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode(), this::store));
         shard().rights().listen(denials);
         shard().hotKeys().sketchWith(FrequentKeys::new);
@@ -286,32 +282,6 @@ final class ShardHost implements Figures {
     @Override
     public Schedule.State backupSchedule() {
         return schedule.state();
-    }
-
-    private final class Scheduled implements Schedule.Owner {
-        @Override
-        public Configuration configuration() {
-            return configuration;
-        }
-
-        @Override
-        public S3Backups.Work<String> name() {
-            Optional<String> cluster = engine.clusterNode()
-                    .map(node -> Long.toHexString(node.node().metadata().clusterId()));
-            return cluster.isPresent() ? cluster::get : () -> SeriesFile.readOrDraw(folder);
-        }
-
-        @Override
-        public boolean isInCharge() {
-            return engine.clusterNode()
-                    .map(node -> node.node().controller().equals(Optional.of(node.self())))
-                    .orElse(true);
-        }
-
-        @Override
-        public void backUp(S3Address place, Consumer<OrderedStore.Outcome> then) {
-            ShardHost.this.backUp(place, new Gaps(false), then);
-        }
     }
 
     /// Hands over to other nodes before this node stops.
