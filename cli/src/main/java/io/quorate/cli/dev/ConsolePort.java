@@ -71,7 +71,7 @@ final class ConsolePort {
                 }
             }
         } catch (IOException _) {
-            // One end has gone. The page asks again.
+            // The browser or the node has closed the connection. The page asks again.
         }
     }
 

@@ -59,7 +59,7 @@ class ChartClusterTest {
         }
     }
 
-    /// One story, because each step needs the cluster of the one before.
+    /// The steps share a test, because each needs the cluster of the one before.
     @Test
     void aReleaseWithTlsFormsIsMonitoredHealsAndGrows() throws Exception {
         Path certs = folder.resolve("certs");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Stands in for a container of the image. It runs a command line unchanged, but for two things: Quorate's absolute
 /// paths begin at a folder of its own, and the wildcard address becomes its own loopback address.
 final class Container implements AutoCloseable {
-    /// These JVMs run too briefly for the optimizing compiler to pay off.
+    /// Option for JVMs that run too briefly for the optimizing compiler to pay off.
     static final String BRIEF = "-XX:TieredStopAtLevel=1";
 
     private static final Pattern PATH = Pattern.compile("/(etc|opt|run|var/lib)/quorate\\b");

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One release for all tests, built as a user builds it: in a fresh copy of the checkout.
+/// The release that all tests share, built as a user builds it: in a fresh copy of the checkout.
 ///
 /// @param folder holds everything, and is deleted when the tests end
 record Release(Path folder) {
@@ -79,7 +79,7 @@ record Release(Path folder) {
     }
 
     private void build() throws IOException, InterruptedException {
-        // One test runs the image as another user.
+        // ImageTest runs the image as another user.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         copyCheckout(folder.resolve("checkout"));
         linkRepository();

@@ -13,7 +13,7 @@ sealed interface UploadMessage {
     int SENT = 3;
     int FAILED = 4;
 
-    /// One attempt of one node to send a partition.
+    /// A node's attempt to send a partition.
     ///
     /// @param backup the [Inventory#id]
     /// @param number counts the tasks of the backup

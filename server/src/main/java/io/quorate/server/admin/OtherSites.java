@@ -21,7 +21,7 @@ final class OtherSites {
     /// A name or an address, and perhaps a port.
     private static final Pattern AUTHORITY = Pattern.compile("(\\[[0-9a-f:.]+]|[^:\\[\\]]+?)\\.?(:\\d{1,5})?");
 
-    /// These tell nothing, and some health checks send languages as a browser does.
+    /// Paths of health checks, some of which send `Accept-Language` as a browser does. Their answers hold no data.
     private static final List<String> PROBES = List.of("/healthz", "/readyz");
 
     private OtherSites() {}

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// One backup in S3, complete or not. All methods block.
+/// A backup in S3, complete or not. All methods block.
 record StoredBackup(Bucket bucket, S3Address place) {
     /// The name of the [Inventory].
     private static final String INVENTORY = "BACKUP";
