@@ -282,7 +282,7 @@ class UploadStoryTest {
         Story story = story(1);
         for (int round = 0; round < 24; round++) {
             outcomes.clear();
-            story.run.after(round / 2 * (round / 2) * Story.SECOND / 1_000, () -> begin(story, new Gaps(false)));
+            story.run.after(Story.SECOND / 1_000 * (round / 2) * (round / 2), () -> begin(story, new Gaps(false)));
             story.askAt(
                     story.node(2),
                     round % 2 == 0 ? "TABLE CREATE t" + round + " partition=range" : "TABLE DROP t" + (round - 1));
