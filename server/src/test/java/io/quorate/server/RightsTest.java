@@ -70,7 +70,7 @@ class RightsTest {
     void rulesCanNameEveryCommand() {
         assertThat(allCommands())
                 .filteredOn(Command::isListed)
-                .allSatisfy(each -> assertThat(each.number()).as(each.name()).isNotEqualTo(CommandNames.NONE))
+                .allSatisfy(each -> grant("+" + each.name() + " -" + each.name()))
                 .allSatisfy(each -> assertThat(CommandNames.isContainer(each.name()))
                         .as(each.name())
                         .isEqualTo(!each.subcommands().isEmpty()));

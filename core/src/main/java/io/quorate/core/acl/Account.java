@@ -95,16 +95,17 @@ public final class Account {
     ///
     /// @throws RuleException if a rule is malformed
     public static Account restore(String name, List<byte[]> rules) {
-        return new AccountDraft(named(name, false), false, true).apply(rules);
+        return new AccountDraft(named(name, false), false, _ -> true).apply(rules);
     }
 
     /// A copy with the rules applied in their order.
     ///
     /// @param rules as the arguments of `ACL SETUSER`; a selector may be one of them or several
     /// @param hasAllChannels as `acl-pubsub-default` says
+    /// @param prefixes the names of the request prefixes, which rules may use beside those of the commands
     /// @throws RuleException for the first wrong rule
-    public Account apply(List<byte[]> rules, boolean hasAllChannels) {
-        return new AccountDraft(this, hasAllChannels, false).apply(rules);
+    public Account apply(List<byte[]> rules, boolean hasAllChannels, List<String> prefixes) {
+        return new AccountDraft(this, hasAllChannels, prefixes::contains).apply(rules);
     }
 
     /// A copy with one password in place of all others, as `requirepass` asks.

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// An account while rules are applied to it. A wrong rule leaves the account that it began with unchanged.
 final class AccountDraft {
@@ -14,7 +15,7 @@ final class AccountDraft {
 
     private final String name;
     private final boolean hasAllChannels;
-    private final boolean isStored;
+    private final Predicate<String> isOtherName;
     private boolean isOn;
     private boolean needsNoPassword;
     private boolean skipsSanitizing;
@@ -23,10 +24,10 @@ final class AccountDraft {
     private final List<Selector> others;
 
     /// @param hasAllChannels whether a new selector, and an account after `reset`, has all channels
-    /// @param isStored see [CommandRights#with]
-    AccountDraft(Account from, boolean hasAllChannels, boolean isStored) {
+    /// @param isOtherName see [CommandRights#with]
+    AccountDraft(Account from, boolean hasAllChannels, Predicate<String> isOtherName) {
         this.hasAllChannels = hasAllChannels;
-        this.isStored = isStored;
+        this.isOtherName = isOtherName;
         name = from.name();
         isOn = from.isOn();
         needsNoPassword = from.needsNoPassword();
@@ -102,7 +103,7 @@ final class AccountDraft {
             case '<' -> removePassword(hashOf(Words.bytes(value)));
             case '!' -> removePassword(checked(value));
             case '(' -> addSelector(value.substring(0, value.length() - 1));
-            default -> root.apply(rule, isStored);
+            default -> root.apply(rule, isOtherName);
         }
     }
 
@@ -116,7 +117,7 @@ final class AccountDraft {
 
     private void addSelector(String rules) {
         var selector = new Selector.Draft(Selector.empty(hasAllChannels));
-        for (String word : Words.split(rules)) selector.apply(word, isStored);
+        for (String word : Words.split(rules)) selector.apply(word, isOtherName);
         others.add(selector.done());
     }
 

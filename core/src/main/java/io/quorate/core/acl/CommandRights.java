@@ -6,6 +6,7 @@ import io.quorate.core.command.CommandNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The commands that a selector allows: all or none, then changed by rules in their order.
@@ -55,13 +56,14 @@ final class CommandRights {
     /// The rights after one more rule. It replaces earlier rules about the same name, and about its subcommands.
     ///
     /// @param word begins with `+` or `-`
-    /// @param isStored whether unknown names are accepted: a newer release may have stored them
+    /// @param isOtherName accepts names beyond [CommandNames]
     /// @throws WrongRule if the rule is malformed
-    CommandRights with(String word, boolean isStored) {
+    CommandRights with(String word, Predicate<String> isOtherName) {
         boolean allows = word.charAt(0) == '+';
         String name = Words.lower(word.substring(1));
         Category category = categoryOf(name);
-        if (category == null && !isStored) check(name, allows);
+        if (category == null)
+            check(name, allows, isOtherName.or(each -> CommandNames.numberOf(each) != CommandNames.NONE));
         List<Rule> next = new ArrayList<>(rules);
         next.removeIf(rule -> rule.name().equals(name) || isBelow(rule.name(), name));
         next.add(new Rule(allows, name, category));
@@ -75,12 +77,12 @@ final class CommandRights {
         return null;
     }
 
-    private static void check(String name, boolean allows) {
-        if (CommandNames.numberOf(name) != CommandNames.NONE) return;
+    private static void check(String name, boolean allows, Predicate<String> isKnown) {
+        if (isKnown.test(name)) return;
         int bar = name.lastIndexOf('|');
         if (!allows || bar < 0) throw WrongRule.unknownName();
         String command = name.substring(0, bar);
-        if (CommandNames.numberOf(command) == CommandNames.NONE) throw WrongRule.unknownName();
+        if (!isKnown.test(command)) throw WrongRule.unknownName();
         if (command.contains("|")) throw new WrongRule("Allowing first-arg of a subcommand is not supported");
         if (bar == name.length() - 1) throw WrongRule.syntax();
         if (CommandNames.isContainer(command)) throw WrongRule.unknownName();

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Rights on commands, keys and channels that hold together.
 record Selector(CommandRights commands, KeyRights keys, ChannelRights channels) {
@@ -46,9 +47,9 @@ record Selector(CommandRights commands, KeyRights keys, ChannelRights channels) 
             channels = new LinkedHashSet<>(from.channels().patterns());
         }
 
-        /// @param isStored see [CommandRights#with]
+        /// @param isOtherName see [CommandRights#with]
         /// @throws WrongRule if the rule is malformed, or has no effect
-        void apply(String word, boolean isStored) {
+        void apply(String word, Predicate<String> isOtherName) {
             switch (Words.lower(word)) {
                 case "allkeys", "~*" -> resetKeys(true);
                 case "resetkeys" -> resetKeys(false);
@@ -57,11 +58,11 @@ record Selector(CommandRights commands, KeyRights keys, ChannelRights channels) 
                 case "allcommands", "+@all" -> commands = CommandRights.ALL;
                 case "nocommands", "-@all" -> commands = CommandRights.NONE;
                 case "" -> throw WrongRule.syntax();
-                default -> add(word, isStored);
+                default -> add(word, isOtherName);
             }
         }
 
-        private void add(String word, boolean isStored) {
+        private void add(String word, Predicate<String> isOtherName) {
             switch (word.charAt(0)) {
                 case '~', '%' -> {
                     if (hasAllKeys) throw WrongRule.afterAll("keys", "patterns");
@@ -73,7 +74,7 @@ record Selector(CommandRights commands, KeyRights keys, ChannelRights channels) 
                     if (Words.hasSpaces(word)) throw WrongRule.syntax();
                     channels.add(word.substring(1));
                 }
-                case '+', '-' -> commands = commands.with(word, isStored);
+                case '+', '-' -> commands = commands.with(word, isOtherName);
                 default -> throw WrongRule.syntax();
             }
         }

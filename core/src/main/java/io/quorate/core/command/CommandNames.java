@@ -7,7 +7,8 @@ import java.util.List;
 /// The names that a rule about a user's rights may contain: the commands of Redis 7.4, built or not, and Quorate's own.
 ///
 /// Rules are read before there is a [CommandTable], so the names stand here. A test compares them with the
-/// declarations. Each name has a number, which may differ between releases and is never stored.
+/// declarations. Each name has a number, which may differ between releases and is never stored. Request prefixes have a
+/// list of their own, in `core.shard`.
 public final class CommandNames {
     /// The number of a name that is not listed.
     public static final int NONE = -1;
@@ -31,8 +32,8 @@ public final class CommandNames {
         zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore zrank zrem zremrangebylex
         zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
         zunionstore
-        after asof at backup clocks consistency discarded fenced lateness lock locks lost once range receipt renew
-            resolve session siblings transactions unlock watermark withreceipt
+        backup clocks consistency discarded lateness lock locks lost range receipt renew resolve session siblings
+        transactions unlock watermark
         """;
 
     /// Containers, each followed by its subcommands and a semicolon.

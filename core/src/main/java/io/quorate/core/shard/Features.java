@@ -14,12 +14,10 @@ import io.quorate.core.shard.forwarding.ReplicaCounts;
 import io.quorate.core.shard.leaderless.LeaderlessRequests;
 import io.quorate.core.shard.leaderless.TableStates;
 import io.quorate.core.shard.load.HotKeys;
-import io.quorate.core.shard.lock.FencedPrefix;
 import io.quorate.core.shard.lock.Locks;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
 import io.quorate.core.shard.multi.Watches;
-import io.quorate.core.shard.once.OncePrefix;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.pieces.Pieces;
 import io.quorate.core.shard.range.RangeCommands;
@@ -43,8 +41,8 @@ import java.util.List;
 
 /// The features of a shard's request path. Each lives in a package of its own, and is made and listed here.
 ///
-/// A command or a `Prefix` needs one line in [#commands]. A feature that acts on every request also has a line in the
-/// stage where it acts.
+/// A command needs one line in [#commands], and a prefix one in [Prefixes]. A feature that acts on every request also
+/// has a line in the stage where it acts.
 final class Features {
     final Authorizer authorizer;
     final TransactionCommands transactions;
@@ -67,7 +65,7 @@ final class Features {
     final HotKeys hotKeys;
     final Salt salt;
     final RequestParser parser;
-    private final ShardContext shard;
+    final ShardContext shard;
     private final Watermarks watermarks;
 
     /// @param given the commands that do not belong to a feature
@@ -108,12 +106,10 @@ final class Features {
     private List<Command> commands(List<Command> given, PartitionContext storage) {
         List<Command> all = new ArrayList<>(given);
         all.addAll(transactions.commands());
-        all.addAll(LevelCommands.commands());
-        all.addAll(SessionCommands.commands(causal));
-        all.addAll(receipts.commands());
-        all.add(new OncePrefix(shard, transactions, authorizer).command());
-        all.add(new FencedPrefix(shard.rules()).command());
-        all.add(snapshots.command());
+        all.addAll(Prefixes.commands(this));
+        all.add(LevelCommands.command());
+        all.add(SessionCommands.command(causal));
+        all.add(receipts.command());
         all.add(salt.command());
         all.addAll(spanning.commands());
         all.addAll(locks.commands());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.quorate.core.shard.Prefixes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ class AccountTest {
     }
 
     static Account user(String rules) {
-        return Account.named("u", false).apply(words(rules), false);
+        return Account.named("u", false).apply(words(rules), false, Prefixes.NAMES);
     }
 
     private static String described(Account account) {
@@ -94,7 +95,8 @@ class AccountTest {
         Account account = user(rules);
         String line = account.rules().stream().map(Words::text).collect(Collectors.joining(" "));
         assertThat(Account.restore("u", account.rules())).isEqualTo(account);
-        assertThat(Account.named("u", true).apply(words(line), true)).isEqualTo(account);
+        assertThat(Account.named("u", true).apply(words(line), true, Prefixes.NAMES))
+                .isEqualTo(account);
     }
 
     @Test
@@ -127,7 +129,8 @@ class AccountTest {
 
     @Test
     void newSelectorsAndResetUsersGetTheChannelsOfTheSetting() {
-        assertThat(described(user("&a").apply(words("reset (+get)"), true))).endsWith("&* -@all (&* -@all +get)");
+        assertThat(described(user("&a").apply(words("reset (+get)"), true, Prefixes.NAMES)))
+                .endsWith("&* -@all (&* -@all +get)");
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class RulesFuzz {
         List<byte[]> rules = split(new String(data, 1, data.length - 1, ISO_8859_1), "\n");
         Account account;
         try {
-            account = Account.named("ada", hasAllChannels).apply(rules, hasAllChannels);
+            account = Account.named("ada", hasAllChannels).apply(rules, hasAllChannels, List.of("once"));
         } catch (RuleException refused) {
             if (refused.index() < 0 || refused.index() >= rules.size())
                 throw new AssertionError("no such rule", refused);

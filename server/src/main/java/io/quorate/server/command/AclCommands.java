@@ -15,6 +15,7 @@ import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
+import io.quorate.core.shard.Prefixes;
 import io.quorate.server.config.AclKeys;
 import java.util.Arrays;
 import java.util.List;
@@ -141,7 +142,7 @@ final class AclCommands {
     private static Accounts changed(Accounts accounts, String name, List<byte[]> rules, boolean hasAllChannels) {
         Account before = accounts.find(name).orElseGet(() -> Account.named(name, hasAllChannels));
         try {
-            return accounts.with(before.apply(rules, hasAllChannels));
+            return accounts.with(before.apply(rules, hasAllChannels, Prefixes.NAMES));
         } catch (RuleException wrong) {
             throw wrong.refusal();
         }

@@ -9,6 +9,7 @@ import io.quorate.core.acl.RuleException;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.UserList;
 import io.quorate.core.identity.User;
+import io.quorate.core.shard.Prefixes;
 import io.quorate.core.users.StoredUsers;
 import io.quorate.server.config.AclKeys;
 import io.quorate.server.config.Configuration;
@@ -100,7 +101,7 @@ public final class UserFile {
         List<byte[]> rules = new ArrayList<>();
         rules.add(NO_PASSWORDS.getBytes(UTF_8));
         for (String hash : giver.passwordHashes()) rules.add(("#" + hash).getBytes(UTF_8));
-        return account.apply(rules, false);
+        return account.apply(rules, false, Prefixes.NAMES);
     }
 
     /// The users in the content of an `aclfile`.
@@ -132,7 +133,7 @@ public final class UserFile {
                 line.words().stream().map(word -> word.getBytes(ISO_8859_1)).toList();
         try {
             return Account.named(Account.nameOf(words.getFirst()), hasAllChannels)
-                    .apply(words.subList(1, words.size()), hasAllChannels);
+                    .apply(words.subList(1, words.size()), hasAllChannels, Prefixes.NAMES);
         } catch (RuleException wrong) {
             // Not the rule itself: it may be the second half of a password with a space.
             throw new ConfigurationException(line + ", rule " + (wrong.index() + 1) + " (" + wrong.reason() + ")");

@@ -197,7 +197,7 @@ class UserFileTest {
         Path secret = Files.writeString(folder.resolve("secret"), "marked\n");
         Configuration before = settings("# first\nuser old on\nrequirepass-file = \"" + secret + "\"\nuser older on\n");
         Accounts odd = Accounts.of(UserFile.parse("f", "user = on ~\u00ff\"\"\"' (~a\\b +get)".getBytes(ISO_8859_1)));
-        Account usual = begun(before).defaultAccount().apply(List.of("-keys".getBytes(UTF_8)), false);
+        Account usual = begun(before).defaultAccount().apply(List.of("-keys".getBytes(UTF_8)), false, List.of());
         Accounts changed = odd.with(usual);
         before.rewrite(List.of(), Optional.of(UserFile.settings(changed, before)));
         String text = Files.readString(folder.resolve("node.conf"));

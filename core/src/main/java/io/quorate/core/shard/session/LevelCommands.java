@@ -19,7 +19,6 @@ import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RequestOptions;
 import io.quorate.core.table.ReadLevel;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -50,21 +49,23 @@ public final class LevelCommands {
         }
     }
 
-    public static List<Command> commands() {
-        return List.of(
-                Prefix.named("at", 2)
-                        .categories(Command.Category.CONNECTION)
-                        .summary("Runs a command at a consistency level of its own.")
-                        .syntax(
-                                "<linearizable | causal | eventual | one | quorum | local_quorum | all> command [arg [arg ...]]")
-                        .does((SessionPrefix) LevelCommands::parseAt),
-                named("consistency")
-                        .arity(-1)
-                        .flags(NOSCRIPT, FAST, NO_MULTI)
-                        .summary("Sets the consistency level of the connection, or answers it; table stands for that"
-                                + " of each key's table.")
-                        .syntax("[linearizable | causal | eventual | table]")
-                        .does(LevelCommands::consistency));
+    public static Command prefix() {
+        return Prefix.named("at", 2)
+                .categories(Command.Category.CONNECTION)
+                .summary("Runs a command at a consistency level of its own.")
+                .syntax(
+                        "<linearizable | causal | eventual | one | quorum | local_quorum | all> command [arg [arg ...]]")
+                .does((SessionPrefix) LevelCommands::parseAt);
+    }
+
+    public static Command command() {
+        return named("consistency")
+                .arity(-1)
+                .flags(NOSCRIPT, FAST, NO_MULTI)
+                .summary("Sets the consistency level of the connection, or answers it; table stands for that"
+                        + " of each key's table.")
+                .syntax("[linearizable | causal | eventual | table]")
+                .does(LevelCommands::consistency);
     }
 
     static Command.Declaration named(String name) {

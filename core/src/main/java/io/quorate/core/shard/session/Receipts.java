@@ -39,21 +39,23 @@ public record Receipts(Partitions partitions, Function<String, Optional<Leaderle
         }
     }
 
-    public List<Command> commands() {
-        return List.of(
-                Prefix.named("withreceipt", 1)
-                        .categories(Command.Category.CONNECTION)
-                        .summary("Runs a command and answers its reply together with its receipt (see RECEIPT);"
-                                + " an error is answered alone.")
-                        .syntax("command [arg [arg ...]]")
-                        .does(new WithReceipt()),
-                LevelCommands.named("receipt")
-                        .arity(1)
-                        .flags(NOSCRIPT, FAST, NO_MULTI)
-                        .summary("Tells what the last command about keys really got: table, level, version, how stale"
-                                + " it can be at most, and who had what it wrote. Nil if it was refused, or its outcome"
-                                + " is uncertain. The field session is the connection's token (see SESSION).")
-                        .does(new Shortcut(this::last)));
+    public static Command prefix() {
+        return Prefix.named("withreceipt", 1)
+                .categories(Command.Category.CONNECTION)
+                .summary("Runs a command and answers its reply together with its receipt (see RECEIPT);"
+                        + " an error is answered alone.")
+                .syntax("command [arg [arg ...]]")
+                .does(new WithReceipt());
+    }
+
+    public Command command() {
+        return LevelCommands.named("receipt")
+                .arity(1)
+                .flags(NOSCRIPT, FAST, NO_MULTI)
+                .summary("Tells what the last command about keys really got: table, level, version, how stale"
+                        + " it can be at most, and who had what it wrote. Nil if it was refused, or its outcome"
+                        + " is uncertain. The field session is the connection's token (see SESSION).")
+                .does(new Shortcut(this::last));
     }
 
     /// True if the client gets a request's receipt together with the reply.

@@ -28,22 +28,24 @@ public final class SessionCommands {
 
     private SessionCommands() {}
 
-    public static List<Command> commands(CausalRequests causal) {
-        return List.of(
-                Prefix.named("after", 2)
-                        .categories(Command.Category.CONNECTION)
-                        .summary("Adds a session token to the connection's session, and runs a command on a copy that"
-                                + " has all of the session.")
-                        .syntax("token command [arg [arg ...]]")
-                        .does((LevelCommands.SessionPrefix) words -> TOKEN.of(words[1])),
-                LevelCommands.named("session")
-                        .arity(-1)
-                        .flags(NOSCRIPT, FAST, NO_MULTI)
-                        .complexity("O(N) where N is the number of partitions that the session has used")
-                        .summary("Answers a token for all that the connection has written and seen. Tokens that are"
-                                + " given are added first; RESET begins an empty session.")
-                        .syntax("[RESET | token [token ...]]")
-                        .does(new Shortcut(request -> admit(request, causal), SessionCommands::session)));
+    public static Command prefix() {
+        return Prefix.named("after", 2)
+                .categories(Command.Category.CONNECTION)
+                .summary("Adds a session token to the connection's session, and runs a command on a copy that"
+                        + " has all of the session.")
+                .syntax("token command [arg [arg ...]]")
+                .does((LevelCommands.SessionPrefix) words -> TOKEN.of(words[1]));
+    }
+
+    public static Command command(CausalRequests causal) {
+        return LevelCommands.named("session")
+                .arity(-1)
+                .flags(NOSCRIPT, FAST, NO_MULTI)
+                .complexity("O(N) where N is the number of partitions that the session has used")
+                .summary("Answers a token for all that the connection has written and seen. Tokens that are"
+                        + " given are added first; RESET begins an empty session.")
+                .syntax("[RESET | token [token ...]]")
+                .does(new Shortcut(request -> admit(request, causal), SessionCommands::session));
     }
 
     /// Puts `AFTER` in front of the words for another node, with one partition's share of a session.
