@@ -342,6 +342,12 @@ final class BenchCommand implements Runnable {
         private boolean withoutPeers;
 
         @Option(
+                names = "--baseline",
+                paramLabel = "SCRIPT",
+                description = "The script quorate of another build, to compare with in every row with a load.")
+        private @Nullable Path baseline;
+
+        @Option(
                 names = "--nodes",
                 paramLabel = "N",
                 defaultValue = "3",
@@ -367,6 +373,7 @@ final class BenchCommand implements Runnable {
         public Integer call() throws IOException {
             var options = new ClusterOptions(
                     launcher(),
+                    Optional.ofNullable(baseline).map(Path::toString),
                     nodes,
                     idleTables,
                     !withoutPeers,

@@ -5,6 +5,7 @@ import io.quorate.bench.cluster.ElasticBenchmark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,6 +81,7 @@ final class ElasticCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--keys: " + keys + " (must be at least " + KEYS_MIN + ")");
         var options = new ClusterOptions(
                 BenchCommand.launcher(),
+                Optional.empty(),
                 3,
                 0,
                 !withoutPeers,

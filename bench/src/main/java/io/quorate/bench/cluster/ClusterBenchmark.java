@@ -47,7 +47,9 @@ public final class ClusterBenchmark {
     /// @throws IOException if a store cannot be started, or stops replying
     /// @throws IllegalArgumentException if [ClusterOptions#only] names an unknown row
     public boolean run(PrintStream report, PrintStream progress) throws IOException {
-        List<ClusterRow> rows = ClusterRows.select(options.only());
+        List<ClusterRow> rows = ClusterRows.select(options.only()).stream()
+                .map(row -> options.baseline().isPresent() ? row.besideBaseline() : row)
+                .toList();
         Optional<JavaClients> javaClients = javaClients(rows, progress);
         Optional<CassandraHome> cassandra = cassandra(rows, progress);
         var settings = new Settings(
@@ -104,7 +106,7 @@ public final class ClusterBenchmark {
     private List<Contender> contenders(List<ClusterRow> rows, Settings settings, PrintStream progress) {
         List<Contender> all = new ArrayList<>();
         for (Contender each : ClusterRows.contenders(rows)) {
-            if (!options.peers() && each.host() != Contender.QUORATE) continue;
+            if (!options.peers() && each.host() != Contender.QUORATE && each != Contender.BASELINE) continue;
             if (!each.isInstalled()) leaveOut(each.title(), "not installed: " + each.install(), progress);
             else if (each.isBuilt(settings)) all.add(each);
         }
@@ -235,9 +237,11 @@ public final class ClusterBenchmark {
         Store known = running.get(contender);
         if (known != null) return known;
         progress.println("starting " + contender.title());
-        Store store = contender.start(settings);
+        boolean isBaseline = contender == Contender.BASELINE;
+        Store store = contender.start(
+                isBaseline ? settings.withLauncher(options.baseline().orElseThrow()) : settings);
         running.put(contender, store);
-        versions.add(contender.title() + ": " + store.version());
+        versions.add(contender.title() + ": " + (isBaseline ? options.baseline().orElseThrow() : store.version()));
         if (!store.settings().isEmpty()) versions.add(contender.title() + ", settings: " + store.settings());
         return store;
     }

@@ -3,10 +3,12 @@ package io.quorate.bench.cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The scope and the duration of a [ClusterBenchmark].
 ///
 /// @param launcher path of the script `quorate`
+/// @param baseline path of the script of another build, which is then measured in every row with a load
 /// @param nodes number of Quorate's nodes, at least 1; its peers have three
 /// @param idleTables number of further tables of Quorate, each with 64 partitions of its own and without requests
 /// @param peers whether to measure peers, too
@@ -21,6 +23,7 @@ import java.util.List;
 /// @param folder folder of the stores' data; decides which disk is measured
 public record ClusterOptions(
         String launcher,
+        Optional<String> baseline,
         int nodes,
         int idleTables,
         boolean peers,

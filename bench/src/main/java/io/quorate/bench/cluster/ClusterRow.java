@@ -4,6 +4,7 @@ import static io.quorate.bench.cluster.Contender.QUORATE;
 
 import io.quorate.bench.cluster.Load.Operation;
 import io.quorate.bench.figures.Aim;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,11 @@ sealed interface ClusterRow {
     /// The stores to measure, Quorate first.
     Set<Contender> contenders();
 
+    /// The same row with the target of being as fast as another build, within the noise.
+    default ClusterRow besideBaseline() {
+        return this;
+    }
+
     /// A load, and the targets for Quorate under it.
     ///
     /// @param aims targets, which also name the peers to measure
@@ -25,6 +31,13 @@ sealed interface ClusterRow {
             Set<Contender> all = new LinkedHashSet<>(List.of(QUORATE));
             for (Aim<Contender> aim : aims) aim.peer().ifPresent(all::add);
             return all;
+        }
+
+        @Override
+        public Loaded besideBaseline() {
+            List<Aim<Contender>> all = new ArrayList<>(aims);
+            all.add(Aim.rate(Contender.BASELINE, 0.95));
+            return new Loaded(name, load, all);
         }
     }
 

@@ -15,6 +15,8 @@ enum Contender {
     QUORATE_AT_LEADERS("quorate, linearizable, direct port", "", ""),
     QUORATE_WITHOUT_ONCE("quorate, without ONCE", "", ""),
     QUORATE_WRITES("quorate, SET", "", ""),
+    /// Another build of Quorate.
+    BASELINE("quorate, baseline", "", ""),
     /// Driven through jetcd.
     ETCD("etcd", "etcd", "apt-get install etcd-server"),
     /// Three copies like Quorate's, but a failover may lose acknowledged writes.
@@ -100,7 +102,7 @@ enum Contender {
     /// Starts the store and writes all keys.
     Store start(Settings settings) throws IOException {
         return switch (this) {
-            case QUORATE, QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES ->
+            case QUORATE, QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES, BASELINE ->
                 QuorateNodes.start(settings);
             case ETCD -> EtcdNodes.start(settings);
             case REDIS_FSYNC -> RedisNodes.replicated(Durability.FSYNC, settings);

@@ -29,6 +29,11 @@ record Settings(
                 launcher, otherNodes, otherIdleTables, keys, valueBytes, folder, builtClients, builtCassandra);
     }
 
+    /// The same settings for another build of Quorate.
+    Settings withLauncher(String other) {
+        return new Settings(other, nodes, idleTables, keys, valueBytes, folder, builtClients, builtCassandra);
+    }
+
     /// @throws IOException if the clients were not built
     JavaClients javaClients() throws IOException {
         return builtClients.orElseThrow(() -> new IOException("the Java clients are not built"));
