@@ -38,10 +38,10 @@ public final class Balancer {
     private final Map<PartitionId, Long> pinnedRounds = new TreeMap<>();
     private long round;
 
-    /// Whether the last round has found a difference: in the load, and in the bytes.
-    private boolean wasBusy;
+    /// The nodes that the last round has found too busy, and too full.
+    private Optional<NodeId> wasBusy = Optional.empty();
 
-    private boolean wasFull;
+    private Optional<NodeId> wasFull = Optional.empty();
 
     public Balancer(Rules rules) {
         this.rules = rules;
@@ -59,14 +59,14 @@ public final class Balancer {
         var busy = new Scale(metadata, all, true, rules.limit(RATE_MIN, 1));
         var full = new Scale(metadata, all, false, rules.limit(BYTES_MIN, 1));
         // The leads of a node that is not fit are elsewhere, whatever the pins say.
-        boolean isBusy = busy.heaviest().isPresent()
-                && metadata.members().takingPart().stream()
-                        .allMatch(member -> member.isDead() || member.condition() == Condition.FIT);
-        boolean isFull = full.heaviest().isPresent();
-        if (isBusy && wasBusy) busy.even(ring, changes);
-        if (isFull && wasFull) full.even(ring, changes);
-        wasBusy = isBusy;
-        wasFull = isFull;
+        boolean areFit = metadata.members().takingPart().stream()
+                .allMatch(member -> member.isDead() || member.condition() == Condition.FIT);
+        Optional<NodeId> busiest = busy.heaviest().filter(_ -> areFit);
+        Optional<NodeId> fullest = full.heaviest();
+        if (busiest.isPresent() && wasBusy.filter(busy::isAbove).isPresent()) busy.even(ring, changes);
+        if (wasFull.filter(full::isAbove).isPresent()) full.even(ring, changes);
+        wasBusy = busiest;
+        wasFull = fullest;
         return changes;
     }
 
@@ -129,8 +129,14 @@ public final class Balancer {
         Optional<NodeId> heaviest() {
             return byNode.keySet().stream()
                     .max(Comparator.comparingDouble(node -> level(node, 0)))
-                    .filter(node ->
-                            level(node, 0) > TOLERANCE * average && level(node, 0) - average > (double) differenceMin);
+                    .filter(this::isAbove);
+        }
+
+        /// True if a node is above the tolerance.
+        boolean isAbove(NodeId node) {
+            return byNode.containsKey(node)
+                    && level(node, 0) > TOLERANCE * average
+                    && level(node, 0) - average > (double) differenceMin;
         }
 
         void even(Ring ring, List<Change> changes) {

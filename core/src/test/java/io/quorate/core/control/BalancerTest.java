@@ -33,10 +33,14 @@ class BalancerTest {
 
     /// The partitions of the first node have a rate, and all others 100 requests a second.
     private Map<PartitionId, Balancer.Load> loads(long rate) {
+        return loads(1, rate);
+    }
+
+    private Map<PartitionId, Balancer.Load> loads(int node, long rate) {
         Map<PartitionId, Balancer.Load> loads = new TreeMap<>();
         metadata.placements()
                 .forEach((id, _) ->
-                        loads.put(id, new Balancer.Load(0, wantedLeader(id).equals(Samples.node(1)) ? rate : 100)));
+                        loads.put(id, new Balancer.Load(0, wantedLeader(id).equals(Samples.node(node)) ? rate : 100)));
         return loads;
     }
 
@@ -59,5 +63,11 @@ class BalancerTest {
         for (int round = 0; round < 20; round++)
             assertThat(balancer.next(metadata, loads(round % 2 == 0 ? 2_000 : 120)))
                     .isEmpty();
+    }
+
+    @Test
+    void aDifferenceThatWandersAmongTheNodesMovesNothing() {
+        for (int round = 0; round < 20; round++)
+            assertThat(balancer.next(metadata, loads(1 + round % 3, 2_000))).isEmpty();
     }
 }
