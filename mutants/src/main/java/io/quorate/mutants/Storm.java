@@ -48,7 +48,7 @@ enum Storm {
     /// The 200 seeds that must reach every guard: the first of some worlds.
     static List<String> reaching() {
         var counts = new EnumMap<>(
-                Map.of(LOG, 40, COMMANDS, 10, QUORUM, 25, WATERMARK, 6, CLOCKS, 8, OUTAGE, 16, ADMIN, 75, ALL, 20));
+                Map.of(LOG, 35, COMMANDS, 10, QUORUM, 25, WATERMARK, 6, CLOCKS, 8, OUTAGE, 16, ADMIN, 70, ALL, 30));
         return counts.entrySet().stream()
                 .flatMap(count -> tests(List.of(count.getKey()), count.getValue()).stream())
                 .toList();

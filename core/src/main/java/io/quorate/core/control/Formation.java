@@ -46,13 +46,12 @@ public final class Formation {
         record Refuse(String reason) implements Step {}
     }
 
-    /// @param self this node's introduction
+    /// @param self the introduction of this node, which belongs to no cluster
     /// @param heard the latest introductions of the other listed nodes that were heard recently
     public static Step next(Introduction self, Collection<Introduction> heard) {
         SortedMap<Long, List<NodeId>> clusters = clusters(heard);
         Optional<String> contradiction = contradiction(self, heard);
         if (contradiction.isPresent()) return new Step.Refuse(contradiction.get());
-        if (self.state() instanceof Introduction.State.Settled settled) return settled(self, settled, clusters);
         if (clusters.size() > 1) {
             return new Step.Refuse("the nodes of the list belong to different clusters, " + hex(clusters.keySet())
                     + ": list only the nodes of the one to join");
@@ -100,16 +99,6 @@ public final class Formation {
                         ? "finds no cluster at " + names + ": to form one, start all its nodes with --expect N"
                         : "has found " + places.size() + " of " + count + " nodes at " + names
                                 + ": all must be up to form a cluster");
-    }
-
-    private static Step settled(
-            Introduction self, Introduction.State.Settled settled, SortedMap<Long, List<NodeId>> clusters) {
-        if (clusters.keySet().stream().allMatch(other -> other == settled.clusterId())) {
-            return new Step.Wait("belongs to cluster " + hex(settled.clusterId()));
-        }
-        return new Step.Refuse(self.name() + " belongs to cluster " + hex(settled.clusterId())
-                + ", but other nodes of the list belong to " + hex(clusters.keySet())
-                + ": to join that cluster, start it with an empty folder");
     }
 
     /// Pledges to a former, if there is one; otherwise the first of the list pledges to itself.
@@ -177,8 +166,7 @@ public final class Formation {
                 return Optional.of(self.name() + " has users, which the version of " + other.name()
                         + " does not know: upgrade " + other.name() + " first");
             }
-            boolean areBothNew = !isSettled && !(self.state() instanceof Introduction.State.Settled);
-            if (areBothNew && !self.restore().equals(other.restore())) {
+            if (!isSettled && !self.restore().equals(other.restore())) {
                 return Optional.of("node " + self.name() + " has restore='" + self.restore() + "' and node "
                         + other.name() + " has '" + other.restore() + "': give all nodes the same backup");
             }

@@ -108,6 +108,7 @@ final class FormationStorm {
     }
 
     private void act(int node) {
+        if (folders.get(node) instanceof State.Settled) return;
         Collection<Introduction> others = heardOf(node).values();
         switch (hasOneName
                 ? Formation.next(introduction(node), others, nodes)

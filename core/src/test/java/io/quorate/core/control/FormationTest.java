@@ -143,9 +143,6 @@ class FormationTest {
                 .isEqualTo(
                         new Step.Refuse("the nodes of the list belong to different clusters, a, b: list only the nodes"
                                 + " of the one to join"));
-        assertThat(next(settled(1, 3, 0xa), settled(2, 3, 0xb)))
-                .isEqualTo(new Step.Refuse("n1 belongs to cluster a, but other nodes of the list belong to b: to join"
-                        + " that cluster, start it with an empty folder"));
     }
 
     @Test

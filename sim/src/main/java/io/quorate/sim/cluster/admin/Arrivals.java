@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 /// hear each other late, restart, and fail to write their folders. Checked:
 ///
 /// - Founders that contradict each other form no cluster, and one of them says why.
-/// - Other nodes all arrive in one cluster, which begins with the data of the founder that has any.
+/// - Other nodes all arrive in one cluster, which begins with the backup, or the data of the founder that has any.
 /// - A node with data, or a node that hears two clusters, joins none.
 /// - A node says only what its folder holds, and nothing after it has arrived or refused.
 final class Arrivals implements ClusterWorkload {
@@ -52,12 +52,23 @@ final class Arrivals implements ClusterWorkload {
     private static final List<Table> TABLES =
             List.of(Preset.STRONG.table(TableName.DEFAULT), Preset.AVAILABLE.table("carts"), Preset.FAST.table("hits"));
 
+    private static final String SOURCE = "s3://backups/newest";
+
     private enum Setup {
         EMPTY_FOLDERS,
         ONE_WITH_DATA,
         LATECOMER_WITH_DATA,
         TWO_CLUSTERS,
-        // Founders that contradict each other.
+        /// The founders are given their number, and node 4 only joins.
+        EXPECTED,
+        /// The founders wait for more nodes than there are.
+        TOO_MANY_EXPECTED,
+        RESTORED,
+        // Founders that contradict each other, or themselves.
+        RESTORED_OVER_DATA,
+        OTHER_BACKUP,
+        PARTITIONS_BESIDE_OLD_PROGRAM,
+        EXPECTED_WITH_SAME_NAME,
         TWO_WITH_DATA,
         SAME_NAME,
         OTHER_LIST,
@@ -67,9 +78,12 @@ final class Arrivals implements ClusterWorkload {
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
 
+    private final Arrival.Backup backup;
+
     Arrivals(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
+        backup = new Arrival.Backup(chance.next(), Founding.metadata(Draws.founding(chance, LISTED_COUNT, 2)));
     }
 
     @Override
@@ -119,11 +133,19 @@ final class Arrivals implements ClusterWorkload {
                     .map(Standing.Belonging::clusterId)
                     .toList();
             boolean isRight = switch (setup) {
-                case TWO_WITH_DATA, SAME_NAME, OTHER_LIST, USERS_BESIDE_OLD_PROGRAM -> isRefused && clusters.isEmpty();
+                case TOO_MANY_EXPECTED -> !isRefused && clusters.isEmpty();
+                case TWO_WITH_DATA,
+                        SAME_NAME,
+                        OTHER_LIST,
+                        USERS_BESIDE_OLD_PROGRAM,
+                        RESTORED_OVER_DATA,
+                        OTHER_BACKUP,
+                        PARTITIONS_BESIDE_OLD_PROGRAM,
+                        EXPECTED_WITH_SAME_NAME -> isRefused && clusters.isEmpty();
                 case TWO_CLUSTERS -> isRefused;
                 case LATECOMER_WITH_DATA ->
                     isRefused && clusters.equals(Collections.nCopies(LISTED_COUNT, clusters.getFirst()));
-                case EMPTY_FOLDERS, ONE_WITH_DATA ->
+                case EMPTY_FOLDERS, ONE_WITH_DATA, EXPECTED, RESTORED ->
                     !isRefused && clusters.equals(Collections.nCopies(nodes.size(), clusters.getFirst()));
             };
             if (!isRight) violate("the nodes are in the clusters " + clusters + (isRefused ? ", and one refuses" : ""));
@@ -144,7 +166,7 @@ final class Arrivals implements ClusterWorkload {
             Candidate(int number) {
                 id = new NodeId(number);
                 hasData = switch (setup) {
-                    case ONE_WITH_DATA -> number == 2;
+                    case ONE_WITH_DATA, RESTORED_OVER_DATA -> number == 2;
                     case TWO_WITH_DATA -> number == 2 || number == 3;
                     case LATECOMER_WITH_DATA -> number > LISTED_COUNT;
                     default -> false;
@@ -170,10 +192,11 @@ final class Arrivals implements ClusterWorkload {
             private Arrival started() {
                 Description own = Draws.newcomer(id, 1).description();
                 boolean isOdd = id.value() == LISTED_COUNT;
-                if (setup == Setup.SAME_NAME && isOdd) {
+                if ((setup == Setup.SAME_NAME || setup == Setup.EXPECTED_WITH_SAME_NAME) && isOdd) {
                     own = new Description(new NodeId(1).toString(), own.addresses(), own.zone(), own.weight());
                 }
                 if (id.value() > LISTED_COUNT && chance.oneIn(2)) own = withoutPort(own);
+                if (setup == Setup.PARTITIONS_BESIDE_OLD_PROGRAM && isOdd) own = own.at(FeatureLevel.MOVES - 1);
                 if (setup == Setup.USERS_BESIDE_OLD_PROGRAM && isOdd) own = own.at(FeatureLevel.USERS - 1);
                 else if (setup == Setup.USERS_BESIDE_OLD_PROGRAM || hasData) own = own.bringingUsers();
                 int listedCount = setup == Setup.OTHER_LIST && isOdd ? LISTED_COUNT + 1 : LISTED_COUNT;
@@ -184,7 +207,7 @@ final class Arrivals implements ClusterWorkload {
                                 .peer()
                                 .toString())
                         .toList();
-                return new Arrival(
+                var made = new Arrival(
                         folder,
                         new Newcomer(folder.process(), own),
                         list,
@@ -193,6 +216,16 @@ final class Arrivals implements ClusterWorkload {
                         hasData ? Optional.of(TABLES) : Optional.empty(),
                         new SplittableRandom(chance.next()),
                         this);
+                int founderCount = id.value() > LISTED_COUNT ? 0 : LISTED_COUNT;
+                switch (setup) {
+                    case EXPECTED, EXPECTED_WITH_SAME_NAME -> made.expect(() -> founderCount);
+                    case TOO_MANY_EXPECTED -> made.expect(() -> 2 * founderCount);
+                    case RESTORED, RESTORED_OVER_DATA -> made.restoreFrom(SOURCE, _ -> backup);
+                    case OTHER_BACKUP -> made.restoreFrom(isOdd ? SOURCE + "-older" : SOURCE, _ -> backup);
+                    case PARTITIONS_BESIDE_OLD_PROGRAM -> made.beginWith(new Partitioning(4));
+                    default -> {}
+                }
+                return made;
             }
 
             /// A node that is on no list is not known by its addresses.
@@ -229,8 +262,9 @@ final class Arrivals implements ClusterWorkload {
                     return;
                 }
                 Standing asked = nodes.get((int) to.value() - 1).folder;
-                var answer =
-                        new ArrivalMessage.Told(asked.cluster().orElseThrow().founding());
+                var answer = new ArrivalMessage.Told(
+                        asked.cluster().orElseThrow().founding(),
+                        asked.cluster().orElseThrow().seed());
                 mail.add(() -> arrival.receive(to, answer));
                 if (chance.oneIn(4)) mail.add(() -> arrival.receive(to, new ArrivalMessage.Asked()));
             }
@@ -245,6 +279,9 @@ final class Arrivals implements ClusterWorkload {
                         .distinct()
                         .count();
                 if (clusterCount > 1) violate(id + " joins one of two clusters");
+                boolean hasSeed = standing.cluster().orElseThrow().seed().isPresent();
+                if (hasSeed != (setup == Setup.RESTORED && id.value() <= LISTED_COUNT))
+                    violate(id + (hasSeed ? " fetches a backup" : " begins without the backup"));
                 if (setup == Setup.ONE_WITH_DATA && id.value() <= LISTED_COUNT) {
                     Metadata first = Founding.metadata(
                             standing.cluster().orElseThrow().founding().orElseThrow());

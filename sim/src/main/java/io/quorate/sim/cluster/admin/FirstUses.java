@@ -52,6 +52,20 @@ final class FirstUses implements ClusterWorkload {
 
     @Override
     public void check() {
+        useWhileNodeIsAway();
+        if (view.newest().level() < FeatureLevel.NEWEST) finishUpgrade();
+    }
+
+    /// The command may be repeated.
+    private void finishUpgrade() {
+        run.runUntil(run.nowNanos() + NOTICE_NANOS);
+        NodeProcess process = follower();
+        for (int round = 0; round < 2; round++)
+            ask(process, new Rearrangement.FinishUpgrade(), it -> it instanceof MemberRequests.Outcome.Begun);
+        if (view.newest().level() < FeatureLevel.NEWEST) run.violate("the upgrade is not finished");
+    }
+
+    private void useWhileNodeIsAway() {
         int level = view.newest().level();
         if (level >= FeatureLevel.ERAS) return;
         run.count(REFUSED);
@@ -122,6 +136,10 @@ final class FirstUses implements ClusterWorkload {
     private void rewind(NodeProcess process, Predicate<MemberRequests.Outcome> expected) {
         var wish = new Rearrangement.Rewind(
                 HybridTime.eraMillis(process.shard().times().rewound()));
+        ask(process, wish, expected);
+    }
+
+    private void ask(NodeProcess process, Rearrangement wish, Predicate<MemberRequests.Outcome> expected) {
         console.<MemberRequests.Outcome>ask(
                 process, (asked, then) -> asked.node().members().ask(wish, then), outcome -> expect(expected, outcome));
         console.awaitAnswers();

@@ -1,17 +1,21 @@
 package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.sim.cluster.check.SetHistory;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,6 +46,8 @@ final class LargeRequests implements ClusterWorkload {
     private static final long THINK_NANOS_MAX = 1_500_000_000;
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
     private static final int BURST_COUNT = 3;
+    private static final int PILE_COUNT = 24;
+    private static final long UNHEARD_NANOS = 900_000_000;
 
     private final ClusterRun<NodeProcess> run;
     private final Callers callers;
@@ -59,12 +65,15 @@ final class LargeRequests implements ClusterWorkload {
     @Override
     public void begin() {
         callers.repeat(THINK_NANOS_MAX, _ -> {
-            switch (chance.below(3)) {
+            switch (chance.below(4)) {
                 case 0 -> {
                     for (int i = 0; i < BURST_COUNT; i++) write();
                 }
                 case 1 -> {
                     if (!keys.present().isEmpty()) read(chance.oneOf(keys.present()));
+                }
+                case 2 -> {
+                    if (!keys.present().isEmpty()) readUnheard();
                 }
                 default -> unwatch();
             }
@@ -81,6 +90,19 @@ final class LargeRequests implements ClusterWorkload {
                     edit.outcome().accept(reply);
                 },
                 "SET " + edit.member() + " " + value);
+    }
+
+    /// Answers pile up at the leaders, which then take no more requests, and get them again.
+    private void readUnheard() {
+        String key = Collections.max(
+                keys.present(),
+                Comparator.comparingInt(each -> values.getOrDefault(each, "").length()));
+        NodeId unheard = run.fleet().any(chance);
+        Runnable release = run.fleet()
+                .network()
+                .hold(message -> message.protocol() == WireMessage.Protocol.ROUTE && unheard.equals(message.from()));
+        run.after(UNHEARD_NANOS, release);
+        for (int i = 0; i < PILE_COUNT; i++) run.after(i * UNHEARD_NANOS / 2 / PILE_COUNT, () -> read(key));
     }
 
     private void read(String key) {

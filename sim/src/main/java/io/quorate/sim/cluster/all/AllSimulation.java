@@ -51,8 +51,8 @@ import java.util.stream.Stream;
 /// Runs seeds of whole nodes with the real control plane, under all workloads and faults.
 ///
 /// One seed in eight has every workload. The others draw a part of them, which is cheaper, and leaves room for states
-/// that a busy cluster never reaches. A fifth of the seeds each have regions, floods and new addresses. A new workload
-/// needs one line in [#cluster].
+/// that a busy cluster never reaches. A fifth of the seeds each have regions, floods, new addresses and a grave
+/// ailment. A new workload needs one line in [#cluster].
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -64,6 +64,7 @@ public final class AllSimulation {
             Ailments.CONDITION + "MAINTENANCE",
             Ailments.CONDITION + "REPLACED",
             Ailments.CONDITION + "SLOW",
+            Ailments.DISMISSED,
             Ailments.REBORN,
             ClockFaults.AHEAD,
             ExportWorkload.BACKED_UP,
@@ -168,12 +169,15 @@ public final class AllSimulation {
         // The other checks need the last answer to an operator, and a cluster at rest.
         var console = new Console(run);
         cluster.with(console);
-        boolean hasTables = draw.getAsBoolean();
-        boolean hasWatermarks = draw.getAsBoolean();
+        boolean hasRepairs = Math.floorMod(seed, 5) == 1;
+        boolean hasTables = draw.getAsBoolean() && (hasEverything || !hasRepairs);
+        boolean hasWatermarks = draw.getAsBoolean() && (hasEverything || !hasRepairs);
         // A lost folder would end the tables with one or two copies, and the writes that one replica acknowledges.
         boolean losesFolders = !hasTables && !hasWatermarks;
-        boolean hasAilments = chance.oneIn(3);
-        if (hasAilments) cluster.with(new Ailments(run, cluster, losesFolders));
+        // Local quorums promise nothing about the writes of a node that is replaced.
+        boolean keepsNodes = Math.floorMod(seed, 10) == 3;
+        boolean hasAilments = chance.oneIn(3) && !keepsNodes || hasRepairs;
+        if (hasAilments) cluster.with(new Ailments(run, cluster, losesFolders, hasRepairs));
         boolean hasMoves = draw.getAsBoolean();
         if (hasMoves) cluster.with(new Reshaping(run));
         cluster.with(new Convergence(run));
@@ -192,7 +196,7 @@ public final class AllSimulation {
         if (draw.getAsBoolean()) cluster.with(new LockClients(run, areClocksRight, false));
         if (draw.getAsBoolean()) cluster.with(new SessionWorkload(run, !hasMoves));
         if (draw.getAsBoolean()) cluster.with(new OnceClients(run));
-        if (draw.getAsBoolean()) cluster.with(new LeaderlessWorkload(run));
+        if (draw.getAsBoolean() || hasRepairs) cluster.with(new LeaderlessWorkload(run));
         boolean hasExports = draw.getAsBoolean();
         if (hasExports) cluster.with(new ExportWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new AppendWorkload(run));
@@ -211,7 +215,7 @@ public final class AllSimulation {
             if (hasUsers) cluster.with(new UserLimits(run, console));
         }
         // Faults beside those of the Nemesis.
-        boolean hasOperator = !hasAilments && !chance.oneIn(3);
+        boolean hasOperator = !hasAilments && !chance.oneIn(3) && !keepsNodes;
         if (hasOperator) cluster.with(new MembershipChanges(run, cluster, rules, losesFolders));
         if (hasRegions) cluster.with(new RegionWorkload(run, !hasAilments && !hasOperator));
         if (Math.floorMod(seed, 5) == 4) cluster.with(new FloodWorkload(run, rules));

@@ -6,6 +6,7 @@ import io.quorate.core.control.Founding;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;
@@ -49,6 +50,8 @@ final class RegionWorkload implements ClusterWorkload {
             "n=5 leader-region=ap survive=any follower-regions=none");
 
     private static final long SECOND = 1_000_000_000L;
+    private static final String BALLAST = "b".repeat(400);
+    private static final int BALLAST_COUNT = 40;
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
@@ -121,6 +124,9 @@ final class RegionWorkload implements ClusterWorkload {
             callers.repeat(
                     SECOND / 2, client -> read(client, counter, chance.oneOf(List.of("linearizable", "eventual"))));
         }
+        callers.repeat(
+                SECOND / 2,
+                client -> callers.ask(client, _ -> {}, "SET", "wide:ballast" + chance.below(BALLAST_COUNT), BALLAST));
         if (keepsNodes) callers.repeat(SECOND / 4, _ -> useLocalQuorum());
         callers.repeat(10 * SECOND, this::disturb);
     }
@@ -132,7 +138,11 @@ final class RegionWorkload implements ClusterWorkload {
         if (chance.oneIn(3)) {
             run.count(CUT);
             cutOff(run, chance.oneOf(REGIONS));
-            run.after(chance.between(SECOND / 2, 4 * SECOND), run.fleet().network()::healCuts);
+            long nanos = chance.between(SECOND / 2, 4 * SECOND);
+            run.after(nanos, run.fleet().network()::healCuts);
+            // The region then needs snapshots, of several chunks.
+            run.faults().force(Fault.EARLY_RELEASE);
+            run.after(nanos, () -> run.faults().release(Fault.EARLY_RELEASE));
             return;
         }
         // Two copies would not outlive a lost folder.

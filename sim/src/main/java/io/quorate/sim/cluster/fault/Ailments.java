@@ -4,6 +4,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -11,30 +12,36 @@ import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// Nodes that die for a while, limp, find damaged files or are in maintenance, in a cluster that repairs soon. Nobody
-/// types a repair.
+/// types a repair. Checked: each slow or damaged node raises an alarm.
 public final class Ailments implements ClusterWorkload {
     /// Counted for each look that finds a member in a condition, with its name behind.
     public static final String CONDITION = "a member is ";
 
     public static final String REBORN = "a damaged node is rebuilt";
+    public static final String DISMISSED = "a replaced node is removed";
     public static final String ABSENT = "a leaderless replica is absent";
 
     private static final long SECOND = 1_000_000_000L;
     private static final long LOOK_NANOS = SECOND / 2;
+    private static final long HEARD_NANOS = 2 * SECOND;
+    private static final long SLOW_BYTES_A_SECOND = 10;
 
     private final ClusterRun<NodeProcess> run;
     private final NodeCluster cluster;
     private final ControlPlaneView<NodeProcess> view;
     private final Chance chance;
     private final boolean losesFolders;
+    private final boolean isGrave;
     private final long repairAfterMillis;
 
     /// Nodes that do not start, for a while or for good.
@@ -44,7 +51,9 @@ public final class Ailments implements ClusterWorkload {
     private final Map<NodeId, NodeId> formers = new TreeMap<>();
 
     /// @param losesFolders false if the workloads may have data with fewer than three copies
-    public Ailments(ClusterRun<NodeProcess> run, NodeCluster cluster, boolean losesFolders) {
+    /// @param isGrave whether the run has spares and slow moves, and surely loses a node early
+    public Ailments(ClusterRun<NodeProcess> run, NodeCluster cluster, boolean losesFolders, boolean isGrave) {
+        this.isGrave = isGrave;
         this.run = run;
         this.cluster = cluster;
         this.losesFolders = losesFolders;
@@ -57,8 +66,25 @@ public final class Ailments implements ClusterWorkload {
 
     @Override
     public void begin() {
-        if (chance.oneIn(2)) cluster.join();
+        if (isGrave) beginGravely();
+        else if (chance.oneIn(2)) cluster.join();
         run.after(LOOK_NANOS, this::look);
+    }
+
+    private void beginGravely() {
+        for (int left = 1 + chance.below(2); left > 0; left--) cluster.join();
+        SimNode<NodeProcess> victim = run.fleet().nodes().getFirst();
+        long nanos = chance.between(4 * SECOND, 7 * SECOND);
+        if (losesFolders && chance.oneIn(3)) run.after(nanos, () -> damage(victim));
+        else run.after(nanos, () -> kill(victim, chance.between(8 * SECOND, 16 * SECOND)));
+        long slowNanos = chance.oneIn(2) ? nanos : chance.between(8 * SECOND, 20 * SECOND);
+        Consumer<NodeProcess> pace = process -> process.runtime()
+                .loads()
+                .follow(
+                        () -> run.isOpen() && run.nowNanos() > slowNanos ? SLOW_BYTES_A_SECOND : 0,
+                        () -> Long.MAX_VALUE);
+        run.fleet().processes().forEach(pace);
+        run.onStart(pace);
     }
 
     private void look() {
@@ -73,29 +99,39 @@ public final class Ailments implements ClusterWorkload {
             if (member == null) continue;
             run.count(CONDITION + member.condition());
             if (member.is(Member.State.REMOVED)) {
-                run.count(REBORN);
+                run.count(formers.containsValue(node.id()) ? REBORN : DISMISSED);
+                node.kill();
                 run.fleet().remove(node);
             } else if (member.condition() == Condition.MAINTENANCE && (!run.isOpen() || chance.oneIn(20))) {
                 propose(new Change.Marked(node.id(), Condition.FIT));
+            } else if (member.condition() == Condition.REPLACED && losesFolders && run.isOpen() && chance.oneIn(8)) {
+                ask(new Rearrangement.Replace(
+                        node.id().toString(), run.fleet().any(chance).toString()));
             } else if (node.process()
                     .filter(its -> its.node().health().mayGiveUpFolder())
                     .isPresent()) {
                 rejoin(node);
             }
         }
+        run.fleet().processes().forEach(this::checkAlarms);
         if (run.isOpen() && chance.oneIn(8)) strike(chance.oneOf(run.fleet().nodes()));
+    }
+
+    private void checkAlarms(NodeProcess process) {
+        List<String> alarms = process.node().health().alarms();
+        for (Member member : process.node().metadata().members().takingPart()) {
+            String name = member.description().name();
+            boolean isAiling = member.condition() == Condition.SLOW || member.condition() == Condition.DAMAGED;
+            if (isAiling && alarms.stream().noneMatch(alarm -> alarm.startsWith(name + " ")))
+                run.violate(name + " is " + member.condition() + ", but the alarms are " + alarms);
+        }
     }
 
     private void strike(SimNode<NodeProcess> node) {
         long nanos = chance.between(2 * SECOND, 12 * SECOND);
         switch (chance.below(7)) {
             case 0, 1, 2 -> {
-                if (down.size() > formers.size() && !chance.oneIn(4) || !down.add(node.id())) return;
-                node.kill();
-                run.after(nanos, () -> {
-                    down.remove(node.id());
-                    run.start(node);
-                });
+                if (down.size() <= formers.size() || chance.oneIn(4)) kill(node, nanos);
             }
             case 3 -> stutter(run, node, run.nowNanos() + nanos);
             case 4 -> {
@@ -103,14 +139,54 @@ public final class Ailments implements ClusterWorkload {
                 run.after(nanos, () -> run.fleet().network().distance(node.id(), 0));
             }
             case 5 -> {
-                if (view.newest().members().conditionOf(node.id()) == Condition.FIT)
-                    propose(new Change.Marked(node.id(), Condition.MAINTENANCE));
+                for (int left = 1 + chance.below(3); left > 0; left--) {
+                    boolean isOn = !chance.oneIn(3);
+                    run.after(
+                            left * SECOND,
+                            () -> ask(new Rearrangement.Maintain(node.id().toString(), isOn)));
+                }
             }
             default -> {
-                if (losesFolders)
-                    node.process().ifPresent(process -> process.node().health().damaged());
+                if (losesFolders) damage(node);
             }
         }
+    }
+
+    private void kill(SimNode<NodeProcess> node, long nanos) {
+        if (!down.add(node.id())) return;
+        node.kill();
+        run.after(nanos, () -> {
+            down.remove(node.id());
+            run.fleet().find(node.id()).ifPresent(run::start);
+            if (isGrave && run.isOpen()) hinderHandOver(node.id());
+        });
+    }
+
+    /// A node that returns learns that its leaderless replicas have been replaced, and then reaches none of them.
+    private void hinderHandOver(NodeId node) {
+        run.after(
+                HEARD_NANOS,
+                run.fleet()
+                        .network()
+                        .hold(message -> message.protocol() == WireMessage.Protocol.QUORUM
+                                && message.from().equals(node)));
+        run.after(HEARD_NANOS, () -> {
+            if (run.isOpen()) run.fleet().cutOff(node, true, true);
+        });
+        run.after(HEARD_NANOS + 5 * SECOND, run.fleet().network()::healCuts);
+    }
+
+    private static void damage(SimNode<NodeProcess> node) {
+        node.process().ifPresent(process -> process.node().health().damaged());
+    }
+
+    /// Sends the request of an operator, who does not wait for the answer.
+    private void ask(Rearrangement wish) {
+        run.fleet()
+                .process(run.fleet().any(chance))
+                .filter(process -> run.isOpen() && process.admitsClients())
+                .ifPresent(process ->
+                        process.life().after(0, () -> process.node().members().ask(wish, _ -> {})));
     }
 
     /// Lets a node stand still for 400 of every 500 ms, until a time or the end of the storm.

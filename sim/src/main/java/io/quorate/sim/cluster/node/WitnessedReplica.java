@@ -86,6 +86,11 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
     }
 
     @Override
+    public void dropped() {
+        toldCommitted = 0;
+    }
+
+    @Override
     public void count(String rare) {
         around.count(rare);
     }

@@ -17,6 +17,9 @@ final class WitnessedSnapshots implements Snapshots {
         /// A snapshot has completely replaced the state.
         void installed(Snapshot snapshot);
 
+        /// The copy is dropped: its next entries are new to the replica.
+        void dropped();
+
         void count(String rare);
     }
 
@@ -90,6 +93,7 @@ final class WitnessedSnapshots implements Snapshots {
 
     @Override
     public void drop(Runnable then) {
+        witness.dropped();
         snapshots.drop(then);
     }
 }

@@ -56,6 +56,9 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
     private static final long COMPARE_NANOS = 500_000_000;
     private static final long SETTLE_NANOS = 2_000_000_000;
 
+    /// Every second process of a whole node needs some seconds to fill a replica.
+    private static final long SLOW_BYTES_A_SECOND = 50;
+
     private final ClusterRun<QuorumProcess> run;
     private final Chance chance;
     private final Rules rules;
@@ -104,6 +107,10 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         List<NodeId> ids = new ArrayList<>();
         for (int i = 1; i <= nodeCount; i++) ids.add(new NodeId(i));
         plan = new SeatPlan(run, chance.split(), ids, n);
+        run.onStart(process -> {
+            if (process instanceof SeatedProcess whole && whole.env().self().start() % 2 == 0)
+                whole.fillAt(() -> run.isOpen() ? SLOW_BYTES_A_SECOND : 0);
+        });
         for (NodeId id : ids) run.fleet().add(node(id, settings));
     }
 

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A whole node as a [QuorumProcess]: a [SeatPlan] names the replicas, and the checks see the copy's rows.
@@ -99,6 +100,11 @@ final class SeatedProcess implements QuorumProcess {
     @Override
     public SimNodeEnv env() {
         return env;
+    }
+
+    /// Limits the pace at which new replicas take their rows.
+    void fillAt(LongSupplier bytesASecond) {
+        process.runtime().loads().follow(bytesASecond, () -> Long.MAX_VALUE);
     }
 
     // ---- The copy ----

@@ -21,6 +21,12 @@ class OutageSimulationTest {
         }
     }
 
+    /// A node that has dropped its copy is the only survivor, and begins the log anew.
+    @Test
+    void aPartitionIsRebuiltOnAFormerReplica() {
+        assertThat(OutageSimulation.run(6).violation()).isEmpty();
+    }
+
     static Stream<Rule> simulated() {
         return OutageSimulation.RULES.stream();
     }
