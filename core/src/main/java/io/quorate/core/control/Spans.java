@@ -68,6 +68,9 @@ public final class Spans {
     /// Made at the first lookup: most nodes apply many changes between two.
     private @Nullable List<Owner> owners;
 
+    /// The first slot and the number of each owner, in turn. Made at the first lookup by slot.
+    private int @Nullable [] bySlot;
+
     private Spans(int bornCount, List<Share> shares) {
         this.bornCount = bornCount;
         this.shares = List.copyOf(shares);
@@ -108,6 +111,19 @@ public final class Spans {
     /// @param key as a [KeySpan#bound]; any text unless the placement is divided by ranges
     public Owner ownerOf(int slot, String key) {
         return owners().get(placeOf(slot, key));
+    }
+
+    /// The number of a slot's partition, in a placement that is not divided by ranges.
+    public int numberOf(int slot) {
+        if (bySlot == null)
+            bySlot = owners().stream()
+                    .flatMapToInt(owner -> IntStream.of(owner.span().firstSlot(), owner.number()))
+                    .toArray();
+        int low = 0;
+        for (int count = bySlot.length / 2; count > 1; count -= count / 2) {
+            if (bySlot[2 * (low + count / 2)] <= slot) low += count / 2;
+        }
+        return bySlot[2 * low + 1];
     }
 
     /// The partition whose range ends where another begins; empty for the first range of a bucket.

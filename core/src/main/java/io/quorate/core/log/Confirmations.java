@@ -2,6 +2,7 @@ package io.quorate.core.log;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ public final class Confirmations {
         /// other partitions are unknown.
         ShardMessage.Count count = ShardMessage.Count.NONE;
 
-        final SortedMap<Integer, ShardMessage.Held> promises = new TreeMap<>();
+        final PartitionTable<ShardMessage.Held> promises = new PartitionTable<>();
         /// Number of the newest question that was answered.
         long confirmedRound;
         /// The question that is still unanswered; null if there is none.
@@ -68,6 +69,9 @@ public final class Confirmations {
         private final Reader reader;
         private long wantedRound;
         private boolean isLeaseWanted;
+        /// True while this is the entry of its partition in [Confirmations#waiting].
+        private boolean isWaiting;
+
         private boolean isGivenUp;
 
         private Reads(int partition, Assignment assignment, Reader reader) {
@@ -87,7 +91,9 @@ public final class Confirmations {
         long roundForRead() {
             boolean isToStart = rules.hold(Rule.CONFIRMATION_STARTS_AFTER_READ) || startedRound == 0;
             wantedRound = isToStart ? startedRound + 1 : startedRound;
-            waiting.put(partition, this);
+            Reads former = isWaiting ? null : waiting.put(partition, this);
+            if (former != null) former.isWaiting = false;
+            isWaiting = true;
             isDue = true;
             return wantedRound;
         }
@@ -139,9 +145,8 @@ public final class Confirmations {
         long confirmedRound() {
             List<NodeId> replicas = assignment.replicas();
             long[] rounds = new long[replicas.size()];
-            for (int i = 0; i < rounds.length; i++) {
+            for (int i = 0; i < rounds.length; i++)
                 rounds[i] = isSelf(replicas.get(i)) ? Long.MAX_VALUE : confirmedBy(replicas.get(i));
-            }
             Arrays.sort(rounds);
             return rounds[rounds.length - assignment.majority()];
         }
@@ -168,7 +173,7 @@ public final class Confirmations {
         /// True if a question must name this partition, because the peer's promise is unknown or does not cover
         /// a wanted lease.
         private boolean isUnknownTo(Peer peer) {
-            return !peer.promises.containsKey(partition) || isLeaseWanted && !isYours(peer);
+            return peer.promises.get(partition) == null || isLeaseWanted && !isYours(peer);
         }
 
         @Override
@@ -186,7 +191,7 @@ public final class Confirmations {
     private final Promises promises;
     private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
     /// The current reigns, by partition.
-    private final SortedMap<Integer, Reads> reigns = new TreeMap<>();
+    private final PartitionTable<Reads> reigns = new PartitionTable<>();
     /// The reigns with unconfirmed reads, by partition.
     private final SortedMap<Integer, Reads> waiting = new TreeMap<>();
 
@@ -252,7 +257,12 @@ public final class Confirmations {
 
     void reignEnds(int partition) {
         reigns.remove(partition);
-        waiting.remove(partition);
+        endWait(partition);
+    }
+
+    private void endWait(int partition) {
+        Reads reads = waiting.remove(partition);
+        if (reads != null) reads.isWaiting = false;
     }
 
     // ---- Messages ----
@@ -285,7 +295,7 @@ public final class Confirmations {
             if (isOver || !reads.assignment.replicas().contains(from)) continue;
             if (reads.isConfirmed()) {
                 reads.isLeaseWanted = false;
-                waiting.remove(reads.partition, reads);
+                if (reads.isWaiting) endWait(reads.partition);
             }
             reads.reader.confirmed();
         }
@@ -318,11 +328,12 @@ public final class Confirmations {
     public void endTurn() {
         if (!isDue) return;
         isDue = false;
+        if (waiting.isEmpty()) return;
         SortedMap<NodeId, SortedSet<Integer>> unknown = new TreeMap<>();
         boolean isLeaseWanted = false;
         for (Reads reads : waiting.values()) {
             for (NodeId node : reads.assignment.replicas()) {
-                if (!reads.needs(node) || peer(node).underWay != null) continue;
+                if (asked(node) != 0 || !reads.needs(node)) continue;
                 SortedSet<Integer> ofNode = unknown.computeIfAbsent(node, _ -> new TreeSet<>());
                 if (reads.isUnknownTo(peer(node))) ofNode.add(reads.partition);
                 isLeaseWanted |= reads.isLeaseWanted;

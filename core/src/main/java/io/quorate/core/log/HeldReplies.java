@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -64,6 +65,9 @@ public final class HeldReplies<R extends HeldReply> {
     private final Consumer<R> leave;
     private final Map<Awaited, PriorityQueue<R>> waiting = new EnumMap<>(Awaited.class);
 
+    /// A bit for each kind whose queue may hold replies. A step of the log then reads no other queue.
+    private int usedKinds;
+
     private long lastNumber;
 
     /// @param leave receives each reply when it may leave
@@ -105,7 +109,9 @@ public final class HeldReplies<R extends HeldReply> {
         return mayWrite ? rules.hold(Rule.FAILED_WRITE_IS_CONFIRMED) : demand.isLinearizable();
     }
 
+    @SuppressWarnings("EnumOrdinal") // the place in Awaited#VALUES
     private void add(R reply) {
+        usedKinds |= 1 << reply.awaited.ordinal();
         waiting.computeIfAbsent(reply.awaited, _ -> new PriorityQueue<>(HeldReplies::compare))
                 .add(reply);
     }
@@ -117,6 +123,7 @@ public final class HeldReplies<R extends HeldReply> {
 
     /// True if no reply is held.
     public boolean isEmpty() {
+        if (usedKinds == 0) return true;
         for (PriorityQueue<R> queue : waiting.values()) if (!queue.isEmpty()) return false;
         return true;
     }
@@ -124,15 +131,18 @@ public final class HeldReplies<R extends HeldReply> {
     /// Sends the replies whose conditions are met. To be called after [Replica.Listener#reached()], and after a
     /// turn in which a reply was held.
     public void release() {
-        for (Awaited what : Awaited.VALUES) {
-            PriorityQueue<R> queue = waiting.get(what);
+        for (int kind = 0; usedKinds >>> kind != 0; kind++) {
+            if ((usedKinds & 1 << kind) == 0) continue;
+            Awaited what = Awaited.VALUES.get(kind);
+            PriorityQueue<R> queue = Objects.requireNonNull(waiting.get(what));
             Reign reign = replica.reign();
-            if (reign == null || queue == null || queue.isEmpty()) continue;
+            if (reign == null || queue.isEmpty()) continue;
             long reached = what.reached(reign);
             for (R first = queue.peek(); first != null && first.until <= reached; first = queue.peek()) {
                 queue.remove();
                 goOn(first, reign);
             }
+            if (queue.isEmpty()) usedKinds &= ~(1 << kind);
         }
     }
 

@@ -98,13 +98,22 @@ public final class Interim {
         open(nowNanos);
     }
 
+    /// False if [#look] would do nothing now, as after nearly every turn.
+    public boolean isDue() {
+        return !isAtRest() || !isServing() && isComing() && replica.promised() > awaitedEpoch;
+    }
+
+    private boolean isComing() {
+        return replica.isTakingOver() || replica.reign() != null;
+    }
+
     /// Begins or ends the wait if it is time; to be called after each turn, and from time to time.
     public void look(long nowNanos) {
         if (isServing()) {
             stay(nowNanos);
             return;
         }
-        boolean isComing = replica.isTakingOver() || replica.reign() != null;
+        boolean isComing = isComing();
         if (isComing && replica.promised() > awaitedEpoch) {
             awaitedEpoch = replica.promised();
             open(nowNanos);

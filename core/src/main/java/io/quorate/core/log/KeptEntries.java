@@ -4,6 +4,7 @@ import static io.quorate.core.log.PackedEntries.COUNT;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The entries of a log that are in memory, each with the LSN of its journal record. The oldest has index 0.
 ///
@@ -19,6 +20,14 @@ final class KeptEntries {
     private int removedCount;
     /// The entries behind the blocks.
     private final List<Kept> loose = new ArrayList<>();
+
+    /// The position of the newest entry, which every step of the log asks for; null if there is none.
+    private @Nullable Position last;
+
+    @Nullable
+    Position last() {
+        return last;
+    }
 
     int size() {
         return packedCount() + loose.size();
@@ -56,6 +65,7 @@ final class KeptEntries {
     /// Appends an entry, whose offset must follow that of the last.
     void add(Entry entry, long lsn) {
         loose.add(new Kept(entry, lsn));
+        last = entry.position();
     }
 
     /// Packs entries up to an offset, but not the last [PackedEntries#COUNT] of them: these are likely to be read.
@@ -77,6 +87,7 @@ final class KeptEntries {
             loose.subList(0, count - packedCount()).clear();
             blocks.clear();
             removedCount = 0;
+            if (loose.isEmpty()) last = null;
             return;
         }
         blocks.subList(0, (removedCount + count) / COUNT).clear();
@@ -90,12 +101,14 @@ final class KeptEntries {
             if (loose.isEmpty()) unpackLast();
             loose.removeLast();
         }
+        last = isEmpty() ? null : position(size() - 1);
     }
 
     void clear() {
         blocks.clear();
         removedCount = 0;
         loose.clear();
+        last = null;
     }
 
     private void unpackLast() {

@@ -1,12 +1,12 @@
 package io.quorate.core.log;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class Promises {
     private final long start;
     private final Grants grants;
     private final Rules rules;
-    private final SortedMap<Integer, Kept> kept = new TreeMap<>();
+    private final PartitionTable<Kept> kept = new PartitionTable<>();
     /// Partitions by the count at which their promises last changed.
     private final NavigableMap<Long, Integer> byChange = new TreeMap<>();
 
@@ -84,7 +84,8 @@ final class Promises {
 
     ShardMessage.Confirmed answer(NodeId asker, ShardMessage.Confirm question) {
         var told = new TreeSet<>(question.partitions());
-        if (question.since().start() == start || !rules.hold(Rule.COUNT_BELONGS_TO_PROCESS)) {
+        boolean isOwnCount = question.since().start() == start || !rules.hold(Rule.COUNT_BELONGS_TO_PROCESS);
+        if (isOwnCount && question.since().value() < count) {
             told.addAll(byChange.tailMap(question.since().value(), false).values());
         }
         List<ShardMessage.Held> promises = new ArrayList<>(told.size());

@@ -41,7 +41,8 @@ public final class ReplicaLog {
 
     /// End of the log: the position of its last entry.
     public Position end() {
-        return kept.isEmpty() ? base : kept.position(kept.size() - 1);
+        Position last = kept.last();
+        return last == null ? base : last;
     }
 
     /// The last entry that is not held in memory any more.

@@ -3,6 +3,7 @@ package io.quorate.core.route;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.forwarding.Route;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Forwards the requests of one client to the leaders of their partitions.
@@ -34,7 +33,7 @@ final class ClientRoute implements Route {
 
     private final List<Session> sessions = new ArrayList<>();
     /// Number of unanswered requests for each partition.
-    private final SortedMap<Integer, Integer> underWay = new TreeMap<>();
+    private final PartitionTable<Integer> underWay = new PartitionTable<>();
     /// The session with watched keys; null if there are none.
     private @Nullable Session watchedIn;
     /// True if keys were watched in a session that has ended.
@@ -44,6 +43,9 @@ final class ClientRoute implements Route {
     private @Nullable Waiter waiter;
 
     private boolean isClosed;
+
+    /// True while the router counts this route among the busy ones.
+    boolean isListed;
 
     ClientRoute(long id, Router router, RouteConfig config) {
         this.id = id;
@@ -69,7 +71,7 @@ final class ClientRoute implements Route {
             router.later(() -> asked.then().accept(new Answered(router.overloaded())));
             return;
         }
-        underWay.merge(asked.partition(), 1, Integer::sum);
+        underWay.put(asked.partition(), underWay.getOr(asked.partition(), 0) + 1);
         router.happened(asked.requests().size() == 1 ? RouteEvent.FORWARDED : RouteEvent.TRANSACTION_FORWARDED);
         waiting.add(pending);
         router.becameBusy(this);
@@ -84,7 +86,7 @@ final class ClientRoute implements Route {
 
     @Override
     public boolean isUnderWay(int partition) {
-        return underWay.containsKey(partition);
+        return underWay.get(partition) != null;
     }
 
     @Override
@@ -184,7 +186,7 @@ final class ClientRoute implements Route {
         Link link = router.linkTo(leads.process());
         if (link == null || !link.hasRoom(pending.bytes)) return false;
         Session session = null;
-        boolean isAlone = underWay.getOrDefault(pending.asked.partition(), 0) == 1;
+        boolean isAlone = underWay.getOr(pending.asked.partition(), 0) == 1;
         for (Session other : sessions) {
             if (other.link() == link) session = other;
             else if (!isAlone && other.awaits(pending.asked.partition())) return false;
@@ -336,10 +338,18 @@ final class ClientRoute implements Route {
         finish(pending, new Answered(reply));
     }
 
+    /// True if a request is not answered.
+    boolean isBusy() {
+        return underWay.size() > 0;
+    }
+
     private void finish(Pending pending, Answered answered) {
         router.release(pending.bytes);
-        underWay.computeIfPresent(pending.asked.partition(), (_, count) -> count > 1 ? count - 1 : null);
-        if (underWay.isEmpty()) router.becameIdle(this);
+        int partition = pending.asked.partition();
+        int left = underWay.getOr(partition, 0) - 1;
+        if (left > 0) underWay.put(partition, left);
+        else underWay.remove(partition);
+
         router.later(() -> pending.asked.then().accept(answered));
     }
 

@@ -10,6 +10,9 @@ final class Inflow {
     private static final int AHEAD_MAX = 65_536;
 
     private final TreeMap<Long, byte[]> early = new TreeMap<>();
+    /// The next message; null if it has not arrived. Nearly all arrive in order, and never enter the map.
+    private byte @Nullable [] due;
+
     private final int aheadMax;
     private long taken;
     /// True if an acknowledgement is due.
@@ -38,14 +41,18 @@ final class Inflow {
             return false;
         }
         if (number - taken > aheadMax) return true;
-        return early.putIfAbsent(number, body) == null;
+        if (number > taken + 1) return early.putIfAbsent(number, body) == null;
+        if (due != null) return false;
+        due = body;
+        return true;
     }
 
     /// Returns the next message; null if it has not arrived.
     byte @Nullable [] take() {
-        byte[] next = early.remove(taken + 1);
+        byte[] next = due;
         if (next != null) {
             taken++;
+            due = early.isEmpty() ? null : early.remove(taken + 1);
             isTellingDue = true;
         }
         return next;

@@ -66,7 +66,7 @@ public final class Router implements RemoteLeaders, PeerService {
     private final Map<NodeId, Link> links = new TreeMap<>();
     /// Links for requests of other processes, by their node.
     private final Map<NodeId, Inlet> inlets = new TreeMap<>();
-    /// Routes with unanswered requests.
+    /// Routes that have had unanswered requests since the last tick.
     private final Map<Long, ClientRoute> busy = new TreeMap<>();
     /// Tasks of the routes whose clients are leaving: see [Route#beforePresence].
     private final Map<Long, Consumer<Link>> leaving = new TreeMap<>();
@@ -241,16 +241,14 @@ public final class Router implements RemoteLeaders, PeerService {
     }
 
     void becameBusy(ClientRoute route) {
-        busy.put(route.id(), route);
+        if (!route.isListed) busy.put(route.id(), route);
+        route.isListed = true;
         tickWithin(TICK_NANOS);
     }
 
-    void becameIdle(ClientRoute route) {
-        busy.remove(route.id());
-    }
-
     void closed(ClientRoute route) {
-        becameIdle(route);
+        busy.remove(route.id());
+        route.isListed = false;
         leaving.remove(route.id());
     }
 
@@ -379,6 +377,12 @@ public final class Router implements RemoteLeaders, PeerService {
         });
     }
 
+    /// Most routes are busy again within a tick, so they stay listed between their requests.
+    private void forgetIdleRoutes() {
+        busy.values().forEach(route -> route.isListed = route.isBusy());
+        busy.values().removeIf(route -> !route.isListed);
+    }
+
     private void tick() {
         long now = nowNanos();
         if (now - tickDueNanos > PAUSE_NANOS) {
@@ -386,6 +390,7 @@ public final class Router implements RemoteLeaders, PeerService {
             inlets.values().forEach(inlet -> inlet.forgive(now));
         }
         tickDueNanos = Long.MAX_VALUE;
+        forgetIdleRoutes();
         for (ClientRoute route : List.copyOf(busy.values())) route.tick(now);
         for (Link link : List.copyOf(links.values())) {
             ProcessId target = link.name().target();
@@ -399,6 +404,7 @@ public final class Router implements RemoteLeaders, PeerService {
             if (!inlet.tick(now) || leaders.hasEnded(inlet.name().origin())) close(inlet);
             else if (inlet.isBusy() && rules.strikes(Fault.CLOSED_INLET)) close(inlet);
         }
+        forgetIdleRoutes();
         boolean isBusy = !busy.isEmpty()
                 || links.values().stream().anyMatch(Link::isBusy)
                 || inlets.values().stream().anyMatch(Inlet::isBusy);

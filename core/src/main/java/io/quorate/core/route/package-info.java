@@ -17,8 +17,8 @@
 /// for one partition are carried out in order; a write that may have been applied is never sent again. A link ends with
 /// either of its processes, so that a restarted process never takes a message meant for the one before.
 ///
-/// May use `command`, `control`, `identity`, `node`, `node.host`, `rpc`, `rule`, `shard`, `shard.forwarding`,
-/// `shard.partition`, `shard.request`, `shard.session`, `wire`.
+/// May use `command`, `control`, `identity`, `node`, `node.host`, `partition`, `rpc`, `rule`, `shard`,
+/// `shard.forwarding`, `shard.partition`, `shard.request`, `shard.session`, `wire`.
 @NullMarked
 package io.quorate.core.route;
 

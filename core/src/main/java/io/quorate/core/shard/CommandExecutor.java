@@ -32,7 +32,7 @@ import io.quorate.core.store.Transaction;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The stage *execute*: runs a request's command, inside its prefixes, in a transaction on its partition.
 ///
@@ -82,7 +82,7 @@ final class CommandExecutor {
         if (!verdict.goesOn()) return verdict;
         long beganNanos = shard.env().monotonicNanos();
         Execution execution = executionOf(request, inTurn);
-        return runAndCommit(request, execution, () -> runInTurn(request, execution), beganNanos);
+        return runAndCommit(request, execution, null, beganNanos);
     }
 
     /// Has a request wait for others that use its partition.
@@ -161,6 +161,16 @@ final class CommandExecutor {
         }
     }
 
+    /// The reply of a run; throws the reason why there is none.
+    private Reply outcome(Request request, Execution execution, LongScript.@Nullable Attempt ended) {
+        try {
+            return ended == null ? runInTurn(request, execution) : ended.outcome();
+        } catch (RuntimeException | StackOverflowError thrown) {
+            if (shard.errors().isUnexpected(thrown)) features.transactions.takeBack(request, execution);
+            throw shard.errors().refusalFor(request.command(), thrown);
+        }
+    }
+
     private Reply run(Request request, Execution execution) {
         Reply known = features.blocking.remote().knownReply(request, execution);
         if (known != null) return known;
@@ -196,12 +206,12 @@ final class CommandExecutor {
 
     /// Hands a run to the next stage, or drops it and has the request wait.
     ///
-    /// @param run returns the reply, or throws the reason why there is none
-    private Verdict runAndCommit(Request request, Execution execution, Supplier<Reply> run, long beganNanos) {
+    /// @param ended the run if it was made beside the shard's thread; null to make it now
+    private Verdict runAndCommit(
+            Request request, Execution execution, LongScript.@Nullable Attempt ended, long beganNanos) {
         Reply reply;
         try {
-            reply = shard.errors()
-                    .guard(request.command(), run, () -> features.transactions.takeBack(request, execution));
+            reply = outcome(request, execution, ended);
         } catch (Refusal refused) {
             reply = refused.reply();
             boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
@@ -249,9 +259,7 @@ final class CommandExecutor {
 
     private Verdict resumeAside(Request request) {
         LongScript.Attempt ended = longScript.ended();
-        return ended == null
-                ? beginAside(request)
-                : runAndCommit(request, ended.execution, ended::outcome, ended.beganNanos);
+        return ended == null ? beginAside(request) : runAndCommit(request, ended.execution, ended, ended.beganNanos);
     }
 
     /// Reports the scripts and commands within a run.

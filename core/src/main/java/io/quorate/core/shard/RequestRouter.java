@@ -56,7 +56,11 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
 
     /// @throws Refusal as [TargetResolver#targetOf]
     Target targetOf(Request request) {
-        return shard.errors().guard(request.command(), () -> find(request));
+        try {
+            return find(request);
+        } catch (RuntimeException | StackOverflowError thrown) {
+            throw shard.errors().refusalFor(request.command(), thrown);
+        }
     }
 
     private Target find(Request request) {

@@ -39,18 +39,39 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
                         ? execution.transaction().time()
                         : request.target().partition().writtenTime());
         shard.scheduler().release(request);
-        Reply reply = shard.errors().unlessAppended(done, request.command(), execution::takeEffect, result);
+        Reply reply = takeEffect(request, execution, result, done);
         counts.ran(execution.transaction());
         if (execution.database() != request.options().database())
             request.connection().select(execution.database());
         request.spend(shard.env().monotonicNanos() - beganNanos);
         if (reply instanceof Reply.Continued(Continuation rest)) return features.pieces.goOn(request, rest);
         leavePlaces(request.connection());
-        Reply counted = shard.errors().unlessAppended(done, request.command(), () -> count(request, reply), reply);
+        Reply counted = counted(request, reply, done);
         if (counted instanceof Reply.Later later) answerLater(request, later, seen, done);
         else answer(request, counted, seen, done);
         features.blocking.serveKeys();
         return TAKEN;
+    }
+
+    /// An exception here and in [#counted] becomes the reply, unless the request has written: then it stops the shard.
+    private Reply takeEffect(Request request, Execution execution, Reply reply, long done) {
+        try {
+            execution.takeEffect();
+            return reply;
+        } catch (RuntimeException | StackOverflowError thrown) {
+            if (done > 0) throw thrown;
+            return shard.errors().refusalFor(request.command(), thrown).reply();
+        }
+    }
+
+    private Reply counted(Request request, Reply reply, long done) {
+        try {
+            count(request, reply);
+            return reply;
+        } catch (RuntimeException | StackOverflowError thrown) {
+            if (done > 0) throw thrown;
+            return shard.errors().refusalFor(request.command(), thrown).reply();
+        }
     }
 
     private void answer(Request request, Reply reply, long seen, long done) {
@@ -76,7 +97,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
     /// Answers a run whose writes were refused.
     Verdict replyUnwritten(Request request, Reply refusal, long beganNanos) {
         request.spend(shard.env().monotonicNanos() - beganNanos);
-        Reply counted = shard.errors().unlessAppended(0, request.command(), () -> count(request, refusal), refusal);
+        Reply counted = counted(request, refusal, 0);
         finish(request, PendingReply.released(counted));
         features.blocking.serveKeys();
         return TAKEN;

@@ -78,6 +78,6 @@ public record PlacementClass(int n, Zones zones, Division division, int buckets,
 
     @Override
     public int compareTo(PlacementClass other) {
-        return ORDER.compare(this, other);
+        return equals(other) ? 0 : ORDER.compare(this, other); // each request looks its class up
     }
 }

@@ -23,6 +23,12 @@ class PartitionTableTest {
             }
             int other = random.nextInt(-2, 40);
             assertThat(table.getOr(other, "none")).isEqualTo(expected.getOrDefault(other, "none"));
+            assertThat(table.size()).isEqualTo(expected.size());
+            if (i == 1_000) assertThat(table.all()).containsExactlyEntriesOf(expected);
+            if (i % 700 == 699) {
+                table.clear();
+                expected.clear();
+            }
         }
         assertThat(table.all()).containsExactlyEntriesOf(expected);
     }

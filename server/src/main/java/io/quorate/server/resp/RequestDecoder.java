@@ -85,7 +85,11 @@ public final class RequestDecoder {
     public byte @Nullable [][] next(Input in) throws ProtocolException {
         while (in.position < in.limit) {
             switch (step) {
-                case START -> start(in);
+                case START -> {
+                    byte[][] request = isTrusted ? WholeRequest.read(in, limits) : null;
+                    if (request != null) return request;
+                    start(in);
+                }
                 case INLINE -> {
                     byte[][] request = readInline(in);
                     if (request != null && request.length > 0) return request;

@@ -154,6 +154,42 @@ class RequestDecoderTest {
         }
     }
 
+    /// A request that arrives whole takes another way through the decoder.
+    @Test
+    void damagedRequestsMeanTheSameWholeAndByteByByte() {
+        var random = new Random(Long.getLong("seed", 7));
+        var limits = new RequestLimits(1_000, 3, 64, 1_200);
+        String alphabet = "*$\r\n0123456789-x";
+        for (int round = 0; round < 1_000; round++) {
+            int count = 1 + random.nextInt(4);
+            var text = new StringBuilder("*" + count + "\r\n");
+            for (int i = 0; i < count; i++) {
+                int length = List.of(0, 1, 9, 10, 99, 100, 999, 1_000, 1_001).get(random.nextInt(9));
+                text.append("$" + length + "\r\n" + "v".repeat(length) + "\r\n");
+            }
+            if (round % 2 == 0) text.setCharAt(random.nextInt(10), alphabet.charAt(random.nextInt(alphabet.length())));
+            assertThat(outcome(limits, text.toString(), text.length()))
+                    .as("%s", text)
+                    .isEqualTo(outcome(limits, text.toString(), 1));
+        }
+    }
+
+    private static String outcome(RequestLimits limits, String text, int pieceBytes) {
+        var decoder = new RequestDecoder(limits, true);
+        var input = new Input();
+        List<byte[][]> requests = new ArrayList<>();
+        try {
+            for (int at = 0; at < text.length(); at += pieceBytes) {
+                input.load(Unpooled.wrappedBuffer(
+                        text.substring(at, at + pieceBytes).getBytes(ISO_8859_1)));
+                for (byte[][] request; (request = decoder.next(input)) != null; ) requests.add(request);
+            }
+            return print(requests);
+        } catch (ProtocolException refused) {
+            return print(requests) + refused.getMessage();
+        }
+    }
+
     private static List<byte[][]> decode(String bytes) throws ProtocolException {
         return decode(new RequestDecoder(LIMITS, true), bytes);
     }

@@ -29,24 +29,34 @@ public final class InternalErrors {
     ///
     /// @throws Refusal also in place of an unexpected exception, which is reported
     public <T extends @Nullable Object> T guard(Command command, Supplier<T> part) {
-        return guard(command, part, () -> {});
-    }
-
-    /// As above.
-    ///
-    /// @param undo runs first if the exception is unexpected
-    @SuppressWarnings("ReferenceEquality") // an exception is itself
-    public <T extends @Nullable Object> T guard(Command command, Supplier<T> part, Runnable undo) {
         try {
             return part.get();
-        } catch (Refusal | NotResidentException | TooLargeException | CutShort | Invariant.Broken passed) {
-            throw passed;
-        } catch (RuntimeException | StackOverflowError unexpected) {
-            if (unexpected == passing) throw unexpected;
-            undo.run();
-            env.report(new Event.RequestFailed(command.name(), unexpected));
-            throw new Refusal("ERR internal error in '" + command.name() + "': the node's log says more");
+        } catch (RuntimeException | StackOverflowError thrown) {
+            throw refusalFor(command, thrown);
         }
+    }
+
+    /// The refusal in place of an exception from a part of a request. An unexpected one is reported. The parts that
+    /// every request passes catch by themselves, because [#guard] calls too many different ones to be inlined.
+    ///
+    /// @param thrown a [RuntimeException] or a [StackOverflowError]; thrown again if it has to pass
+    public Refusal refusalFor(Command command, Throwable thrown) {
+        if (thrown instanceof Refusal refusal) return refusal;
+        if (!isUnexpected(thrown)) {
+            if (thrown instanceof RuntimeException passed) throw passed;
+            throw (Error) thrown;
+        }
+        env.report(new Event.RequestFailed(command.name(), thrown));
+        return new Refusal("ERR internal error in '" + command.name() + "': the node's log says more");
+    }
+
+    /// False for the exceptions by which runs end, and for those that stop the shard.
+    @SuppressWarnings("ReferenceEquality") // an exception is itself
+    public boolean isUnexpected(Throwable thrown) {
+        return switch (thrown) {
+            case Refusal _, NotResidentException _, TooLargeException _, CutShort _, Invariant.Broken _ -> false;
+            default -> thrown != passing;
+        };
     }
 
     /// Makes the reply of a request that was completed after its run. If that fails, the request may have taken
@@ -58,25 +68,6 @@ public final class InternalErrors {
             env.report(new Event.RequestFailed(command.name(), unexpected));
             return Reply.error("UNCERTAIN internal error in '" + command.name()
                     + "' after it was carried out: it may have taken effect; the node's log says more");
-        }
-    }
-
-    /// Runs the work that follows a request's run, guarded if the request has written nothing.
-    ///
-    /// @param appended offset of what the request has written; 0 if nothing
-    /// @return the reply, or an error in its place
-    public Reply unlessAppended(long appended, Command command, Runnable part, Reply reply) {
-        if (appended > 0) {
-            part.run();
-            return reply;
-        }
-        try {
-            return guard(command, () -> {
-                part.run();
-                return reply;
-            });
-        } catch (Refusal refused) {
-            return refused.reply();
         }
     }
 

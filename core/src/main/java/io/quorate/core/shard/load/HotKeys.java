@@ -11,6 +11,7 @@ import io.quorate.core.table.LoadReport;
 import io.quorate.core.table.TableName;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -87,9 +88,8 @@ public final class HotKeys {
         if (windows.isEmpty()) return;
         rotate();
         for (Invocation part : MultiState.partsOf(request)) {
-            for (byte[] key : part.command().keysOf(part.arguments()).stream()
-                    .limit(BATCH)
-                    .toList()) count(key, part);
+            List<byte[]> keys = part.command().keysOf(part.arguments());
+            for (int i = 0; i < Math.min(keys.size(), BATCH); i++) count(keys.get(i), part);
         }
         if (++batchCount == BATCH) adaptStride();
     }

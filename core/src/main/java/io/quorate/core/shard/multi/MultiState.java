@@ -60,14 +60,26 @@ public final class MultiState {
 
     /// True inside `MULTI`.
     public static boolean isOpen(Connection connection) {
-        return of(connection).queue != null;
+        return queueOf(connection) != null;
+    }
+
+    /// Makes no state: most connections never need one.
+    private static @Nullable CommandQueue queueOf(Connection connection) {
+        MultiState state = connection.find(STATE);
+        return state == null ? null : state.queue;
+    }
+
+    /// True if a connection watches keys.
+    public static boolean isWatching(Connection connection) {
+        MultiState state = connection.find(STATE);
+        return state != null && state.watchedCount() > 0;
     }
 
     // ---- A request, which may be an EXEC ----
 
     /// Queues a request that comes inside `MULTI`.
     public static Verdict enqueue(Request request) {
-        CommandQueue queue = of(request.connection()).queue;
+        CommandQueue queue = queueOf(request.connection());
         if (queue == null || request.command().is(Command.Flag.UNQUEUED)) return CONTINUE;
         RequestOptions options = request.connection().isNode()
                 ? request.options()

@@ -233,7 +233,7 @@ public final class ReplicatedPartition implements HostedReplica {
         replies.held().release();
         feed.settled(partition);
         replica.sendGathered();
-        interim.look(env.monotonicNanos());
+        if (interim.isDue()) interim.look(env.monotonicNanos());
     }
 
     // ---- The rows ----

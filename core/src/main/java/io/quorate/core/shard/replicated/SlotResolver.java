@@ -47,10 +47,10 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         partitions.takeTimes();
         Connection connection = request.connection();
         Command command = request.command();
-        MultiState multi = MultiState.of(connection);
+
         boolean isExec = request.isExec();
         boolean isWatch = TransactionCommands.isWatch(command);
-        if (isExec ? !multi.isWhole() : isWatch && MultiState.isOpen(connection))
+        if (isExec ? !MultiState.of(connection).isWhole() : isWatch && MultiState.isOpen(connection))
             return partitions.nowhere(); // refused anyway
         List<byte[]> keys = request.options().withKeys(MultiState.keysOf(request));
         boolean mayWrite = MultiState.mayWrite(request);
@@ -83,15 +83,16 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         Demand demand = SlotPartitions.NONE;
         String tables = "";
         for (byte[] key : keys) {
-            Table table = map.tableOf(key);
-            int own = HashSlot.of(key);
+            boolean isOnly = keys.size() == 1;
+            Table table = isOnly ? first : map.tableOf(key);
+            int own = isOnly ? slot : HashSlot.of(key);
             // Another node sends the parts of split commands, with keys from several slots of one partition.
             boolean mayDiffer = maySpan
                     || connection.kind() == Connection.Kind.REMOTE
                     || first.placement().isWhole()
                     || table.placement().isWhole();
             if (own != slot && !mayDiffer) throw crossSlot(connection);
-            if (map.partitionOf(table, key, own) != number) {
+            if (!isOnly && map.partitionOf(table, key, own) != number) {
                 if (connection.isNode() && map.hasTransactions()) throw new Refusal(OTHER_TABLES);
                 // Keys of one slot may lie in several ranges, which a client of the direct port cannot know.
                 if (!maySpan && (own != slot || !table.equals(first) || !map.hasTransactions()))
@@ -116,7 +117,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         boolean mayBeStale = !mayWrite
                 && !isExec
                 && !isWatch
-                && multi.watchedCount() == 0
+                && !MultiState.isWatching(connection)
                 && mayReadCopies(connection, level, demand);
         if (isCausal) {
             partitions.require(Feature.SESSIONS);

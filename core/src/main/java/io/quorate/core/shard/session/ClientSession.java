@@ -5,6 +5,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.log.Position;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.PartitionLog;
@@ -12,8 +13,6 @@ import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Receipt;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public final class ClientSession {
 
     private final Partitions partitions;
     private final Rules rules;
-    private final SortedMap<Integer, SessionMark> marks = new TreeMap<>();
+    private final PartitionTable<SessionMark> marks = new PartitionTable<>();
     private final SessionLoss loss;
 
     /// The highest [Partitions#tablesIndex()] of the tokens that were merged.
@@ -72,7 +71,7 @@ public final class ClientSession {
     /// copies of them.
     boolean findsLossBeforeMove(int partition) {
         if (partitions.spanVersion(partition) == 0 || !partitions.mayLose(partition)) return false;
-        for (var each : marks.entrySet()) {
+        for (var each : marks.all().entrySet()) {
             int other = each.getKey();
             if (other == partition || partitions.spanVersion(other) == 0) continue;
             PartitionLog log = partitions.logOf(other);
@@ -165,7 +164,7 @@ public final class ClientSession {
     }
 
     private SessionMark markOf(int partition) {
-        return marks.getOrDefault(partition, SessionMark.NONE);
+        return marks.getOr(partition, SessionMark.NONE);
     }
 
     private void put(int partition, SessionMark mark) {
@@ -186,7 +185,7 @@ public final class ClientSession {
     /// The session as a token.
     byte[] token() {
         if (partitions.isAlone()) {
-            if (ownOffset == 0) return new SessionToken(0, 0, marks).encoded();
+            if (ownOffset == 0) return new SessionToken(0, 0, marks.all()).encoded();
             var point = new SessionMark.Point(
                     new Position(partitions.logOf(Partitions.ONLY).epoch(), ownOffset), true);
             return SessionToken.of(partitions.origin(), Partitions.ONLY, SessionMark.NONE.with(point))
@@ -195,14 +194,14 @@ public final class ClientSession {
         if (version != partitions.version()) {
             version = partitions.version();
             // One mark stays, for a token without any would not say that keys have moved.
-            for (int partition : List.copyOf(marks.keySet()))
+            for (int partition : List.copyOf(marks.all().keySet()))
                 if (marks.size() > 1 && partitions.hasEnded(partition)) marks.remove(partition);
             encoded = null;
         }
-        if (marks.isEmpty()) return new SessionToken(0, 0, marks).encoded();
+        if (marks.size() == 0) return new SessionToken(0, 0, marks.all()).encoded();
         if (encoded == null) {
             long index = Math.max(tablesIndex, partitions.tablesIndex());
-            encoded = new SessionToken(partitions.origin(), index, marks).encoded();
+            encoded = new SessionToken(partitions.origin(), index, marks.all()).encoded();
         }
         return encoded;
     }
@@ -225,7 +224,7 @@ public final class ClientSession {
         for (SessionToken token : tokens) check(token);
         long newCount = tokens.stream()
                 .flatMap(token -> token.marks().keySet().stream())
-                .filter(partition -> !marks.containsKey(partition))
+                .filter(partition -> marks.get(partition) == null)
                 .distinct()
                 .count();
         if (newCount > 0 && marks.size() + newCount > MARKS_MAX) {

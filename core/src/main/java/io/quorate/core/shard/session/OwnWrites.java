@@ -1,10 +1,9 @@
 package io.quorate.core.shard.session;
 
 import io.quorate.core.log.Position;
+import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.shard.request.Receipt;
-import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// The newest record that a connection has written in each partition, with the number of replicas that are
 /// known to have it: for `WAIT`.
@@ -24,7 +23,7 @@ public final class OwnWrites {
     /// The position before the first record, which every replica has.
     public static final Newest NOTHING = new Newest(Position.START, false, 0);
 
-    private final SortedMap<Integer, Newest> byPartition = new TreeMap<>();
+    private final PartitionTable<Newest> byPartition = new PartitionTable<>();
 
     /// Takes note of a request that was carried out, if it has written something.
     void note(int partition, Receipt receipt, boolean isSynced) {
@@ -36,23 +35,24 @@ public final class OwnWrites {
 
     /// Raises the count of a record, unless the connection has written a newer one since.
     public void counted(int partition, Newest which, int copyCount) {
-        byPartition.computeIfPresent(
-                partition, (_, newest) -> newest.position().equals(which.position()) ? newest.with(copyCount) : newest);
+        Newest newest = byPartition.get(partition);
+        if (newest != null && newest.position().equals(which.position()))
+            byPartition.put(partition, newest.with(copyCount));
     }
 
     /// Forgets a record that a failover has cut off.
     public void lost(int partition, Newest which) {
-        byPartition.computeIfPresent(
-                partition, (_, newest) -> newest.position().equals(which.position()) ? null : newest);
+        Newest newest = byPartition.get(partition);
+        if (newest != null && newest.position().equals(which.position())) byPartition.remove(partition);
     }
 
     public SortedMap<Integer, Newest> byPartition() {
-        return Collections.unmodifiableSortedMap(byPartition);
+        return byPartition.all();
     }
 
     /// Number of replicas, not counting the leaders, known to have had all of these records; 0 if there are
     /// none.
     public int copyCount() {
-        return byPartition.values().stream().mapToInt(Newest::copyCount).min().orElse(0);
+        return byPartition().values().stream().mapToInt(Newest::copyCount).min().orElse(0);
     }
 }

@@ -158,10 +158,13 @@ public final class TableMap implements SlotMap {
             if (id != null) return id * HashSlot.COUNT + known.partitioning().partitionOf(slot);
         } else {
             Placement placement = placements.get(table.placement());
-            String bound = table.placement().isRanged() ? KeySpan.bound(key) : "";
-            if (placement != null)
-                return placement.id() * HashSlot.COUNT
-                        + placement.spans().ownerOf(slot, bound).number();
+            if (placement != null) {
+                Spans spans = placement.spans();
+                int number = table.placement().isRanged()
+                        ? spans.ownerOf(slot, KeySpan.bound(key)).number()
+                        : spans.numberOf(slot);
+                return placement.id() * HashSlot.COUNT + number;
+            }
         }
         throw new IllegalStateException("no placement of " + table);
     }

@@ -34,6 +34,9 @@ final class StandaloneLog implements AcknowledgingLog {
 
     private static final List<NodeId> ALONE = List.of(SELF);
 
+    /// The age of the only copy.
+    private static final OptionalLong UP_TO_DATE = OptionalLong.of(0);
+
     private final ShardEnv env;
     private final Lifecycle lifecycle;
     private final CommitLog log;
@@ -94,12 +97,12 @@ final class StandaloneLog implements AcknowledgingLog {
         if (!target.tables().isEmpty()) {
             var version = new Position(EPOCH, done > 0 ? done : log.appendedLsn());
             List<NodeId> acknowledgedBy = done > 0 ? ALONE : List.of();
-            // There is one copy, and it is always up to date.
+
             var receipt = new Receipt(
                     target.tables(),
                     ReadLevel.LINEARIZABLE,
                     version,
-                    OptionalLong.of(0),
+                    UP_TO_DATE,
                     SELF,
                     acknowledgedBy,
                     request.stamp(),
