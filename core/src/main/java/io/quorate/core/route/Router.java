@@ -241,7 +241,8 @@ public final class Router implements RemoteLeaders, PeerService {
     }
 
     void becameBusy(ClientRoute route) {
-        if (!route.isListed) busy.put(route.id(), route);
+        if (route.isListed) return; // so a tick is due already
+        busy.put(route.id(), route);
         route.isListed = true;
         tickWithin(TICK_NANOS);
     }

@@ -47,6 +47,9 @@ public final class Gauge {
     /// The bytes of an average key, by the last sample of any span.
     private double keyBytes;
 
+    /// True if the last two samples agree: the writes only replace values.
+    private boolean isSteady;
+
     private long sampledNanos;
     private long sampledWrittenBytes;
     private boolean isSampling;
@@ -69,8 +72,8 @@ public final class Gauge {
         if (isSampling || sample != null && written() == 0 || now - sampledNanos < URGENT_NANOS) return;
         boolean isUrgent = sample == null
                 || sample.bytes() + written() > splitBytes.getAsLong() / 4 * 3 && written() > sample.bytes() / 16;
-        boolean isDue = sample != null
-                && now - sampledNanos >= SAMPLE_NANOS * (written() > sample.bytes() / 4 ? 1 : COLD_WINDOWS / 2);
+        boolean isDue =
+                sample != null && now - sampledNanos >= SAMPLE_NANOS * (mayHaveGrown(sample) ? 1 : COLD_WINDOWS / 2);
         if (!isUrgent && !isDue) return;
         isSampling = true;
         long written = traffic.writtenBytes();
@@ -78,10 +81,15 @@ public final class Gauge {
             isSampling = false;
             sampledNanos = env.monotonicNanos();
             if (taken.isEmpty() || !partition.ownership().isClean()) return;
+            isSteady = sample != null && sample.resembles(taken.get());
             sample = taken.get();
             sampledWrittenBytes = written;
             if (sample.keyCount() > 0) keyBytes = (double) sample.bytes() / (double) sample.keyCount();
         });
+    }
+
+    private boolean mayHaveGrown(Sample last) {
+        return written() > last.bytes() / 4 && !(isSteady && partition.rows().keyCount() == last.keyCount());
     }
 
     private long written() {

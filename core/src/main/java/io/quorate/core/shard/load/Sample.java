@@ -51,6 +51,11 @@ public record Sample(List<Entry> entries, long keyCount, long bytes) {
         return entries.stream().mapToLong(Entry::bytes).sum();
     }
 
+    /// True if a later sample has found as many keys, of about the same size.
+    boolean resembles(Sample later) {
+        return keyCount == later.keyCount && Math.abs(bytes - later.bytes) <= bytes / 16;
+    }
+
     /// Takes a sample.
     ///
     /// @param then receives nothing if the rows cannot be read
