@@ -31,7 +31,8 @@ class AdminAccessTest {
                             Stream.of("on", ">p", "+info")
                                     .map(rule -> rule.getBytes(UTF_8))
                                     .toList(),
-                            false))));
+                            false,
+                            List.of()))));
     private final AdminAccess access = new AdminAccess(guard, () -> accounts);
 
     private void set(String assignment) {

@@ -1,7 +1,7 @@
 /// Consistency levels, causal sessions and receipts. Begin at [SessionState], then [CausalRequests].
 ///
-/// May use `command`, `control`, `feature`, `log`, `rule`, `shard.env`, `shard.partition`, `shard.request`, `table`,
-/// `wire`.
+/// May use `command`, `control`, `feature`, `log`, `partition`, `rule`, `shard.env`, `shard.partition`,
+/// `shard.request`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.shard.session;
 
