@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class Inflow {
     /// How far a message may be ahead of the next expected one. The sender repeats those further ahead.
     private static final int AHEAD_MAX = 65_536;
+    /// If frames overtake each other, a link with a backlog may advance by only this many messages for each repetition.
+    private static final int AHEAD_MIN = 32;
 
     private final TreeMap<Long, byte[]> early = new TreeMap<>();
     /// The next message; null if it has not arrived. Nearly all arrive in order, and never enter the map.
@@ -19,7 +21,7 @@ final class Inflow {
     private boolean isTellingDue;
 
     Inflow(Rules rules) {
-        aheadMax = rules.limit(AHEAD_MAX, 4);
+        aheadMax = rules.limit(AHEAD_MAX, AHEAD_MIN);
     }
 
     /// The number up to which all messages were taken, for an acknowledgement that is sent now.
