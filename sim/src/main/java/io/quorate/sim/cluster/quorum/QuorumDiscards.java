@@ -103,11 +103,19 @@ final class QuorumDiscards {
             boolean isExplained = !write.isAcknowledged
                     || write.isReplaced
                     || isLast(rows, write, origin)
+                    || isReplacedByItsWriter(rows, write, origin)
                     || byOrigin.containsKey(origin);
             if (!isExplained) {
                 table.run().violate("the value " + write.value + " was thrown away, and is not listed");
             }
         });
+    }
+
+    /// A process knows its own earlier writes, even if the last one is never acknowledged, and so never read.
+    private static boolean isReplacedByItsWriter(SortedMap<RowKey, Cell> rows, Written write, Stamp origin) {
+        return rows.get(write.row) instanceof Latest last
+                && last.origin().writer().equals(origin.writer())
+                && last.origin().compareTo(origin) > 0;
     }
 
     private static boolean isLast(SortedMap<RowKey, Cell> rows, Written write, Stamp origin) {

@@ -42,4 +42,10 @@ class QuorumSimulationTest {
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::runWithout);
     }
+
+    /// The last write of a row is not acknowledged, and follows an acknowledged one of the same process.
+    @Test
+    void aValueThatItsOwnWriterHasReplacedNeedNotBeListed() {
+        assertThat(QuorumSimulation.run(-1684597891434492928L).violation()).isEmpty();
+    }
 }
