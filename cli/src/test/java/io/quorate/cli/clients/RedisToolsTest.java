@@ -2,6 +2,7 @@ package io.quorate.cli.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.deploy.Await;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,13 @@ class RedisToolsTest {
     }
 
     @Test
-    void redisBenchmarkSpreadsItsLoad() throws IOException {
+    void redisBenchmarkSpreadsItsLoad() throws IOException, InterruptedException {
+        // A node that was slow beside earlier tests leads nothing for a while. A leader's line ends with its slots.
+        Await.until(() -> assertThat(said("redis-cli", "-p", direct(2), "cluster", "nodes")
+                        .strip()
+                        .lines())
+                .hasSize(3)
+                .allMatch(line -> line.matches(".*connected [0-9].*")));
         assertThat(said("redis-benchmark", "--cluster", "-p", direct(2), "-t", "set,get", "-n", "1000", "--csv"))
                 .contains("Cluster has 3 master nodes", "\"SET\",", "\"GET\",");
         assertThat(said("redis-benchmark", "-p", plain(2), "-t", "set,get,mset", "-P", "16", "-n", "1000", "--csv"))
