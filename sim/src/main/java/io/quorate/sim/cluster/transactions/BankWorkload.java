@@ -209,7 +209,12 @@ public final class BankWorkload implements ClusterWorkload {
         Reply waiting = pipelines.insist("TRANSACTIONS");
         if (run.isClean() && !waiting.equals(Reply.EMPTY_ARRAY))
             run.violate("transactions wait in the calm: " + Replies.toString(waiting));
+        // Transfers that share accounts run in turn. Between regions, all at once would outlast a node's patience.
+        boolean isSpread = run.fleet()
+                .processes()
+                .anyMatch(process -> process.node().replicas().distances().hasRegions());
         for (int i = 0; i < 4 * ACCOUNTS; i++) {
+            if (isSpread && i % ACCOUNTS == 0) pipelines.awaitIdle();
             transfer(reply -> {
                 if (reply instanceof Reply.Error(String text))
                     run.violate("a transfer in the calm is answered with " + text);
