@@ -8,6 +8,8 @@ import io.quorate.bench.figures.Series;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -45,11 +47,12 @@ public final class ClusterBenchmark {
     /// @param progress receives a line for each window when it ends
     /// @return whether no target was missed and no reply was an error
     /// @throws IOException if a store cannot be started, or stops replying
-    /// @throws IllegalArgumentException if [ClusterOptions#only] names an unknown row
+    /// @throws IllegalArgumentException if [ClusterOptions#only] names an unknown row, or the baseline has no use
     public boolean run(PrintStream report, PrintStream progress) throws IOException {
         List<ClusterRow> rows = ClusterRows.select(options.only()).stream()
                 .map(row -> options.baseline().isPresent() ? row.besideBaseline() : row)
                 .toList();
+        options.baseline().ifPresent(script -> checkBaseline(script, rows));
         Optional<JavaClients> javaClients = javaClients(rows, progress);
         Optional<CassandraHome> cassandra = cassandra(rows, progress);
         var settings = new Settings(
@@ -75,6 +78,14 @@ public final class ClusterBenchmark {
             if (!outcomes.isEmpty()) print(report);
         }
         return new ClusterTables(outcomes).isGood();
+    }
+
+    private static void checkBaseline(String script, List<ClusterRow> rows) {
+        Path path = Path.of(script);
+        if (!Files.isRegularFile(path) || !Files.isExecutable(path))
+            throw new IllegalArgumentException("--baseline: " + script + " (must be the script quorate of a build)");
+        if (!ClusterRows.contenders(rows).contains(Contender.BASELINE))
+            throw new IllegalArgumentException("--baseline needs a row with a load, such as --only \"write 64\"");
     }
 
     private Optional<JavaClients> javaClients(List<ClusterRow> rows, PrintStream progress) {
