@@ -56,7 +56,7 @@ final class CommandRights {
     /// The rights after one more rule. It replaces earlier rules about the same name, and about its subcommands.
     ///
     /// @param word begins with `+` or `-`
-    /// @param isOtherName accepts names beyond [CommandNames]
+    /// @param isOtherName true for prefixes; in stored rules for any name, which a newer release may have written
     /// @throws WrongRule if the rule is malformed
     CommandRights with(String word, Predicate<String> isOtherName) {
         boolean allows = word.charAt(0) == '+';

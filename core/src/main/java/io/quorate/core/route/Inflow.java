@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class Inflow {
     /// How far a message may be ahead of the next expected one. The sender repeats those further ahead.
     private static final int AHEAD_MAX = 65_536;
-    /// If frames overtake each other, a link with a backlog may advance by only this many messages for each repetition.
+    /// The least such limit that the simulator draws. With a smaller one, a backlog outlasts the clients' patience.
     private static final int AHEAD_MIN = 32;
 
     private final TreeMap<Long, byte[]> early = new TreeMap<>();

@@ -3,9 +3,9 @@ package io.quorate.server.resp;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The short way of [RequestDecoder] for the usual request: a small array of bulk strings that has arrived whole.
+/// The fast path of [RequestDecoder] for the usual request: a small array of bulk strings that has arrived whole.
 ///
-/// It keeps no state and reports no error. Anything else is left unread, for the decoder.
+/// Other input stays unread: the decoder takes it, and reports its errors.
 final class WholeRequest {
     private static final int ARGUMENTS_MAX = 64;
     private static final int DIGITS_MAX = 4;
