@@ -39,9 +39,9 @@ public final class Balancer {
     private long round;
 
     /// The nodes that the last round has found too busy, and too full.
-    private Optional<NodeId> wasBusy = Optional.empty();
+    private List<NodeId> wereBusy = List.of();
 
-    private Optional<NodeId> wasFull = Optional.empty();
+    private List<NodeId> wereFull = List.of();
 
     public Balancer(Rules rules) {
         this.rules = rules;
@@ -61,12 +61,12 @@ public final class Balancer {
         // The leads of a node that is not fit are elsewhere, whatever the pins say.
         boolean areFit = metadata.members().takingPart().stream()
                 .allMatch(member -> member.isDead() || member.condition() == Condition.FIT);
-        Optional<NodeId> busiest = busy.heaviest().filter(_ -> areFit);
-        Optional<NodeId> fullest = full.heaviest();
-        if (busiest.isPresent() && wasBusy.filter(busy::isAbove).isPresent()) busy.even(ring, changes);
-        if (wasFull.filter(full::isAbove).isPresent()) full.even(ring, changes);
-        wasBusy = busiest;
-        wasFull = fullest;
+        List<NodeId> areBusy = areFit ? busy.above() : List.of();
+        List<NodeId> areFull = full.above();
+        if (areFit) busy.even(wereBusy, ring, changes);
+        full.even(wereFull, ring, changes);
+        wereBusy = areBusy;
+        wereFull = areFull;
         return changes;
     }
 
@@ -125,21 +125,25 @@ public final class Balancer {
             return (double) (sums.getOrDefault(node, 0L) + change) / weightOf(node);
         }
 
+        /// The nodes above the tolerance.
+        List<NodeId> above() {
+            return byNode.keySet().stream().filter(this::isAbove).toList();
+        }
+
         /// The node that is furthest above the tolerance, among those that were not given up.
-        Optional<NodeId> heaviest() {
+        private Optional<NodeId> heaviest() {
             return byNode.keySet().stream()
                     .max(Comparator.comparingDouble(node -> level(node, 0)))
                     .filter(this::isAbove);
         }
 
-        /// True if a node is above the tolerance.
-        boolean isAbove(NodeId node) {
-            return byNode.containsKey(node)
-                    && level(node, 0) > TOLERANCE * average
-                    && level(node, 0) - average > (double) differenceMin;
+        private boolean isAbove(NodeId node) {
+            return level(node, 0) > TOLERANCE * average && level(node, 0) - average > (double) differenceMin;
         }
 
-        void even(Ring ring, List<Change> changes) {
+        /// Relieves the nodes that are above the tolerance for the second time.
+        void even(List<NodeId> wereAbove, Ring ring, List<Change> changes) {
+            byNode.keySet().retainAll(wereAbove);
             for (Optional<NodeId> from = heaviest();
                     from.isPresent() && changes.size() < STEPS_MAX;
                     from = heaviest()) {

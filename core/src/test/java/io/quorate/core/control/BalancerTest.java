@@ -8,6 +8,7 @@ import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Preset;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -69,5 +70,28 @@ class BalancerTest {
     void aDifferenceThatWandersAmongTheNodesMovesNothing() {
         for (int round = 0; round < 20; round++)
             assertThat(balancer.next(metadata, loads(1 + round % 3, 2_000))).isEmpty();
+    }
+
+    /// Each node leads so many requests a second in all.
+    private Map<PartitionId, Balancer.Load> loadsOfNodes(long... rates) {
+        Map<PartitionId, Balancer.Load> loads = new TreeMap<>();
+        for (int node = 1; node <= rates.length; node++) {
+            NodeId leader = Samples.node(node);
+            List<PartitionId> led = loads(0).keySet().stream()
+                    .filter(id -> wantedLeader(id).equals(leader))
+                    .toList();
+            for (PartitionId id : led) loads.put(id, new Balancer.Load(0, rates[node - 1] / led.size()));
+        }
+        return loads;
+    }
+
+    @Test
+    void onlyTheNodeWhoseLoadHasLastedIsRelievedAlthoughOthersPeakHigher() {
+        assertThat(balancer.next(metadata, loadsOfNodes(13_000, 16_000, 1_000))).isEmpty();
+
+        assertThat(balancer.next(metadata, loadsOfNodes(13_000, 1_000, 16_000)))
+                .isNotEmpty()
+                .allMatch(change -> change instanceof Change.Pinned(PartitionId id, var _)
+                        && wantedLeader(id).equals(Samples.node(1)));
     }
 }
