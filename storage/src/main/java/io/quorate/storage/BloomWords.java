@@ -25,13 +25,15 @@ final class BloomWords {
         return (long) words.length() * ENTRIES_PER_WORD;
     }
 
-    void add(long hash) {
+    /// @return false if the filter seemed to have the hash already
+    boolean add(long hash) {
         int index = indexOf(hash);
         long bits = bitsOf(hash);
         long word;
         do {
             word = words.get(index);
         } while ((word & bits) != bits && !words.compareAndSet(index, word, word | bits));
+        return (word & bits) != bits;
     }
 
     /// False if the hash was never added.

@@ -31,6 +31,9 @@ final class MemoryReads implements AutoCloseable {
     /// Most dead rows in a row that the shard's thread steps over: some milliseconds. A reader's thread takes more.
     private static final int SKIPPED_MAX = 16_384;
 
+    /// Time after which a scan reads no further block from the files, and is left to a reader's thread.
+    private static final long FILES_MICROS_MAX = 3_000;
+
     private final RocksDB db;
     private final Garbage garbage;
     private final LookedPages looked = new LookedPages();
@@ -107,13 +110,18 @@ final class MemoryReads implements AutoCloseable {
         }
     }
 
-    /// @return null if a block that the scan needs is not in memory, or if the scan meets too many dead rows
+    /// @return null if a block that the scan needs is not in memory and may not be read, or if the scan meets too many
+    ///     dead rows
     @Nullable
     Page look(Run run, Scan scan) {
         Page known = looked.get(run, scan);
         if (known != null) return known;
         var dead = new DeadRows(db);
-        Page page = seek(run, scan);
+        Page page = seek(run, scan, false);
+        if (page == null && inline != null && inline.begin()) {
+            dead = new DeadRows(db);
+            page = seekInFiles(inline, run, scan);
+        }
         if (page == null) return null;
         looked.put(run, scan, page);
         return dead.noted(page, page.rows().size(), run, scan, garbage);
@@ -124,10 +132,19 @@ final class MemoryReads implements AutoCloseable {
         looked.clear();
     }
 
-    private @Nullable Page seek(Run run, Scan scan) {
+    private @Nullable Page seekInFiles(InlineReads begun, Run run, Scan scan) {
+        try {
+            return seek(run, scan, true);
+        } finally {
+            begun.end();
+        }
+    }
+
+    private @Nullable Page seek(Run run, Scan scan, boolean readsFiles) {
         try (var end = new Slice(run.keyOf(scan.to()));
                 var options = new ReadOptions()
-                        .setReadTier(ReadTier.BLOCK_CACHE_TIER)
+                        .setReadTier(readsFiles ? ReadTier.READ_ALL_TIER : ReadTier.BLOCK_CACHE_TIER)
+                        .setDeadline(readsFiles ? System.currentTimeMillis() * 1_000 + FILES_MICROS_MAX : 0)
                         .setMaxSkippableInternalKeys(SKIPPED_MAX)
                         .setIterateUpperBound(end);
                 RocksIterator iterator = db.newIterator(options)) {

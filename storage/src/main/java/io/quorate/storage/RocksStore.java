@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
@@ -51,15 +52,16 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private static final int WAITING_AHEAD_MAX = 4_096;
     /// The partition whose rows are written without a prefix: that of a single node.
     private static final int PLAIN_PARTITION = 0;
-    /// The filter of tokens takes at most this part of the heap: 24 MiB of 768, for 25 million tokens.
-    private static final int HEAP_PER_TOKEN_FILTER = 32;
+    /// A filter takes at most this part of the heap: 24 MiB of 768, for 25 million rows.
+    private static final int HEAP_PER_FILTER = 32;
 
     private final RocksDatabase database;
     private final Executor shard;
     private final MemoryReads memoryReads;
     private final DiskReads diskReads;
     private final DiskWrites diskWrites;
-    private final TokenFilter tokens;
+    private final AbsenceFilter tokens;
+    private final AbsenceFilter keys;
     private final Compactions compactions;
     /// A thread each for the compactions, their pace and the scrub: the first and the last block for long.
     private final ScheduledExecutorService compactor = Executors.newScheduledThreadPool(
@@ -77,7 +79,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final ThreadPoolExecutor viewer;
     private final ThreadPoolExecutor writer;
     private final ThreadPoolExecutor flusher;
-    private final ThreadPoolExecutor tokenScans;
+    private final ThreadPoolExecutor filterScans;
     private final int waitingReadsMax;
     /// Write-locked by [#close()], read-locked by other threads while they use the database.
     private final ReentrantReadWriteLock open = new ReentrantReadWriteLock();
@@ -113,10 +115,15 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         viewer = threads("rows-view", 1, WAITING_WRITES_MAX);
         writer = threads("rows-write", 1, WAITING_WRITES_MAX);
         flusher = threads("rows-flush", 1, WAITING_WRITES_MAX);
-        tokenScans = threads("rows-tokens", 1, 1);
-        long filterBytes = Math.min(Runtime.getRuntime().maxMemory() / HEAP_PER_TOKEN_FILTER, Integer.MAX_VALUE);
-        tokens = new TokenFilter(
-                database.db(), tokenScans, TokenFilter.CAPACITY_MIN, BloomWords.capacityOf(filterBytes));
+        filterScans = threads("rows-filter", 1, AbsenceFilter.Scope.values().length);
+        long filterBytes = Math.min(Runtime.getRuntime().maxMemory() / HEAP_PER_FILTER, Integer.MAX_VALUE);
+        var threads =
+                new AbsenceFilter.Threads(task -> writer.execute(() -> guarded(task)), diskWrites::runs, filterScans);
+        long capacity = BloomWords.capacityOf(filterBytes);
+        tokens = new AbsenceFilter(
+                database.db(), AbsenceFilter.Scope.TOKENS, threads, AbsenceFilter.CAPACITY_MIN, capacity);
+        keys = new AbsenceFilter(
+                database.db(), AbsenceFilter.Scope.KEYS, threads, AbsenceFilter.CAPACITY_MIN, capacity);
         database.applied().forEach((partition, row) -> {
             applied.put(partition, row.mark());
             runs.put(partition, row.run());
@@ -208,7 +215,11 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public byte[] get(int partition, RowKey key) {
         Run run = runs.get(partition);
-        return run == null || tokens.lacks(key) ? ABSENT : memoryReads.get(run, key);
+        AbsenceFilter filter = KeptRows.isOnce(key) ? tokens : keys;
+        if (run == null || filter.lacks(key)) return ABSENT;
+        byte[] value = memoryReads.get(run, key);
+        if (OrderedStore.isAbsent(value)) filter.missed(key);
+        return value;
     }
 
     @Override
@@ -244,9 +255,10 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     }
 
     private Outcome write(List<RowBatch.Part> parts) {
-        Outcome outcome = diskWrites.apply(parts, tokens::beforeWrite);
-        tokens.betweenBatches(diskWrites::runs);
-        return outcome;
+        return diskWrites.apply(parts, row -> {
+            tokens.beforeWrite(row);
+            keys.beforeWrite(row);
+        });
     }
 
     /// The run of a partition; a new one if the partition has no rows yet.
@@ -372,13 +384,14 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public void close() {
         tokens.stop();
+        keys.stop();
         if (!compactor.isShutdown()) {
             compactions.cancel();
             database.pace().end();
         }
         compactor.close();
         for (ThreadPoolExecutor threads :
-                List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, tokenScans)) threads.close();
+                List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, filterScans)) threads.close();
         open.writeLock().lock();
         try {
             if (!isOpen) return;

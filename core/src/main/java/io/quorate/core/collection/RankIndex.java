@@ -175,7 +175,7 @@ final class RankIndex {
         Span bucket = containing(BUCKETS, order);
         Span group = containing(GROUPS, order).withMore(order);
         if (bucket.count() > 0 && !bucket.beginsBefore(order) && group.narrow() < NARROW_MAX) {
-            put(BUCKETS, Span.bucket(order, order, 1));
+            putNew(Span.bucket(order, order, 1));
             putGrown(group.withNarrow());
             return;
         }
@@ -207,10 +207,16 @@ final class RankIndex {
         return true;
     }
 
+    /// Writes a bucket with a new upper end, which the next search will find without a seek.
+    private void putNew(Span bucket) {
+        put(BUCKETS, bucket);
+        rows.remember(in(BUCKETS, bucket.upper()));
+    }
+
     private void part(Span bucket) {
         int half = (int) (bucket.count() / 2);
         List<Element> first = rows.range(in(ELEMENTS, bucket.first()), behindLevel(ELEMENTS), half + 1);
-        put(BUCKETS, Span.bucket(bucket.first(), out(first.get(half - 1).key()), half));
+        putNew(Span.bucket(bucket.first(), out(first.get(half - 1).key()), half));
         put(BUCKETS, Span.bucket(out(first.get(half).key()), bucket.upper(), bucket.count() - half));
     }
 
@@ -242,8 +248,9 @@ final class RankIndex {
             return;
         }
         boolean isEmptied = bucket.count() == 1;
-        byte[] first = firstWithout(order, bucket);
         boolean beganGroup = Arrays.equals(order, group.first());
+        if (beganGroup && !isEmptied) rows.readAhead(in(ELEMENTS, ElementRows.behind(order)), behindLevel(ELEMENTS));
+        byte[] first = firstWithout(order, bucket);
         Span left = group.withLess(!beganGroup ? group.first() : isEmptied ? firstBehind(bucket, group) : first);
         if (isEmptied && !endsGroup) {
             remove(BUCKETS, bucket);
@@ -266,7 +273,7 @@ final class RankIndex {
         if (span.count() == 1) return NO_BYTES;
         if (!Arrays.equals(order, span.first())) return span.first();
         byte[] from = in(ELEMENTS, ElementRows.behind(order));
-        rows.readAhead(from, behindLevel(ELEMENTS));
+
         return out(rows.range(from, behindLevel(ELEMENTS), 1).getFirst().key());
     }
 

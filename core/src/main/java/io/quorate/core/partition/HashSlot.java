@@ -16,11 +16,16 @@ public final class HashSlot {
     /// @param key any bytes
     /// @return 0 to 16,383
     public static int of(byte[] key) {
-        int from = 0;
-        int to = key.length;
-        int open = indexOf(key, (byte) '{', 0);
+        return of(key, 0, key.length);
+    }
+
+    /// The slot of the key that has the bytes with `start <= index < end`.
+    public static int of(byte[] key, int start, int end) {
+        int from = start;
+        int to = end;
+        int open = indexOf(key, (byte) '{', start, end);
         if (open >= 0) {
-            int close = indexOf(key, (byte) '}', open + 1);
+            int close = indexOf(key, (byte) '}', open + 1, end);
             if (close > open + 1) {
                 from = open + 1;
                 to = close;
@@ -39,8 +44,8 @@ public final class HashSlot {
         return crc & (COUNT - 1);
     }
 
-    private static int indexOf(byte[] bytes, byte wanted, int from) {
-        for (int i = from; i < bytes.length; i++) if (bytes[i] == wanted) return i;
+    private static int indexOf(byte[] bytes, byte wanted, int from, int to) {
+        for (int i = from; i < to; i++) if (bytes[i] == wanted) return i;
         return -1;
     }
 

@@ -23,15 +23,20 @@ public final class KeyHash {
     /// @param bytes any bytes
     /// @return all 64 bits of the hash
     public static long of(byte[] bytes) {
-        int length = bytes.length;
-        int at = 0;
+        return of(bytes, 0, bytes.length);
+    }
+
+    /// The hash of the bytes with `from <= index < to`.
+    public static long of(byte[] bytes, int from, int to) {
+        int length = to - from;
+        int at = from;
         long hash;
         if (length >= 32) {
             long a = PRIME_1_PLUS_2;
             long b = PRIME_2;
             long c = 0;
             long d = -PRIME_1;
-            for (; at <= length - 32; at += 32) {
+            for (; at <= to - 32; at += 32) {
                 a = round(a, (long) LONG.get(bytes, at));
                 b = round(b, (long) LONG.get(bytes, at + 8));
                 c = round(c, (long) LONG.get(bytes, at + 16));
@@ -43,14 +48,14 @@ public final class KeyHash {
             hash = PRIME_5;
         }
         hash += length;
-        for (; at <= length - 8; at += 8) {
+        for (; at <= to - 8; at += 8) {
             hash = Long.rotateLeft(hash ^ round(0, (long) LONG.get(bytes, at)), 27) * PRIME_1 + PRIME_4;
         }
-        if (at <= length - 4) {
+        if (at <= to - 4) {
             hash = Long.rotateLeft(hash ^ ((int) INT.get(bytes, at) & 0xffffffffL) * PRIME_1, 23) * PRIME_2 + PRIME_3;
             at += 4;
         }
-        for (; at < length; at++) hash = Long.rotateLeft(hash ^ (bytes[at] & 0xff) * PRIME_5, 11) * PRIME_1;
+        for (; at < to; at++) hash = Long.rotateLeft(hash ^ (bytes[at] & 0xff) * PRIME_5, 11) * PRIME_1;
         hash = (hash ^ hash >>> 33) * PRIME_2;
         hash = (hash ^ hash >>> 29) * PRIME_3;
         return hash ^ hash >>> 32;

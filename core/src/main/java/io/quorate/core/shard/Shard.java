@@ -256,6 +256,13 @@ public final class Shard {
         scheduler.receive(connection, arguments, Address.ANY);
     }
 
+    /// Prepares a single node for requests that a client has sent behind the present one. Only a hint.
+    ///
+    /// @param hashes [Key#hashOfHead] of their first arguments, which are mostly keys; overwritten
+    public void expect(int[] hashes, int count) {
+        for (Partition only : partitions.all()) only.rows().prefetch(hashes, count);
+    }
+
     /// Takes a request from another node. It is refused unless its partition is in the state that the address names.
     public void receive(Connection connection, byte[][] arguments, Address address) {
         scheduler.receive(connection, arguments, address);

@@ -3,8 +3,10 @@ package io.quorate.core.store;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +25,7 @@ final class CachedRanges {
     /// Longest value that is kept whole. Of longer values, and of head rows, only the prefix is kept.
     private static final int VALUE_BYTES_MAX = 1_024;
     /// Memory of a row or a range beside the bytes of its keys and value.
-    private static final int ENTRY_BYTES = 140;
+    private static final int ENTRY_BYTES = 180;
 
     /// Free memory below which no range is added: it would end after a few rows.
     private static final int ROOM_BYTES_MIN = 16 << 10;
@@ -45,11 +47,31 @@ final class CachedRanges {
         }
     }
 
+    /// A row whose value is replaced in place.
+    private static final class Slot {
+        private final RowKey key;
+        /// The value, or its prefix.
+        private byte[] kept = OrderedStore.ABSENT;
+        private int length;
+        /// Memory of the row; 0 before it has a value.
+        private int bytes;
+
+        Slot(RowKey key) {
+            this.key = key;
+        }
+    }
+
     private final RangeCache cache;
     /// By first key.
     private final TreeMap<RowKey, Range> ranges = new TreeMap<>();
 
-    private final TreeMap<RowKey, Page.Row> rows = new TreeMap<>();
+    private final TreeMap<RowKey, Slot> rows = new TreeMap<>();
+
+    /// The same rows, so that a new value needs no search in the trees.
+    private Map<RowKey, Slot> byKey = new LinkedHashMap<>();
+
+    /// Most rows that [#byKey] has had.
+    private int peakCount;
 
     CachedRanges(RangeCache cache) {
         this.cache = cache;
@@ -86,10 +108,10 @@ final class CachedRanges {
         boolean isWhole = to.compareTo(range.to) <= 0;
         RowKey end = isWhole ? to : range.to;
         List<Page.Row> found = new ArrayList<>();
-        for (Page.Row row : rows.tailMap(from, true).values()) {
-            if (row.key().compareTo(end) >= 0) break;
-            if (found.size() == rowCountMax) return new Page(found, Optional.of(row.key()));
-            found.add(row);
+        for (Slot slot : rows.tailMap(from, true).values()) {
+            if (slot.key.compareTo(end) >= 0) break;
+            if (found.size() == rowCountMax) return new Page(found, Optional.of(slot.key));
+            found.add(new Page.Row(slot.key, slot.kept, slot.length));
         }
         return new Page(found, isWhole ? Optional.empty() : Optional.of(end));
     }
@@ -140,21 +162,41 @@ final class CachedRanges {
 
     /// Follows a change to the newest state.
     void wrote(WriteSet.Change.OfRow change) {
-        Range range = ranges.isEmpty() ? null : rangeOf(change.key());
-        if (range == null) return;
+        if (ranges.isEmpty()) return;
+        RowKey key = change.key();
         byte[] value = change.newValue();
         if (OrderedStore.isAbsent(value)) {
-            cache.grew(-bytesOf(rows.remove(change.key())));
+            if (byKey.containsKey(key)) forget(Objects.requireNonNull(rows.remove(key)));
             return;
         }
-        put(kept(new Page.Row(change.key(), value, value.length)));
+        if (!byKey.containsKey(key) && !has(key)) return;
+        put(kept(new Page.Row(key, value, value.length)));
         if (!cache.isOverfull()) return;
+        Range range = Objects.requireNonNull(rangeOf(key));
         ranges.remove(range.from);
         release(range);
     }
 
     private void put(Page.Row row) {
-        cache.grew(bytesOf(row) - bytesOf(rows.put(row.key(), row)));
+        Slot slot = byKey.get(row.key());
+        if (slot == null) {
+            slot = new Slot(row.key());
+            byKey.put(row.key(), slot);
+            rows.put(row.key(), slot);
+            peakCount = Math.max(peakCount, byKey.size());
+        }
+        cache.grew(bytesOf(row) - slot.bytes);
+        slot.kept = row.value();
+        slot.length = row.length();
+        slot.bytes = bytesOf(row);
+    }
+
+    private void forget(Slot slot) {
+        cache.grew(-slot.bytes);
+        byKey.remove(slot.key);
+        if (byKey.size() >= peakCount / 4) return;
+        byKey = new LinkedHashMap<>(byKey); // a hash table never shrinks by itself
+        peakCount = byKey.size();
     }
 
     private static Page.Row kept(Page.Row row) {
@@ -163,8 +205,8 @@ final class CachedRanges {
         return new Page.Row(row.key(), Arrays.copyOf(row.value(), Scan.PREFIX_BYTES), row.length());
     }
 
-    private static long bytesOf(Page.@Nullable Row row) {
-        return row == null ? 0 : (long) ENTRY_BYTES + row.key().bytes().length + row.value().length;
+    private static int bytesOf(Page.Row row) {
+        return ENTRY_BYTES + row.key().bytes().length + row.value().length;
     }
 
     /// Counts a round, and drops the ranges that were not read in more rounds than these.
@@ -184,8 +226,8 @@ final class CachedRanges {
     }
 
     private void release(Range range) {
-        SortedMap<RowKey, Page.Row> its = rows.subMap(range.from, range.to);
-        for (Page.Row row : its.values()) cache.grew(-bytesOf(row));
+        SortedMap<RowKey, Slot> its = rows.subMap(range.from, range.to);
+        its.values().forEach(this::forget);
         its.clear();
         cache.grew(-range.bytes());
     }

@@ -42,14 +42,12 @@ public final class KeptRows {
 
     /// True for the row of a token of `ONCE`.
     public static boolean isOnce(RowKey row) {
-        byte[] bytes = row.bytes();
-        return bytes.length > 1 && bytes[0] == RowKey.STATE_SPACE && bytes[1] == ONCE;
+        return isOnce(row.bytes(), 0, row.bytes().length);
     }
 
-    /// True for a change to the row of a token of `ONCE`.
-    public static boolean isOnce(ChangedRow row) {
-        byte[] bytes = row.keyBytes();
-        return row.keyLength() > 1 && bytes[row.keyFrom()] == RowKey.STATE_SPACE && bytes[row.keyFrom() + 1] == ONCE;
+    /// As above, for the key that has the bytes with `from <= index < to`.
+    public static boolean isOnce(byte[] bytes, int from, int to) {
+        return to - from > 1 && bytes[from] == RowKey.STATE_SPACE && bytes[from + 1] == ONCE;
     }
 
     /// The row of a lock.

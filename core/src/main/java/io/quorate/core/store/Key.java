@@ -2,6 +2,9 @@ package io.quorate.core.store;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeyHash;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,7 @@ public final class Key {
     public static final int SLOT_GROUPS = HashSlot.COUNT / SLOTS_IN_GROUP;
 
     /// Length of a head row's key in front of the client's key, bytes.
-    public static final int HEAD_PREFIX = 1 + 2 + 6;
+    public static final int HEAD_PREFIX = RowKey.HEAD_PREFIX;
 
     private static final int DEADLINE_PREFIX = 1 + 1 + 8 + 2 + 6;
     /// Length of an element row's key in front of the element, bytes.
@@ -38,6 +41,7 @@ public final class Key {
     /// Number of places in the order of keys.
     public static final long PLACES = 1L << SLOT_BITS + HASH_BITS;
 
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final byte[] NO_BYTES = new byte[0];
 
     private final byte[] bytes;
@@ -60,9 +64,18 @@ public final class Key {
     public static Key of(int database, byte[] bytes) {
         byte[] row = new byte[HEAD_PREFIX + bytes.length];
         row[0] = space(database, RowKey.HEAD_SPACE);
-        putLong(row, 1, (long) HashSlot.of(bytes) << HASH_BITS | KeyHash.of(bytes) & HASH_MASK);
+        putLong(row, 1, placeOf(bytes, 0, bytes.length));
         System.arraycopy(bytes, 0, row, HEAD_PREFIX, bytes.length);
         return new Key(bytes, new RowKey(row));
+    }
+
+    /// The hash code of the head row of the key that has the bytes with `from <= index < to`.
+    public static int hashOfHead(int database, byte[] bytes, int from, int to) {
+        return RowKey.hashOfHead(space(database, RowKey.HEAD_SPACE), placeOf(bytes, from, to));
+    }
+
+    private static long placeOf(byte[] bytes, int from, int to) {
+        return (long) HashSlot.of(bytes, from, to) << HASH_BITS | KeyHash.of(bytes, from, to) & HASH_MASK;
     }
 
     private static byte space(int database, int kind) {
@@ -283,12 +296,10 @@ public final class Key {
     }
 
     private static void putLong(byte[] row, int at, long value) {
-        for (int i = 0; i < 8; i++) row[at + i] = (byte) (value >>> 56 - 8 * i);
+        LONG.set(row, at, value);
     }
 
     private static long getLong(byte[] row, int at) {
-        long value = 0;
-        for (int i = 0; i < 8; i++) value = value << 8 | row[at + i] & 0xff;
-        return value;
+        return (long) LONG.get(row, at);
     }
 }

@@ -122,7 +122,7 @@ public interface OrderedStore {
     /// @return the value, not to be changed; [#ABSENT]; or [#NOT_RESIDENT]
     byte[] get(int partition, RowKey key);
 
-    /// Whole rows in order, from memory only. Meant for a few rows, since the shard waits meanwhile.
+    /// Whole rows in order, from where [#get] reads. Meant for a few rows, since the shard waits meanwhile.
     ///
     /// @return null if some rows would have to be read from disk; a full page may name a next row although
     ///     there are no more rows

@@ -50,6 +50,9 @@ final class RowCache {
     /// never have the same hash, and a row need not store its partition.
     private static final int PARTITION_FACTOR = 0x9E3779B9;
 
+    /// A line of the processor's cache.
+    private static final int LINE_BYTES = 64;
+
     private final CacheBlocks blocks;
     private final RowIndex index;
     /// A power of two, or 0.
@@ -78,6 +81,11 @@ final class RowCache {
 
     private long bytes;
     private long copiedBytes;
+
+    /// Keeps the compiler from removing the loads of [#prefetch].
+    @SuppressWarnings("UnusedVariable")
+    private int prefetchedSum;
+
     /// Size of the largest recent value.
     private long largestBytes;
 
@@ -106,6 +114,29 @@ final class RowCache {
 
     boolean has(int partition, RowKey key) {
         return find(hash(partition, key), key) != RowIndex.NONE;
+    }
+
+    /// Loads rows into the processor's cache. A lookup waits for memory twice, for the index and for the row. In a loop
+    /// whose loads do not depend on each other, these waits overlap.
+    ///
+    /// @param hashes the hash codes of their keys; overwritten
+    void prefetch(int partition, int[] hashes, int count) {
+        if (index.count() == 0) return;
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            hashes[i] += partition * PARTITION_FACTOR;
+            sum += index.place(index.first(hashes[i]));
+        }
+        for (int i = 0; i < count; i++) hashes[i] = index.likelyPlace(hashes[i]);
+        for (int i = 0; i < count; i++) {
+            if (hashes[i] == RowIndex.NONE) continue;
+            ByteBuffer chunk = chunks.get(chunkOf(hashes[i]));
+            int offset = offsetOf(hashes[i]);
+            sum += chunk.get(offset)
+                    + chunk.get(offset + LINE_BYTES & chunkBytes - 1)
+                    + chunk.get(offset + 2 * LINE_BYTES & chunkBytes - 1);
+        }
+        prefetchedSum += sum;
     }
 
     /// The version of a row, with a copy of its value; null if the row is not cached.

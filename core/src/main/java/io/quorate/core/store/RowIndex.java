@@ -108,6 +108,17 @@ final class RowIndex {
         return (int) at(slot) - 1;
     }
 
+    /// The place of the first row with a hash; [#NONE] if there is none. The table must not be empty.
+    int likelyPlace(int hash) {
+        int slot = first(hash);
+        long entry = at(slot);
+        while (entry != 0 && hashOf(entry) != hash) {
+            slot = next(slot);
+            entry = at(slot);
+        }
+        return (int) entry - 1;
+    }
+
     /// The slot of the row at a place; [#NONE] if that row was removed.
     int find(int hash, int place) {
         for (int slot = first(hash); !isFree(slot); slot = next(slot)) if (place(slot) == place) return slot;

@@ -35,6 +35,12 @@ public final class RowKey implements Comparable<RowKey> {
     /// Number of databases that there are spaces for.
     public static final int DATABASES_MAX = END_OF_DATA_SPACES / SPACES_EACH;
 
+    /// Bytes in front of the client's key in a head row: space, slot and hash.
+    static final int HEAD_PREFIX = 1 + 2 + 6;
+
+    /// 2^64 divided by the golden ratio.
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] bytes;
@@ -44,11 +50,36 @@ public final class RowKey implements Comparable<RowKey> {
 
     private final int hash;
 
-    /// @param bytes kept, not copied; never changed afterwards
+    /// @param bytes those of a row; kept, not copied; never changed afterwards
     public RowKey(byte[] bytes) {
+        this(bytes, hashOf(bytes, 0, bytes.length));
+    }
+
+    private RowKey(byte[] bytes, int hash) {
         this.bytes = bytes;
         this.prefix = prefix(bytes);
-        this.hash = (int) (KeyHash.of(bytes) >>> 32);
+        this.hash = hash;
+    }
+
+    /// A client's bytes as the key of a map that has no rows. They may look like a head row without holding its hash.
+    public static RowKey ofName(byte[] name) {
+        return new RowKey(name, (int) (KeyHash.of(name) >>> 32));
+    }
+
+    /// The [#hashCode()] of the key that has the bytes with `from <= index < to`.
+    public static int hashOf(byte[] bytes, int from, int to) {
+        int space = to - from < HEAD_PREFIX ? META_SPACE : bytes[from] & 0xff;
+        boolean isHead = space < END_OF_DATA_SPACES && space % SPACES_EACH == HEAD_SPACE;
+        return isHead
+                ? hashOfHead(space, (long) LONG.get(bytes, from + 1))
+                : (int) (KeyHash.of(bytes, from, to) >>> 32);
+    }
+
+    /// A head row holds the hash of its client's key, which need not be computed again.
+    ///
+    /// @param place the slot and that hash
+    static int hashOfHead(int space, long place) {
+        return (int) ((place + space) * SPREAD >>> 32);
     }
 
     /// The first possible key of a space.
@@ -84,7 +115,19 @@ public final class RowKey implements Comparable<RowKey> {
     @Override
     public int compareTo(RowKey other) {
         int byPrefix = Long.compareUnsigned(prefix, other.prefix);
-        return byPrefix != 0 ? byPrefix : Arrays.compareUnsigned(bytes, other.bytes);
+        return byPrefix != 0 ? byPrefix : compareRest(bytes, other.bytes);
+    }
+
+    /// Compares keys with equal prefixes, as all elements of a collection have. Words are faster than a library call.
+    private static int compareRest(byte[] one, byte[] other) {
+        int last = Math.min(one.length, other.length) - Long.BYTES;
+        if (last <= 0) return Integer.compare(one.length, other.length);
+        for (int at = Math.min(Long.BYTES, last); ; at = Math.min(at + Long.BYTES, last)) {
+            long word = (long) LONG.get(one, at);
+            long otherWord = (long) LONG.get(other, at);
+            if (word != otherWord) return Long.compareUnsigned(word, otherWord);
+            if (at == last) return Integer.compare(one.length, other.length);
+        }
     }
 
     @Override

@@ -34,9 +34,14 @@ abstract sealed class RowTransaction permits Transaction {
     /// False for a transaction that only reads, and does not even delete expired keys.
     final boolean isWriter;
 
-    /// Null until the first write.
     private long writeCount;
+
+    /// Null until the first write.
     private @Nullable Writes writes;
+
+    /// The version that was found last: most commands read a head, and then again as they replace it.
+    private @Nullable Version lastFound;
+
     /// A bit for each [RowForm] among the writes.
     private int forms;
 
@@ -151,8 +156,14 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     /// The version of a row without the transaction's own writes; null if the row is not in memory.
+    @SuppressWarnings("ReferenceEquality") // the same object: the same command asks again
     final @Nullable Version version(RowKey row) {
         pass(row, false);
+        if (lastFound == null || lastFound.key != row) lastFound = find(row);
+        return lastFound;
+    }
+
+    private @Nullable Version find(RowKey row) {
         // A row that was fetched is not looked for in the store again, which would take half as long as the fetch.
         if (shownLsn == NEWEST && !fetched.isTooLarge()) {
             byte[] value = fetched.row(row);

@@ -114,9 +114,11 @@ public final class Rows {
         return version;
     }
 
-    /// False for tokens of `ONCE` and rows of transactions. Few of them are ever read again, and they would evict the
-    /// rows that are in use.
+    /// False for the rows of indexes, for tokens of `ONCE` and for rows of transactions. Few of them are ever read
+    /// singly, and they would evict the rows that are in use.
     private static boolean isCached(RowKey key) {
+        int kind = key.kind();
+        if (kind == RowKey.DEADLINE_SPACE || kind == RowKey.ORDER_SPACE) return false;
         return key.space() != RowKey.STATE_SPACE || key.compareTo(KeptRows.END_OF_LOCKS) < 0;
     }
 
@@ -125,7 +127,14 @@ public final class Rows {
         if (!cache.has(partition, key) && overlay.get(key) == null) store.expect(partition, key);
     }
 
-    /// Rows of the store in order; null if some would have to be read from disk.
+    /// Loads the cached ones of some rows into the processor's cache, all at once: see [RowCache#prefetch].
+    ///
+    /// @param hashes the hash codes of their keys; overwritten
+    public void prefetch(int[] hashes, int count) {
+        cache.prefetch(partition, hashes, count);
+    }
+
+    /// Rows of the store in order; null if they must be fetched.
     @Nullable
     Page look(Scan scan) {
         return store.look(partition, scan);

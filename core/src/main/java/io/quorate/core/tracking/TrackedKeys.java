@@ -81,7 +81,7 @@ public final class TrackedKeys {
         tracker.become(mode);
         trackers.add(tracker);
         for (byte[] prefix : mode.prefixes()) {
-            byPrefix.computeIfAbsent(new RowKey(prefix), _ -> new LinkedHashSet<>())
+            byPrefix.computeIfAbsent(RowKey.ofName(prefix), _ -> new LinkedHashSet<>())
                     .add(tracker);
         }
     }
@@ -99,7 +99,7 @@ public final class TrackedKeys {
 
     private void forgetPrefixes(Tracker tracker, Tracker.Mode mode) {
         for (byte[] prefix : mode.prefixes()) {
-            var place = new RowKey(prefix);
+            var place = RowKey.ofName(prefix);
             Set<Tracker> its = byPrefix.get(place);
             if (its != null && its.remove(tracker) && its.isEmpty()) byPrefix.remove(place);
         }
@@ -111,7 +111,7 @@ public final class TrackedKeys {
     ///
     /// @return true if the key was not remembered for this client before
     boolean read(Tracker tracker, byte[] key) {
-        Map<Tracker, Tracker.Reading> readers = readersOf(byKey, new RowKey(key));
+        Map<Tracker, Tracker.Reading> readers = readersOf(byKey, RowKey.ofName(key));
         Tracker.Reading former = readers.put(tracker, tracker.next());
         boolean isNew = former == null;
         // Clients that have gone are forgotten whenever their number may have doubled.
@@ -124,7 +124,7 @@ public final class TrackedKeys {
 
     /// Takes [#read] back, because the request has not read the key after all.
     void forget(Tracker tracker, byte[] key) {
-        byKey.computeIfPresent(new RowKey(key), (_, readers) -> {
+        byKey.computeIfPresent(RowKey.ofName(key), (_, readers) -> {
             readers.remove(tracker);
             return readers.isEmpty() ? null : readers;
         });
@@ -137,7 +137,7 @@ public final class TrackedKeys {
     /// Has a client drop keys whose values may be old already, or of whose changes nobody would tell.
     void readOld(Tracker tracker, Tracker.Reading reading, List<byte[]> keys) {
         tracker.drop(keys);
-        for (byte[] key : keys) noteEarly(new RowKey(key), tracker, reading);
+        for (byte[] key : keys) noteEarly(RowKey.ofName(key), tracker, reading);
     }
 
     /// Learns that a key has changed, here or on another node. The change may be older than the value that a client has
@@ -146,7 +146,7 @@ public final class TrackedKeys {
     /// @param writer the client of this node that has done it; null if it was another one
     void changed(byte[] key, @Nullable Tracker writer) {
         if (writer != null) writer.writes();
-        var place = new RowKey(key);
+        var place = RowKey.ofName(key);
         Map<Tracker, Tracker.Reading> readers = byKey.remove(place);
         Map<Tracker, Tracker.Reading> early = toldEarly.get(place);
         if (early != null) {
@@ -240,7 +240,7 @@ public final class TrackedKeys {
 
     private List<byte[]> ofOthers(List<byte[]> keys, Tracker tracker) {
         return keys.stream()
-                .filter(key -> !tracker.equals(changed.get(new RowKey(key))))
+                .filter(key -> !tracker.equals(changed.get(RowKey.ofName(key))))
                 .toList();
     }
 

@@ -139,10 +139,10 @@ class FiguresTest {
     @Test
     void oneWriteAtATimeIsWatchedUntilTheLogHasIt() {
         var samples = new WriteSamples();
-        samples.carriedOut(target(SYNCED, "a,b"), 1, 0);
+        samples.carriedOut(target(SYNCED, "a,b"), 1, () -> 0);
         samples.progressed(9, 9, 10);
-        samples.carriedOut(target(SYNCED, "a"), 5, 20);
-        samples.carriedOut(target(SYNCED, "b"), 5, 20);
+        samples.carriedOut(target(SYNCED, "a"), 5, () -> 20);
+        samples.carriedOut(target(SYNCED, "b"), 5, () -> 20);
         samples.progressed(4, 5, 30);
         assertThat(samples.of("a").writes().count())
                 .as("it is written and not synced")
@@ -150,7 +150,7 @@ class FiguresTest {
         samples.progressed(5, 5, 40);
         samples.progressed(6, 6, 50);
         assertThat(samples.of("a").writes().count()).isEqualTo(1);
-        samples.carriedOut(target(WRITTEN, "b"), 7, 60);
+        samples.carriedOut(target(WRITTEN, "b"), 7, () -> 60);
         samples.progressed(5, 7, 70);
         assertThat(samples.of("b").writes().count()).isEqualTo(1);
         samples.keep(Set.of("b"));

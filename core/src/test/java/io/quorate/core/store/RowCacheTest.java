@@ -254,4 +254,20 @@ class RowCacheTest {
         for (int i = 0; i < 10_000; i++)
             assertThat(cache.get(0, key(i), NEWEST) != null).isEqualTo(i == 7);
     }
+
+    @Test
+    void aPrefetchStaysWithinTheChunksAndChangesNothing() {
+        var plain = new RowCache(20_000, new Blocks());
+        var prefetching = new RowCache(20_000, new Blocks());
+        var random = new Random(4);
+        for (int i = 0; i < 20_000; i++) {
+            int[] hashes =
+                    random.ints(8, 0, 600).map(number -> key(number).hashCode()).toArray();
+            prefetching.prefetch(3, hashes, hashes.length);
+            Version version = version(random.nextInt(600), random.nextInt(90), i);
+            assertThat(prefetching.has(3, version.key)).isEqualTo(plain.has(3, version.key));
+            plain.put(3, version);
+            prefetching.put(3, version);
+        }
+    }
 }

@@ -53,6 +53,7 @@ public final class Clients {
     private final Consumer<Throwable> bugs;
     private final Pause pause;
     private final Input input = new Input();
+    private final PipelineKeys pipelineKeys = new PipelineKeys();
     private final DirectSend directSend = new DirectSend();
     /// Clients whose input waits until all ready sockets are read.
     private final List<ClientConnection> toTake = new ArrayList<>();
@@ -288,6 +289,10 @@ public final class Clients {
 
     Input input() {
         return input;
+    }
+
+    PipelineKeys pipelineKeys() {
+        return pipelineKeys;
     }
 
     DirectSend directSend() {

@@ -16,6 +16,7 @@ final class Intake {
     private static final String QUIT = "quit";
 
     private final Clients clients;
+    private final Shard shard;
     private final NearCache nearCache;
     private final Connection connection;
     private final Outlet outlet;
@@ -52,6 +53,7 @@ final class Intake {
         stopwatch = new Stopwatch(clients.traffic().history());
         this.throttle = throttle;
         this.clients = clients;
+        this.shard = shard;
         this.nearCache = nearCache;
         this.connection = connection;
         this.outlet = outlet;
@@ -82,6 +84,7 @@ final class Intake {
             input.load(bytes);
             byte[][] request;
             int counted = 0;
+            int takenCount = 0;
             while ((request = decoder.next(input)) != null) {
                 keyByKey.onRequest(request, counted == 0 && isAnswered());
                 throttle.spend(1, input.consumed() - counted);
@@ -89,6 +92,9 @@ final class Intake {
                 take(request);
                 throttle.took(connection.busyCount());
                 if (!input.hasMore() || !mayGoOn() || !throttle.lets()) break;
+                if (takenCount++ % PipelineKeys.REQUESTS_MAX == 0
+                        && shard.partitions().isAlone())
+                    clients.pipelineKeys().announce(input, connection.database(), shard);
             }
             throttle.spend(0, input.consumed() - counted);
             bytes.skipBytes(input.consumed());

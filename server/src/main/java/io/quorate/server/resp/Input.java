@@ -26,6 +26,18 @@ public final class Input {
         return position < limit;
     }
 
+    /// Receives words that stay in the input.
+    @FunctionalInterface
+    public interface Words {
+        /// @param to exclusive
+        void show(byte[] bytes, int from, int to);
+    }
+
+    /// Shows the first arguments of the next small requests, without reading them. To be called between two requests.
+    public void peek(int requestsMax, Words words) {
+        WholeRequest.peek(this, requestsMax, words);
+    }
+
     /// Number of bytes read since [#load].
     public int consumed() {
         return position;

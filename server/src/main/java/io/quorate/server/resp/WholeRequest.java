@@ -36,6 +36,24 @@ final class WholeRequest {
         return arguments;
     }
 
+    /// Shows the first arguments of the usual requests from the input's position on, and leaves them unread.
+    static void peek(Input in, int requestsMax, Input.Words words) {
+        int at = in.position;
+        for (int seen = 0; seen < requestsMax; seen++) {
+            int count = number(in, at, '*');
+            if (count == UNUSUAL || count > ARGUMENTS_MAX) return;
+            at += lineBytes(count);
+            for (int i = 0; i < count; i++) {
+                int length = number(in, at, '$');
+                if (length == UNUSUAL) return;
+                int from = at + lineBytes(length);
+                at = from + length + 2;
+                if (at > in.limit) return;
+                if (i == 1) words.show(in.bytes, from, from + length);
+            }
+        }
+    }
+
     /// The positive number of a whole line with a mark.
     private static int number(Input in, int start, char mark) {
         byte[] bytes = in.bytes;

@@ -35,7 +35,10 @@ public final class ClientSession {
     private final Partitions partitions;
     private final Rules rules;
     private final PartitionTable<SessionMark> marks = new PartitionTable<>();
-    private final SessionLoss loss;
+    private final IntSupplier heldCount;
+
+    /// Null until there is something to note: most sessions never lose a position.
+    private @Nullable SessionLoss loss;
 
     /// The highest [Partitions#tablesIndex()] of the tokens that were merged.
     private long tablesIndex;
@@ -56,12 +59,17 @@ public final class ClientSession {
     ClientSession(Partitions partitions, IntSupplier heldCount, Rules rules) {
         this.partitions = partitions;
         this.rules = rules;
-        loss = new SessionLoss(heldCount);
+        this.heldCount = heldCount;
+    }
+
+    private SessionLoss loss() {
+        if (loss == null) loss = new SessionLoss(heldCount);
+        return loss;
     }
 
     /// The positions that a causal request needs in a partition.
     public SessionMark needs(int partition) {
-        SessionMark mark = loss.withFormer(partition, markOf(partition));
+        SessionMark mark = loss == null ? markOf(partition) : loss.withFormer(partition, markOf(partition));
         // The session's keys may lie in partitions of a table that this node does not know yet.
         boolean isBehind = partitions.tablesIndex() < tablesIndex && rules.hold(Rule.SESSION_KNOWS_TABLES);
         return isBehind ? mark.open(true) : mark;
@@ -96,7 +104,7 @@ public final class ClientSession {
         if (seen.epoch() == 0 || !rules.hold(hasWritten ? Rule.SESSION_HAS_WRITES : Rule.SESSION_HAS_READS)) return;
         SessionMark mark = markOf(partition);
         var point = new SessionMark.Point(seen, isCommitted);
-        if (!isCommitted && rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) loss.saw(partition, point);
+        if (!isCommitted && rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) loss().saw(partition, point);
         if (mark == needed && (mark.isOpen() || mark.points().size() > 1 || !mark.covers(point))) {
             SessionMark unproven = mark.without(each -> each.epoch() < seen.epoch());
             put(partition, unproven.open(false).with(point));
@@ -135,6 +143,7 @@ public final class ClientSession {
         ownOffset = Math.max(ownOffset, seen);
         // The error of a split write quotes that of its part.
         if (!(reply instanceof Reply.Error(String text) && text.contains(LOST))
+                || loss == null
                 || loss.partitions().isEmpty()) return;
         for (int partition : loss.partitions()) put(partition, loss.forget(partition, markOf(partition)));
         merged = null;
@@ -142,7 +151,7 @@ public final class ClientSession {
 
     /// Learns that a reply of any kind is made and leaves.
     void left() {
-        loss.left(this::addAgain);
+        if (loss != null) loss.left(this::addAgain);
     }
 
     private void addAgain(byte[] text) {
@@ -151,12 +160,12 @@ public final class ClientSession {
 
     /// True while replies wait behind a `SESSIONLOST` that has left. A new causal request waits for them.
     boolean isForgetting() {
-        return loss.isUnderWay();
+        return loss != null && loss.isUnderWay();
     }
 
     /// Learns that a partition's log lacks a position of a mark for good.
     void foundLost(int partition, SessionMark mark) {
-        loss.found(partition, mark);
+        loss().found(partition, mark);
     }
 
     private static boolean isLoss(Reply reply) {
@@ -214,7 +223,7 @@ public final class ClientSession {
             merge(SessionToken.decode(text));
             merged = text;
         }
-        if (rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) loss.added(text);
+        if (rules.hold(Rule.LOSS_SPARES_LATER_REQUESTS)) loss().added(text);
     }
 
     /// Adds all tokens, or none.
@@ -261,7 +270,7 @@ public final class ClientSession {
     /// Forgets everything.
     void reset() {
         marks.clear();
-        loss.clear();
+        if (loss != null) loss.clear();
         tablesIndex = 0;
         ownOffset = 0;
         merged = null;

@@ -109,7 +109,7 @@ final class StandaloneLog implements AcknowledgingLog {
                     Collections.emptyMap());
             held.got(receipt, Receipts.isWanted(request));
         }
-        if (done > 0) samples.carriedOut(target, done, env.monotonicNanos());
+        if (done > 0) samples.carriedOut(target, done, env::monotonicNanos);
         replies.answer(held, target.demand().isSynced());
     }
 

@@ -5,6 +5,7 @@ import io.quorate.core.table.TableFigures;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /// Measures how long a single node's writes wait for its disk: one write at a time, so that the others pay
 /// nothing.
@@ -18,13 +19,14 @@ public final class WriteSamples {
     private long sinceNanos;
 
     /// Starts to measure a write that was carried out, and is acknowledged once the log has it.
-    public void carriedOut(Target target, long recordLsn, long nowNanos) {
-        boolean isOfOneTable = !target.tables().isEmpty() && target.tables().indexOf(',') < 0;
-        if (!table.isEmpty() || !isOfOneTable) return;
+    ///
+    /// @param nowNanos asked only if this write is measured
+    public void carriedOut(Target target, long recordLsn, LongSupplier nowNanos) {
+        if (!table.isEmpty() || target.tables().isEmpty() || target.tables().contains(",")) return;
         table = target.tables();
         lsn = recordLsn;
         isSynced = target.demand().isSynced();
-        sinceNanos = nowNanos;
+        sinceNanos = nowNanos.getAsLong();
     }
 
     /// Ends the measurement if the log has made the write durable.

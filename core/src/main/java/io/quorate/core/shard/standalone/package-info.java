@@ -2,9 +2,9 @@
 /// data those of a cluster.
 ///
 /// May use `bulk`, `command`, `command.table`, `commitlog`, `control`, `identity`, `leaderless`, `log`, `merge`,
-/// `node.host`, `once`, `partition`, `quorum`, `rule`, `shard.bulk`, `shard.env`, `shard.leaderless`, `shard.load`,
-/// `shard.multi`, `shard.partition`, `shard.request`, `shard.session`, `shard.slots`, `shard.watermark`, `store`,
-/// `table`, `time`, `wire`.
+/// `node.host`, `once`, `partition`, `quorum`, `rpc`, `rule`, `shard.bulk`, `shard.env`, `shard.leaderless`,
+/// `shard.load`, `shard.multi`, `shard.partition`, `shard.request`, `shard.session`, `shard.slots`, `shard.watermark`,
+/// `store`, `table`, `time`, `wire`.
 @NullMarked
 package io.quorate.core.shard.standalone;
 
