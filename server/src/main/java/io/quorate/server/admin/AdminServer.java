@@ -1,6 +1,5 @@
 package io.quorate.server.admin;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -95,9 +94,8 @@ public final class AdminServer implements AutoCloseable {
     /// @param key the port's configuration key, for the log
     /// @throws IOException if the address cannot be opened
     public void open(String key, InetSocketAddress address, boolean isTls) throws IOException {
-        ChannelFuture bound = new ServerBootstrap()
-                .group(group)
-                .channel(transport.serverChannel())
+        ChannelFuture bound = transport
+                .newPort(group)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)

@@ -1,6 +1,5 @@
 package io.quorate.server.net;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -63,9 +62,8 @@ public final class Listener {
         this.handshakes = handshakes;
         this.configuration = configuration;
         earlyClients = new DefaultChannelGroup(loop);
-        var bootstrap = new ServerBootstrap()
-                .group(loop, loop)
-                .channel(transport.serverChannel())
+        var bootstrap = transport
+                .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_BACKLOG, configuration.count(Keys.TCP_BACKLOG))
                 .option(ChannelOption.SO_REUSEADDR, true)

@@ -1,6 +1,8 @@
 package io.quorate.server.net;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
@@ -37,6 +39,12 @@ public record Transport(
                     "epoll", SteadyEpoll.newFactory(), EpollServerSocketChannel.class, EpollSocketChannel.class);
         }
         return new Transport("nio", NioIoHandler.newFactory(), NioServerSocketChannel.class, NioSocketChannel.class);
+    }
+
+    /// The beginning of a listening port.
+    public ServerBootstrap newPort(EventLoopGroup loop) {
+        ServerBootstrap port = new ServerBootstrap().group(loop, loop).channel(serverChannel);
+        return isEpoll() ? port.option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatches()) : port;
     }
 
     /// A group with one thread, for a shard.

@@ -1,6 +1,5 @@
 package io.quorate.server.peer;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -25,9 +24,8 @@ final class Acceptor {
     private @Nullable Supplier<PeerConnection> connections;
 
     private Acceptor(EventLoop loop, Transport transport, InetSocketAddress address) throws IOException {
-        ChannelFuture bound = new ServerBootstrap()
-                .group(loop, loop)
-                .channel(transport.serverChannel())
+        ChannelFuture bound = transport
+                .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
