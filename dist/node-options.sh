@@ -119,8 +119,16 @@ node_options() {
     # detection is off, because it takes 3 % of the processor time; the tests track every buffer instead.
     jvm="$jvm $collector $sizes -Dquorate.memory=${memory}m -XX:+ExitOnOutOfMemoryError"
     jvm="$jvm -Dio.netty.leakDetection.level=disabled"
+    # The classes of a start would otherwise cause a full collection.
+    jvm="$jvm -XX:MetaspaceSize=64m"
     # Less inlining shortens the time that a new node compiles, and makes the node no slower.
     jvm="$jvm -XX:FreqInlineSize=120 -XX:InlineSmallCode=800"
+    # With enough memory, malloc uses large blocks again instead of returning them to the system: the page faults of
+    # new blocks take a twentieth of a write's processor time.
+    if [ "$memory" -ge 2048 ]; then
+        export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-33554432}"
+        export MALLOC_TRIM_THRESHOLD_="${MALLOC_TRIM_THRESHOLD_:-67108864}"
+    fi
     # Memory that RocksDB has freed goes back to the system, where the row cache can take it.
     if [ -r /proc/self/status ]; then jvm="$jvm -XX:TrimNativeHeapInterval=10000"; fi
     # Large pages take a fifth off the processor time. The JVM prints a warning where the system has none for it, and

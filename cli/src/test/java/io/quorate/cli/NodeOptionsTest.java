@@ -21,7 +21,7 @@ class NodeOptionsTest {
                         "-euc",
                         ". ../dist/node-options.sh; jvm=-XX:+UseCompactObjectHeaders; node_options; " + script)
                 .redirectErrorStream(true);
-        builder.environment().keySet().removeIf(name -> name.startsWith("QUORATE_"));
+        builder.environment().keySet().removeIf(name -> name.startsWith("QUORATE_") || name.startsWith("MALLOC_"));
         builder.environment().putAll(environment);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
@@ -74,6 +74,16 @@ class NodeOptionsTest {
         assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "1g", "QUORATE_JAVA_OPTS", "-Xmn20m"))
                         .output())
                 .doesNotContain("Survivor", "unreported");
+    }
+
+    @Test
+    void onlyALargeNodeKeepsFreedBlocksUnlessTheUserDecides() throws Exception {
+        String script = "printenv MALLOC_MMAP_THRESHOLD_ || echo unset";
+        assertThat(run(script, Map.of("QUORATE_MEMORY", "1g")).output()).isEqualTo("unset\n");
+        assertThat(run(script, Map.of("QUORATE_MEMORY", "2g")).output()).isEqualTo("33554432\n");
+        assertThat(run(script, Map.of("QUORATE_MEMORY", "2g", "MALLOC_MMAP_THRESHOLD_", "5"))
+                        .output())
+                .isEqualTo("5\n");
     }
 
     @Test
