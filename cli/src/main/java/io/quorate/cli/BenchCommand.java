@@ -7,6 +7,7 @@ import io.quorate.bench.cluster.ClusterOptions;
 import io.quorate.bench.costs.CommandCosts;
 import io.quorate.bench.parts.Parts;
 import io.quorate.bench.peer.ServerCommand;
+import io.quorate.bench.single.PeerBenchmark;
 import io.quorate.bench.single.SingleNodeBenchmark;
 import io.quorate.bench.single.SingleNodeOptions;
 import java.io.IOException;
@@ -247,6 +248,8 @@ final class BenchCommand implements Runnable {
                 "From 2,000,000 keys on it measures the rows `large ...`, and gives Quorate as much memory as Redis"
                         + " takes. Above 20,000,000 keys it leaves Redis out, and compares with RocksDB alone."
                         + " Without Redis, Quorate gets 2 GB. --only chooses other rows.",
+                "The rows `peers` put the loads of redis-benchmark on millions of keys, also in Valkey and Apache Kvrocks if"
+                        + " they are on the path.",
                 "With --only TLS,ACL it measures the throughput that TLS and the rules of a user cost.",
                 "Status 1 if a target is missed."
             },
@@ -270,6 +273,13 @@ final class BenchCommand implements Runnable {
                 description = "Number of keys that are loaded before the memory is read (default: ${DEFAULT-VALUE}).")
         private long residentKeys;
 
+        @Option(
+                names = "--peer-keys",
+                paramLabel = "N",
+                defaultValue = "3000000",
+                description = "Number of keys and members that the rows `peers` draw from (default: ${DEFAULT-VALUE}).")
+        private long peerKeys;
+
         @Option(names = "--no-redis", description = "Measure only Quorate.")
         private boolean withoutRedis;
 
@@ -291,8 +301,13 @@ final class BenchCommand implements Runnable {
         @Override
         @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
         public Integer call() throws IOException {
+            SingleNodeOptions options = options();
+            var peers = new PeerBenchmark(options, peerKeys);
+
             // Separate streams: the report can be redirected to a file while the progress is shown.
-            return new SingleNodeBenchmark(options()).run(System.out, System.err) ? 0 : 1;
+            boolean isGood = new SingleNodeBenchmark(options).run(System.out, System.err);
+            if (peers.hasRows()) isGood &= peers.run(System.out, System.err);
+            return isGood ? 0 : 1;
         }
 
         private SingleNodeOptions options() throws IOException {

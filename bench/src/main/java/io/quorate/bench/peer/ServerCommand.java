@@ -1,5 +1,6 @@
 package io.quorate.bench.peer;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +26,32 @@ public record ServerCommand(String name, List<String> words) {
             "redis-server --bind 127.0.0.1 --port {port} --dir {data} --save '' --appendonly yes"
                     + " --appendfsync {appendfsync} --maxclients 16000");
 
+    /// Valkey with the settings of Redis.
+    public static final ServerCommand VALKEY =
+            parse("valkey", REDIS.toString().replace("redis-server", "valkey-server"));
+
+    /// Apache Kvrocks with its defaults: it logs each write, and does not sync.
+    public static final ServerCommand KVROCKS = parse("kvrocks", "kvrocks --bind 127.0.0.1 --port {port} --dir {data}");
+
     public ServerCommand {
         words = List.copyOf(words);
         for (String place : List.of("{port}", "{data}")) {
             if (words.stream().noneMatch(word -> word.contains(place))) {
                 throw new IllegalArgumentException("the command of " + name + " has no " + place + ": " + words);
             }
+        }
+    }
+
+    /// True if a program is on the path, and tells its version.
+    public static boolean isInstalled(String program) throws InterruptedException {
+        try {
+            Process version = new ProcessBuilder(program, "--version")
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return version.waitFor() == 0;
+        } catch (IOException missing) {
+            return false;
         }
     }
 

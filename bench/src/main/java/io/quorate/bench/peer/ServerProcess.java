@@ -172,7 +172,7 @@ public final class ServerProcess implements AutoCloseable {
         try (var client = new RespClient(address, ANSWER_MILLIS)) {
             return client.text("INFO", "server")
                     .lines()
-                    .filter(l -> l.matches("(quorate|redis|valkey)_version:.*"))
+                    .filter(l -> l.matches("(quorate|redis|valkey|kvrocks)_version:.*"))
                     .collect(Collectors.joining(", "));
         }
     }

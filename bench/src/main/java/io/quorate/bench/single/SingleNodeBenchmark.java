@@ -49,8 +49,11 @@ public final class SingleNodeBenchmark {
     /// Least share of the reads of RocksDB alone that a node serves from the same files.
     private static final double STORE_SHARE_MIN = 0.5;
 
+    /// Counted before a thread is pinned, which then sees only one.
+    static final int CORES = Runtime.getRuntime().availableProcessors();
+
     private final SingleNodeOptions options;
-    private final int cores = Runtime.getRuntime().availableProcessors();
+
     private final KeySpace keys;
     private final Request get = Request.get();
     private final Request set;
@@ -71,8 +74,8 @@ public final class SingleNodeBenchmark {
         this.set = Request.set(options.valueBytes());
         this.loads = new Loads(keys, options.valueBytes());
         this.large = new LargeData(options.keys());
-        options.redis().ifPresent(command -> commands.put(Side.REDIS, placed(command)));
-        options.quorate().ifPresent(command -> commands.put(Side.QUORATE, placed(command)));
+        options.redis().ifPresent(command -> commands.put(Side.REDIS, placed(command, options)));
+        options.quorate().ifPresent(command -> commands.put(Side.QUORATE, placed(command, options)));
     }
 
     /// As [#run(PrintStream, PrintStream)], with progress and report on the same stream.
@@ -118,8 +121,9 @@ public final class SingleNodeBenchmark {
     }
 
     private List<SingleNodeRow> selectedRows() {
-        List<String> only =
-                options.only().stream().filter(part -> !CostRow.isAskedBy(part)).toList();
+        List<String> only = options.only().stream()
+                .filter(part -> !CostRow.isAskedBy(part) && !PeerRow.isAskedBy(part))
+                .toList();
         if (only.isEmpty() && !options.only().isEmpty()) return List.of();
         List<SingleNodeRow> all = new ArrayList<>(large.rows());
         if (all.isEmpty() || !only.isEmpty()) all.addAll(SingleNodeRow.all(options.residentKeys()));
@@ -400,7 +404,7 @@ public final class SingleNodeBenchmark {
         String bullet = options.markdown() ? "- " : "  ";
         out.println();
         for (String version : versions) out.println(bullet + version);
-        out.println(bullet + "machine: " + Machine.describe(cores, options.folder()));
+        out.println(bullet + "machine: " + Machine.describe(CORES, options.folder()));
         out.printf(
                 Locale.ROOT,
                 "%ssettings: %,d keys of 16 bytes, uniform, values of %d bytes; windows per row and server: %d"
@@ -428,16 +432,16 @@ public final class SingleNodeBenchmark {
         return command == null ? side.name().toLowerCase(Locale.ROOT) : command.name();
     }
 
-    private ServerCommand placed(ServerCommand command) {
+    static ServerCommand placed(ServerCommand command, SingleNodeOptions options) {
         return options.pinned() ? command.on(serverCores()) : command;
     }
 
-    private String serverCores() {
+    private static String serverCores() {
         return generatorCore() <= 1 ? "0" : "0-" + (generatorCore() - 1);
     }
 
-    private int generatorCore() {
-        return cores - 1;
+    private static int generatorCore() {
+        return CORES - 1;
     }
 
     private static Duration shorter(Duration one, Duration other) {

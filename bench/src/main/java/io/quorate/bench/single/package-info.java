@@ -2,6 +2,7 @@
 ///
 /// Begin at [SingleNodeBenchmark]. [SingleNodeRow] lists the measurements and their targets; [SingleNodeTable] prints
 /// the results. [LargeData] has the rows for millions of keys, and [CostBenchmark] the costs of TLS and of users.
+/// [PeerBenchmark] adds Valkey and Kvrocks.
 ///
 /// May use `figures`, `load`, `peer`, `core.store`, `server.authority`, `server.client`, `server.tls` and
 /// `storage`. Used by `cli`.

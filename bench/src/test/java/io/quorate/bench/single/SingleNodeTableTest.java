@@ -173,11 +173,10 @@ class SingleNodeTableTest {
             "test","rps","avg_latency_ms","min_latency_ms","p50_latency_ms","p95_latency_ms","p99_latency_ms"
             "GET","87412.59","0.384","0.144","0.367","0.519","0.663","3.559"
             """;
-        assertThat(RedisBenchmark.figures(csv, SingleNodeRow.Command.GET))
+        assertThat(RedisBenchmark.figures(csv, "GET"))
                 .contains(List.of(87412.59, 0.384, 0.144, 0.367, 0.519, 0.663, 3.559));
-        assertThat(RedisBenchmark.figures(csv, SingleNodeRow.Command.SET)).isEmpty();
-        assertThat(RedisBenchmark.figures("Error from server: ERR", SingleNodeRow.Command.SET))
-                .isEmpty();
+        assertThat(RedisBenchmark.figures(csv, "SET")).isEmpty();
+        assertThat(RedisBenchmark.figures("Error from server: ERR", "SET")).isEmpty();
     }
 
     private static SingleNodeTable.Verdict verdict(SingleNodeOutcome outcome) {

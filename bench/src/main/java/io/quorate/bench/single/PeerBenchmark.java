@@ -1,0 +1,153 @@
+package io.quorate.bench.single;
+
+import io.quorate.bench.figures.Calm;
+import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Machine;
+import io.quorate.bench.load.KeySpace;
+import io.quorate.bench.load.Request;
+import io.quorate.bench.peer.Durability;
+import io.quorate.bench.peer.ServerCommand;
+import io.quorate.bench.peer.ServerProcess;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Measures Quorate, Redis, Valkey and Apache Kvrocks in turn with `redis-benchmark`, on millions of keys. No server
+/// syncs before it answers.
+public final class PeerBenchmark {
+    private static final int CONNECTIONS = 50;
+    private static final int PIPELINE = 16;
+
+    /// Requests for each second of a window, because `redis-benchmark` has no time limit.
+    private static final long REQUESTS_PER_SECOND = 200_000;
+
+    /// The warm-up of all rows together is as long as that of the other benchmarks.
+    private static final int WARM_UP_PARTS = PeerRow.ALL.size();
+
+    private static final String INSTALL = "micromamba create -p DIR -c conda-forge ";
+
+    private final SingleNodeOptions options;
+    private final long keyCount;
+    private final List<PeerRow> rows;
+    private final PeerTable table = new PeerTable();
+    private final List<String> notes = new ArrayList<>();
+    private final List<ServerProcess> servers = new ArrayList<>();
+
+    /// @param options without `only` all rows are measured, unless the keys are those of [LargeData]
+    /// @param keyCount number of keys, fields and members to draw from
+    public PeerBenchmark(SingleNodeOptions options, long keyCount) {
+        if (keyCount < 1) throw new IllegalArgumentException("--peer-keys: " + keyCount + " (must be at least 1)");
+        this.options = options;
+        this.keyCount = keyCount;
+        boolean isUsual =
+                options.only().isEmpty() && new LargeData(options.keys()).rows().isEmpty();
+        rows = isUsual
+                ? PeerRow.ALL
+                : PeerRow.select(
+                        options.only().stream().filter(PeerRow::isAskedBy).toList());
+    }
+
+    /// True if the options ask for any of these rows.
+    public boolean hasRows() {
+        return !rows.isEmpty();
+    }
+
+    /// Measures on the calling thread. Parameters and result as of [SingleNodeBenchmark#run].
+    public boolean run(PrintStream report, PrintStream progress) throws IOException {
+        try {
+            if (!RedisBenchmark.isThere()) {
+                report.println(
+                        "The rows `peers` are left out: they need redis-benchmark (" + INSTALL + "redis-server).");
+                return options.only().stream().noneMatch(PeerRow::isAskedBy);
+            }
+            for (ServerCommand command : commands()) start(command, progress);
+            for (PeerRow row : rows) measure(row, progress);
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while measuring");
+        } finally {
+            for (ServerProcess server : servers) server.close();
+            if (!table.isEmpty()) print(report);
+        }
+        return table.isGood();
+    }
+
+    private List<ServerCommand> commands() throws InterruptedException {
+        List<ServerCommand> all = new ArrayList<>(List.of(options.quorate().orElseThrow()));
+        options.redis().ifPresent(all::add);
+        for (ServerCommand peer : options.redis().isEmpty()
+                ? List.<ServerCommand>of()
+                : List.of(ServerCommand.VALKEY, ServerCommand.KVROCKS)) {
+            String program = peer.words().getFirst();
+            if (ServerCommand.isInstalled(program)) all.add(peer);
+            else notes.add(peer.name() + ": left out; put it on the path (" + INSTALL + program + ")");
+        }
+        return all.stream()
+                .map(command -> SingleNodeBenchmark.placed(command, options))
+                .toList();
+    }
+
+    private void start(ServerCommand command, PrintStream progress) throws IOException {
+        progress.println("starting " + command.name() + " for the rows `peers`");
+        ServerProcess server = ServerProcess.start(command, Durability.BUFFERED, options.folder());
+        servers.add(server);
+        notes.add(command.name() + ": " + server.version() + " (" + command + ")");
+        if (rows.stream().anyMatch(PeerRow::usesLoadedKeys))
+            SingleNodeBenchmark.fill(server, KeySpace.of(keyCount), Request.set(options.valueBytes()));
+    }
+
+    private void measure(PeerRow row, PrintStream progress) throws IOException, InterruptedException {
+        List<PeerTable.Runs> all = new ArrayList<>();
+        for (ServerProcess server : servers) {
+            all.add(new PeerTable.Runs(server.name(), new ArrayList<>()));
+            if (options.warmUp().isPositive())
+                send(server, row, options.warmUp().dividedBy(WARM_UP_PARTS));
+        }
+        for (int repeat = 0; repeat < options.repeats(); repeat++) {
+            for (int i = 0; i < servers.size(); i++) {
+                ServerProcess server = servers.get(i);
+                Calm.await(
+                        servers.stream().filter(other -> !other.equals(server)).toList());
+                RedisBenchmark.Result result = send(server, row, options.window());
+                all.get(i).results().add(result);
+                progress.println("peers " + row.command() + ", " + server.name() + ": "
+                        + Figures.rate(result.sample().perSecond()) + "/s");
+            }
+        }
+        table.add(row, all);
+    }
+
+    private RedisBenchmark.Result send(ServerProcess server, PeerRow row, Duration window)
+            throws IOException, InterruptedException {
+        String request = row.request().replace("VALUE", "x".repeat(options.valueBytes()));
+        String load = String.format(Locale.ROOT, "-c %d -P %d -r %d %s", CONNECTIONS, PIPELINE, keyCount, request);
+        return RedisBenchmark.run(server, load, row.command(), requestsIn(window));
+    }
+
+    private static long requestsIn(Duration window) {
+        return Math.max((long) CONNECTIONS * PIPELINE, REQUESTS_PER_SECOND * window.toMillis() / 1_000);
+    }
+
+    private void print(PrintStream out) throws IOException {
+        String bullet = options.markdown() ? "- " : "  ";
+        out.println();
+        for (String note : notes) out.println(bullet + note);
+        out.println(bullet + "machine: " + Machine.describe(SingleNodeBenchmark.CORES, options.folder()));
+        out.printf(
+                Locale.ROOT,
+                "%ssettings: redis-benchmark, %d connections, pipelines of %d, drawn from %,d, values of %d bytes;"
+                        + " runs per row and server: %d of %,d requests, in turn%n%n",
+                bullet,
+                CONNECTIONS,
+                PIPELINE,
+                keyCount,
+                options.valueBytes(),
+                options.repeats(),
+                requestsIn(options.window()));
+        out.print(table.print(options.markdown()));
+    }
+}
