@@ -1,5 +1,9 @@
 package io.quorate.core.partition;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
 /// The hash slot of a key: CRC16 of the key, or of its hash tag `{...}`, modulo 16,384.
 ///
 /// @see <a href="https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/">Redis cluster
@@ -10,6 +14,11 @@ public final class HashSlot {
 
     /// CRC16 of each byte, then of each before 1, 2 and 3 zeros: polynomial 0x1021, no reflection, as in XMODEM.
     private static final short[] CRC16 = crc16Table();
+
+    /// The lowest bit of each byte.
+    private static final long ONES = 0x0101_0101_0101_0101L;
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private HashSlot() {}
 
@@ -23,7 +32,7 @@ public final class HashSlot {
     public static int of(byte[] key, int start, int end) {
         int from = start;
         int to = end;
-        int open = indexOf(key, (byte) '{', start, end);
+        int open = mayHaveTag(key, start, end) ? indexOf(key, (byte) '{', start, end) : -1;
         if (open >= 0) {
             int close = indexOf(key, (byte) '}', open + 1, end);
             if (close > open + 1) {
@@ -42,6 +51,17 @@ public final class HashSlot {
         }
         for (; i < to; i++) crc = crc << 8 ^ CRC16[(crc >>> 8 ^ key[i]) & 0xff];
         return crc & (COUNT - 1);
+    }
+
+    /// False if there is no `{`. Looks at eight bytes at a time, as Hacker's Delight (6-1) finds a zero byte.
+    private static boolean mayHaveTag(byte[] key, int from, int to) {
+        int last = to - Long.BYTES;
+        if (last < from) return true;
+        for (int at = from; ; at = Math.min(at + Long.BYTES, last)) {
+            long word = (long) LONG.get(key, at) ^ '{' * ONES;
+            if ((word - ONES & ~word & ONES << 7) != 0) return true;
+            if (at == last) return false;
+        }
     }
 
     private static int indexOf(byte[] bytes, byte wanted, int from, int to) {

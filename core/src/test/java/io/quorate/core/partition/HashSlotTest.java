@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,19 @@ class HashSlotTest {
                 for (int bit = 0; bit < 8; bit++) crc = (crc & 0x8000) != 0 ? crc << 1 ^ 0x1021 : crc << 1;
             }
             assertThat(HashSlot.of(key)).isEqualTo(crc & (HashSlot.COUNT - 1));
+        }
+    }
+
+    @Test
+    void aTagIsFoundAtEveryPlaceOfALongKey() {
+        int slot = HashSlot.of(new byte[] {'t'});
+        for (int before = 0; before < 30; before++) {
+            for (int behind = 0; behind < 12; behind++) {
+                String key = "y".repeat(before) + "{t}" + "z".repeat(behind);
+                assertThat(HashSlot.of(key.getBytes(StandardCharsets.ISO_8859_1)))
+                        .as(key)
+                        .isEqualTo(slot);
+            }
         }
     }
 }

@@ -26,7 +26,7 @@ public final class ReplyEncoder {
 
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.ISO_8859_1);
-    private static final byte[] LINE_END = "\r\n".getBytes(StandardCharsets.ISO_8859_1);
+    private static final int LINE_END = '\r' << Byte.SIZE | '\n';
     /// Room for the type, the digits of a long with a sign, and the line end.
     private static final int HEADER_BYTES_MAX = 24;
 
@@ -174,7 +174,7 @@ public final class ReplyEncoder {
         encoder.add(push);
         ByteBuf out = Unpooled.buffer();
         encoder.write(out, Integer.MAX_VALUE / 2);
-        return ByteBufUtil.getBytes(out, 1, out.readableBytes() - 1 - LINE_END.length);
+        return ByteBufUtil.getBytes(out, 1, out.readableBytes() - 1 - Short.BYTES);
     }
 
     /// Pairs of elements as arrays, created while they are written.
@@ -221,7 +221,7 @@ public final class ReplyEncoder {
     private void beginBytes(byte[] bytes, int offset, int length, ByteBuf out, int end) {
         if (length <= end - out.writerIndex()) {
             out.writeBytes(bytes, offset, length);
-            out.writeBytes(LINE_END);
+            out.writeShort(LINE_END);
             return;
         }
         bulk = bytes;
@@ -235,7 +235,7 @@ public final class ReplyEncoder {
         out.writeBytes(bulk, bulkPosition, count);
         bulkPosition += count;
         if (bulkPosition < bulkEnd) return;
-        out.writeBytes(LINE_END);
+        out.writeShort(LINE_END);
         owesLineEnd = false;
         bulk = NO_BYTES;
     }
@@ -249,7 +249,7 @@ public final class ReplyEncoder {
     private static void writeLine(char type, String text, ByteBuf out) {
         out.writeByte(type);
         out.writeBytes(text.replace('\r', ' ').replace('\n', ' ').getBytes(StandardCharsets.UTF_8));
-        out.writeBytes(LINE_END);
+        out.writeShort(LINE_END);
     }
 
     private void writeReal(String text, ByteBuf out) {
@@ -258,7 +258,7 @@ public final class ReplyEncoder {
         } else {
             writeHeader('$', text.length(), out);
             out.writeCharSequence(text, StandardCharsets.US_ASCII);
-            out.writeBytes(LINE_END);
+            out.writeShort(LINE_END);
         }
     }
 
