@@ -10,6 +10,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.check.LogOracle;
 import io.quorate.sim.fault.FaultPoints;
+import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
 import io.quorate.sim.run.SeedResult;
@@ -110,6 +111,8 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Scenario<P> scenario;
     private final Nemesis<P> nemesis;
     private boolean isOpen = true;
+
+    private boolean isCalm;
     private boolean isPowerLost;
     private int moveCount;
 
@@ -164,7 +167,15 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         isOpen = false;
     }
 
+    /// A machine with empty disks. One that is added after the last fault has sound disks.
+    public Machine newMachine(Chance its, Rules rules, SimClocks clocks) {
+        Machine machine = Machine.empty(time(), its, trace(), rules, clocks);
+        if (isCalm) machine.heal();
+        return machine;
+    }
+
     private void calm() {
+        isCalm = true;
         fleet.network().heal();
         faults.calm();
         fleet.nodes().forEach(node -> node.machine().heal());

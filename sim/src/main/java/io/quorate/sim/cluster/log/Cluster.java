@@ -12,7 +12,6 @@ import io.quorate.sim.cluster.fault.Folders;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.Fleet;
-import io.quorate.sim.cluster.harness.Machine;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
@@ -87,7 +86,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
         return new SimNode<>(
                 id,
                 run.time(),
-                () -> Machine.empty(run.time(), its, run.trace(), Rules.ALL, clocks),
+                () -> run.newMachine(its, Rules.ALL, clocks),
                 new RegisterProgram<>(
                         (self, life, machine) -> new ReplicaProcess(self, life, machine, settings, run), run, _ -> {}));
     }

@@ -131,7 +131,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         return new SimNode<>(
                 id,
                 run.time(),
-                () -> Machine.empty(run.time(), chance, run.trace(), settings.rules(), clocks),
+                () -> run.newMachine(chance, settings.rules(), clocks),
                 SimNode.Program.of(
                         (self, life, machine) -> new NodeProcess(
                                 new SimNodeEnv(self, life, clocks, run), machine, settings, chance.split()),

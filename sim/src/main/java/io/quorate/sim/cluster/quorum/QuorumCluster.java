@@ -145,10 +145,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
         SeatPlan.Knowledge knowledge = plan.new Knowledge(id);
         var audit = new QuorumAudit(id, table.isSynced(), run::violate);
         var node = new SimNode<QuorumProcess>(
-                id,
-                run.time(),
-                () -> Machine.empty(run.time(), its, run.trace(), rules, clocks),
-                new SimNode.Program<>() {
+                id, run.time(), () -> run.newMachine(its, rules, clocks), new SimNode.Program<>() {
                     @Override
                     public QuorumProcess start(ProcessId self, Life life, Machine machine) throws DamagedLogException {
                         return isHosted

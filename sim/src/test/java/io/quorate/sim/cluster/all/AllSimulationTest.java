@@ -7,6 +7,7 @@ import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.cluster.admin.LibraryWorkload;
 import io.quorate.sim.cluster.admin.UserWorkload;
 import io.quorate.sim.run.SeedResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AllSimulationTest {
@@ -36,5 +37,18 @@ class AllSimulationTest {
     @Test
     void aChangeOfOutdatedLibrariesIsCaught() {
         KnownSeeds.assertCaught("all", Rule.LIBRARIES_CHANGE_IN_TURN, AllSimulation::runWithout);
+    }
+
+    /// A move copies a lock in the millisecond in which its partition gives it out again.
+    @Test
+    @Tag("slow")
+    void aCopyIsNotTakenForAWriteOfTheSameTime() {
+        assertThat(AllSimulation.run(7354978285108227954L).violation()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aMachineThatJoinsInTheCalmHasSoundDisks() {
+        assertThat(AllSimulation.run(-408656969636108109L).violation()).isEmpty();
     }
 }
