@@ -36,7 +36,8 @@ public final class WatermarkSimulation {
 
     /// Rules that storms do not show to be needed soon enough, each with the test that fails without the rule. A late
     /// frame would have to outlive its sender's restart, and arrive within one step of a round. A node that has
-    /// missed a move and still reaches the old partitions does harm in one of some hundred seeds.
+    /// missed a move and still reaches the old partitions does harm in one of some hundred seeds. A move with
+    /// leaders hands its time on as well (`TARGET_TAKES_TIME`).
     public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
 
     private WatermarkSimulation() {}
@@ -47,6 +48,7 @@ public final class WatermarkSimulation {
         tests.put(
                 Rule.WATERMARK_IS_OF_ITS_TABLE,
                 "WatermarkStoryTest.withoutTheRuleTheyCloseATimeThatTheNewPartitionsDoNotKnow");
+        tests.put(Rule.MOVED_TABLE_KEEPS_TIME, "WatermarkStoryTest.withoutTheRuleTheyStampAWriteBelowTheWatermark");
         return tests;
     }
 
