@@ -23,13 +23,13 @@ import org.junit.jupiter.api.DynamicTest;
 /// Walls between packages, read from the sentence "May use ..." of each `package-info.java`.
 ///
 /// The sentence names packages in backticks: `wire` is a package of the same module, `core` another module with all its
-/// packages, `core.rule` one of them; the module's own name is its top package. "May use nothing" names none. A wall
-/// fails if a class uses a package that is not named, and if a named package is not used. Packages never use each other
-/// in a circle.
+/// packages, `core.rule` one of them; `shard.*` stands for all packages below `shard`; the module's own name is its top
+/// package. "May use nothing" names none. A wall fails if a class uses a package that is not named, and if a named
+/// package is not used. Packages never use each other in a circle.
 public final class Walls {
     private static final String ROOT = "io.quorate.";
     private static final Pattern SENTENCE = Pattern.compile("May use (.+?)\\.(?= |$)");
-    private static final Pattern NAME = Pattern.compile("`([a-z.]+)`");
+    private static final Pattern NAME = Pattern.compile("`([a-z.*]+)`");
 
     private static final Pattern IMPORT =
             Pattern.compile("(?m)^import (?:static )?(io\\.quorate\\.[a-z.]+)\\.[A-Z].*;");
@@ -121,6 +121,7 @@ public final class Walls {
 
     private static boolean covers(String module, String name, String target) {
         if (target.equals(ROOT + module + "." + name) || target.equals(ROOT + name)) return true;
+        if (name.endsWith(".*")) return target.startsWith(ROOT + module + "." + name.replace("*", ""));
         boolean otherModule = !name.equals(module) && name.indexOf('.') < 0;
         return otherModule && target.startsWith(ROOT + name + ".");
     }

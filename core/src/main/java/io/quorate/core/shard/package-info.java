@@ -5,12 +5,8 @@
 /// commit ([Committer]), reply ([Responder]). Each feature has a package below this one, with its own state, and is
 /// listed in [Features]. A cluster's node has a [ClusterShard].
 ///
-/// May use `bulk`, `command`, `commitlog`, `feature`, `leaderless`, `node.host`, `rpc`, `rule`, `shard.auth`,
-/// `shard.blocking`, `shard.bulk`, `shard.coordinator`, `shard.env`, `shard.forwarding`, `shard.hold`,
-/// `shard.leaderless`, `shard.load`, `shard.lock`, `shard.multi`, `shard.once`, `shard.participant`, `shard.partition`,
-/// `shard.pieces`, `shard.range`, `shard.replicated`, `shard.request`, `shard.salt`, `shard.scatter`, `shard.script`,
-/// `shard.session`, `shard.slots`, `shard.stamp`, `shard.standalone`, `shard.watermark`, `store`, `table`, `time`,
-/// `txn`.
+/// May use `bulk`, `command`, `commitlog`, `feature`, `leaderless`, `node.host`, `rpc`, `rule`, `shard.*`, `store`,
+/// `table`, `time`, `txn`.
 ///
 /// Holds: a reply leaves only when everything that its request has written and seen is as durable as asked;
 /// replies leave in the order of their requests; a write has one of three outcomes (applied, not applied,
