@@ -20,7 +20,7 @@ import org.rocksdb.Slice;
 /// ones, and the writer adds those of the later ones. Until the scan has ended, RocksDB is asked.
 ///
 /// A scan begins only after lookups in vain have cost as much as it will. A Bloom filter cannot forget, so a full one
-/// is replaced in the same way. One that spares no lookups is dropped.
+/// is replaced in the same way. A filter that spares no lookups is dropped.
 final class AbsenceFilter {
     /// The rows that one filter answers for.
     enum Scope {
@@ -76,17 +76,20 @@ final class AbsenceFilter {
     /// 2^64 divided by the golden ratio.
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    /// One filter, and the result of its scan.
+    /// A Bloom filter and the state of the scan that fills it.
     private static final class Generation {
         final BloomWords bits;
+
+        /// Estimated size of the scanned rows, bytes.
         final long scannedBytes;
 
         /// Rows that the scan has found. Written before [#hasEnded].
         long foundCount;
 
-        /// New rows that the writer has added, and its writes since it has looked at [#isUsed].
+        /// New rows that the writer has added.
         long addedCount;
 
+        /// Writes since the writer has looked at [#isUsed].
         long writtenCount;
 
         /// True if the scan has read all rows.
