@@ -1,4 +1,4 @@
-# JVM options for a node, derived from the available memory. Both start scripts source this file.
+# JVM options for a node, derived from the available memory and cores. Both start scripts source this file.
 #
 # node_options adds them to `jvm`. QUORATE_MEMORY, QUORATE_HEAP and QUORATE_JAVA_OPTS override its choices.
 
@@ -63,10 +63,12 @@ node_options() {
     else
         find_memory
     fi
+    cores=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)
     # Two fifths for the heap. The rest is for caches outside the heap, for large values on their way to the
-    # disk, and for the JVM itself. With more than 4 GB of heap, garbage collections would delay clients.
+    # disk, and for the JVM itself. With more heap than the cores collect quickly, collections would delay clients.
     heap=$((memory * 2 / 5))
-    if [ $heap -gt 4096 ]; then heap=4096; fi
+    most=$((cores > 8 ? cores * 512 : 4096))
+    if [ $heap -gt $most ]; then heap=$most; fi
     if [ $heap -lt 128 ]; then heap=128; fi
     if [ -n "${QUORATE_HEAP:-}" ]; then
         read_size QUORATE_HEAP "$QUORATE_HEAP"
@@ -82,11 +84,17 @@ node_options() {
     if [ $young -lt 48 ]; then young=48; fi
     if [ $young -gt 160 ]; then young=160; fi
     if [ $young -lt $((heap / 12)) ]; then young=$((heap / 12)); fi
+    # A collection stops all shards, so on a large machine all cores share it, and each shard adds to the young
+    # generation. Only the serial collector gives memory back to the row cache, which a small heap needs more.
+    collector=-XX:+UseSerialGC
+    if [ "$cores" -ge 4 ] && [ "$heap" -ge 2048 ]; then
+        collector=-XX:+UseParallelGC
+        young=$((heap / 4))
+    fi
     first=$((young + 32))
     if [ $first -gt "$heap" ]; then first=$heap; fi
 
     # Options in QUORATE_JAVA_OPTS replace ours where both exclude each other, or where ours would undo them.
-    collector=-XX:+UseSerialGC
     sizes="-Xms${first}m -Xmx${heap}m -Xmn${young}m"
     for option in ${QUORATE_JAVA_OPTS:-}; do
         case $option in

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
+            CoresCommand.class,
             ElasticCommand.class,
             OverloadCommand.class,
             RegionsCommand.class,

@@ -16,10 +16,16 @@ class NodeOptionsTest {
     private record Ended(int status, String output) {}
 
     private static Ended run(String script, Map<String, String> environment) throws IOException, InterruptedException {
+        return run(2, script, environment);
+    }
+
+    private static Ended run(int cores, String script, Map<String, String> environment)
+            throws IOException, InterruptedException {
         var builder = new ProcessBuilder(
                         "sh",
                         "-euc",
-                        ". ../dist/node-options.sh; jvm=-XX:+UseCompactObjectHeaders; node_options; " + script)
+                        "nproc() { echo " + cores + "; }; . ../dist/node-options.sh;"
+                                + " jvm=-XX:+UseCompactObjectHeaders; node_options; " + script)
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("QUORATE_") || name.startsWith("MALLOC_"));
         builder.environment().putAll(environment);
@@ -64,6 +70,19 @@ class NodeOptionsTest {
         assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "1g")).output())
                 .contains("-Xmx409m", "-Xmn68m", "-Dquorate.memory=1024m");
         assertThat(run("echo $jvm", Map.of("QUORATE_MEMORY", "64g")).output()).contains("-Xmx4096m", "-Xmn341m");
+    }
+
+    @Test
+    void manyCoresCollectALargeHeapTogether() throws Exception {
+        String script = "echo $jvm; '" + JAVA + "' $jvm -version";
+        assertThat(run(32, script, Map.of("QUORATE_MEMORY", "64g")).output())
+                .contains("+UseParallelGC", "-Xmx16384m", "-Xmn4096m", "Runtime Environment");
+        assertThat(run(4, "echo $jvm", Map.of("QUORATE_MEMORY", "64g")).output())
+                .contains("+UseParallelGC", "-Xmx4096m");
+        assertThat(run(32, "echo $jvm", Map.of("QUORATE_MEMORY", "2g")).output())
+                .contains("+UseSerialGC");
+        assertThat(run(2, "echo $jvm", Map.of("QUORATE_MEMORY", "64g")).output())
+                .contains("+UseSerialGC");
     }
 
     @Test

@@ -39,8 +39,8 @@ final class AloneEngine implements Engine {
         shard = new Shard(
                 terms.env(),
                 commands,
-                storage.store(),
-                storage::log,
+                storage.first().store(),
+                storage.first()::log,
                 terms.config(),
                 Rules.ALL,
                 terms.observer(),
@@ -76,7 +76,7 @@ final class AloneEngine implements Engine {
 
     @Override
     public void start(Runnable whenServing) {
-        shard.start(storage.recovered().records(), whenServing);
+        shard.start(storage.first().recovered().records(), whenServing);
     }
 
     @Override
@@ -86,7 +86,7 @@ final class AloneEngine implements Engine {
 
     @Override
     public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
-        backups.ofNode(shard, storage.store(), folder, then);
+        backups.ofNode(shard, storage.first().store(), folder, then);
     }
 
     @Override
@@ -97,7 +97,7 @@ final class AloneEngine implements Engine {
                 case OrderedStore.Outcome.NoSpace(String why) ->
                     then.accept(new UploadRun.Outcome.Failed("the disk is full: " + why));
                 case OrderedStore.Outcome.Done _ ->
-                    storage.store().open(Shard.ONLY_PARTITION, view -> {
+                    storage.first().store().open(Shard.ONLY_PARTITION, view -> {
                         Consumer<UploadRun.Outcome> end = then.andThen(_ -> view.close());
                         ViewUpload.ofSingleNode(
                                 view,

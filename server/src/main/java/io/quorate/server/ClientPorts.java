@@ -1,7 +1,6 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
@@ -9,7 +8,6 @@ import io.quorate.server.config.Keys;
 import io.quorate.server.config.Ports;
 import io.quorate.server.config.TlsKeys;
 import io.quorate.server.log.NodeLog;
-import io.quorate.server.net.Clients;
 import io.quorate.server.net.EarlyClient;
 import io.quorate.server.net.Listener;
 import io.quorate.server.net.Transport;
@@ -109,9 +107,9 @@ final class ClientPorts {
         for (Listener listener : listeners) listener.greet(service);
     }
 
-    /// Begins to serve clients. On the shard's thread.
-    void accept(Clients clients, Shard shard) {
-        for (Listener listener : listeners) listener.accept(clients, shard);
+    /// See [Listener#accept].
+    void accept(List<Listener.Door> doors) {
+        for (Listener listener : listeners) listener.accept(doors);
     }
 
     /// Accepts no more connections.

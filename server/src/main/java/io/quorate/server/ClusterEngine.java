@@ -3,7 +3,6 @@ package io.quorate.server;
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.backup.ObjectSink;
 import io.quorate.core.backup.UploadRun;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.overload.AdmissionQueue;
 import io.quorate.core.rpc.Timers;
 import io.quorate.core.rule.Rules;
@@ -18,7 +17,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A node of a cluster.
+/// A shard of a cluster's node.
 ///
 /// @param node the node's protocols and its shard
 record ClusterEngine(ClusterNode node) implements Engine {
@@ -38,15 +37,7 @@ record ClusterEngine(ClusterNode node) implements Engine {
 
     @Override
     public Optional<Topology> topology() {
-        return Optional.of(new Topology(node.self(), node.node().metadata(), this::suspects, node.links()));
-    }
-
-    private boolean suspects(NodeId other) {
-        return node.node()
-                .membership()
-                .verdict(other)
-                .filter(verdict -> !verdict.isAlive())
-                .isPresent();
+        return Optional.of(new Topology(node.self(), node.node().metadata(), node.node()::suspects, node.links()));
     }
 
     @Override

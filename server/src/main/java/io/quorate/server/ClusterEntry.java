@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.quorate.core.backup.Restoration;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Founding;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Standing;
 import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.OrderedStore;
@@ -22,11 +23,11 @@ final class ClusterEntry {
     /// Closes and reopens the data: the store reads its applied position only when it is opened.
     @FunctionalInterface
     interface Reopening {
-        void reopen(Consumer<Storage> then);
+        void reopen(int shardCount, Consumer<Storage> then);
     }
 
     private final ClusterPorts ports;
-    private final Storage storage;
+    private Storage storage;
     private final Reopening reopening;
     private final BiConsumer<Standing, Storage> entered;
     private final Consumer<String> refused;
@@ -52,9 +53,9 @@ final class ClusterEntry {
             return;
         }
         Adoption.settle(
-                storage.store(),
-                storage.recovered().records(),
-                done(() -> Adoption.tables(storage.store(), tables -> {
+                storage.first().store(),
+                storage.first().recovered().records(),
+                done(() -> Adoption.tables(storage.first().store(), tables -> {
                     if (tables.isPresent()) gather(tables);
                     else refused.accept("the node's tables cannot be read: restore the data folder from a backup");
                 })));
@@ -64,16 +65,35 @@ final class ClusterEntry {
     private void gather(Optional<List<Table>> tables) {
         ports.gather(
                 tables,
-                standing -> {
-                    if (tables.isPresent() || Adoption.isDue(storage.store())) adopt(standing);
+                standing -> withShards(standing, () -> {
+                    if (tables.isPresent() || Adoption.isDue(storage.first().store())) adopt(standing);
                     else if (lacksSeed(standing)) restore(standing);
                     else entered.accept(standing, storage);
-                },
+                }),
                 refused);
     }
 
+    /// Opens the files of as many shards as the cluster has.
+    private void withShards(Standing standing, Runnable then) {
+        int founded = standing.cluster()
+                .flatMap(Standing.Belonging::founding)
+                .map(formed -> Founding.metadata(formed).shards().count())
+                .orElse(1);
+        int count = Math.max(founded, ports.shardCount());
+        Runnable mark = () -> storage.needsShards(founded).ifPresentOrElse(refused, then);
+        if (count <= storage.shards().size()) {
+            mark.run();
+            return;
+        }
+        reopening.reopen(count, reopened -> {
+            storage = reopened;
+            mark.run();
+        });
+    }
+
     private boolean lacksSeed(Standing standing) {
-        return standing.cluster().flatMap(Standing.Belonging::seed).isPresent() && Restoration.isDue(storage.store());
+        return standing.cluster().flatMap(Standing.Belonging::seed).isPresent()
+                && Restoration.isDue(storage.first().store());
     }
 
     private void restore(Standing standing) {
@@ -87,12 +107,19 @@ final class ClusterEntry {
                         .flatMap(Standing.Belonging::seed)
                         .orElseThrow()
                         .source());
-        new SeedFetch(ports.loop(), storage, ports::waitFor)
+        new SeedFetch(
+                        ports.loop(),
+                        storage,
+                        standing.cluster()
+                                .flatMap(Standing.Belonging::seed)
+                                .orElseThrow()
+                                .metadata(),
+                        ports::waitFor)
                 .begin(
                         standing,
                         failure -> failure.ifPresentOrElse(
                                 refused,
-                                () -> reopening.reopen(reopened -> {
+                                () -> reopening.reopen(storage.shards().size(), reopened -> {
                                     NodeLog.info("cluster.restored", "millis", (System.nanoTime() - began) / 1_000_000);
                                     entered.accept(standing, reopened);
                                 })));
@@ -106,10 +133,11 @@ final class ClusterEntry {
         long began = System.nanoTime();
         ports.waitFor("the single node's data is being divided into partitions");
         NodeLog.info("cluster.adopts", "what", "the single node's data");
+        Metadata first = Founding.metadata(founding);
         Adoption.divide(
-                storage.store(),
-                Founding.metadata(founding),
-                done(() -> reopening.reopen(reopened -> {
+                storage.storesOf(first),
+                first,
+                done(() -> reopening.reopen(storage.shards().size(), reopened -> {
                     NodeLog.info("cluster.adopted", "millis", (System.nanoTime() - began) / 1_000_000);
                     entered.accept(standing, reopened);
                 })));

@@ -25,6 +25,7 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.config.Ports;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.guard.Audit;
@@ -53,12 +54,20 @@ final class ClusterPorts {
     private static final int SHARED_PROCESSORS_MAX = 2;
 
     private static final int WEIGHT = 1;
+
+    /// The name of a node that is a cluster by itself, and was given none.
+    private static final String ONLY_NAME = "n1";
+
     private static final long GATHERING_TICK_MILLIS = 200;
     private static final long LOOK_MILLIS = 500;
 
     private final EventLoop loop;
     private final OwnAddresses addresses;
-    private final Newcomer newcomer;
+    private Newcomer newcomer;
+
+    /// The setting `shards`.
+    private final int shardCountMin;
+
     private final StandingFile file;
     private final Standing standing;
     private final PeerBridge network;
@@ -91,8 +100,10 @@ final class ClusterPorts {
             Partitioning initial,
             String restore,
             Optional<PeerFaults> faults,
-            Seeds seeds) {
+            Seeds seeds,
+            int shardCountMin) {
         this.seeds = seeds;
+        this.shardCountMin = shardCountMin;
         this.loop = loop;
         this.addresses = addresses;
         this.newcomer = newcomer;
@@ -119,6 +130,12 @@ final class ClusterPorts {
             Consumer<Throwable> bugs)
             throws StartException {
         Configuration configuration = ports.configuration();
+        boolean isAlone = isClusterOfOne(configuration, storage);
+        // Also after other nodes have joined, the same settings must start the node.
+        if (isAlone || configuration.count(Keys.SHARDS) > 1 && isGivenNoNodes(configuration)) {
+            configuration = asClusterOfOne(ports);
+            ports = new Ports(configuration, ports.plain(), ports.tls());
+        }
         try {
             Optional<Standing> known = storage.standing().read();
             boolean belongs = known.flatMap(Standing::cluster).isPresent();
@@ -132,7 +149,7 @@ final class ClusterPorts {
                 refuseFaultsOfOne(configuration);
                 return Optional.empty();
             }
-            refuseDurability(configuration);
+            if (!isAlone) refuseDurability(configuration);
             OwnAddresses addresses = OwnAddresses.of(ports);
             PeerConfig peers = PeerSettings.of(configuration, addresses.own().peer(), credentials, audit);
             Standing standing = known.orElseGet(
@@ -141,6 +158,11 @@ final class ClusterPorts {
             Description own = description(configuration, addresses);
             boolean bringsUsers = !belongs && (configuration.declaresUsers() || storage.hasUsers());
             if (bringsUsers) own = own.bringingUsers();
+            int wished = configuration.count(Keys.SHARDS);
+            if (wished == 0 && !belongs)
+                wished = MemoryPlan.ofThisProcess()
+                        .shardCount(Runtime.getRuntime().availableProcessors());
+            own = own.running(Math.max(wished, storage.shards().size()));
             var newcomer = new Newcomer(standing.process(), own.builtFrom(Build.commit()));
             storage.standing().write(standing);
             PeerBridge network = network(loop, transport, peers, bugs);
@@ -157,7 +179,8 @@ final class ClusterPorts {
                     new Partitioning(Math.toIntExact(configuration.get(Keys.INITIAL_PARTITIONS))),
                     restoreOf(configuration),
                     faults,
-                    new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers())));
+                    new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers()),
+                    configuration.count(Keys.SHARDS)));
         } catch (UnusableStoreException unusable) {
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
         } catch (IOException failure) {
@@ -165,6 +188,27 @@ final class ClusterPorts {
         } catch (ConfigurationException wrong) {
             throw new StartException(String.valueOf(wrong.getMessage()), wrong);
         }
+    }
+
+    /// True if a node that knows of no other nodes has several shards, or is to have them.
+    static boolean isClusterOfOne(Configuration configuration, Storage storage) {
+        return Math.max(configuration.count(Keys.SHARDS), storage.shards().size()) > 1
+                && isGivenNoNodes(configuration)
+                && storage.formerPeers().isEmpty();
+    }
+
+    private static boolean isGivenNoNodes(Configuration configuration) {
+        return configuration.get(Keys.JOIN).isBlank() && configuration.get(Keys.EXPECT) == 0;
+    }
+
+    /// The settings with which a node forms a cluster by itself.
+    private static Configuration asClusterOfOne(Ports ports) {
+        Configuration given = ports.configuration();
+        String host = given.get(Keys.ADVERTISE).isEmpty()
+                ? OwnAddresses.reachable(given.get(Keys.HOST))
+                : given.get(Keys.ADVERTISE);
+        return given.replacing(Keys.JOIN, new Endpoint(host, ports.peer()).toString())
+                .replacing(Keys.NAME, given.get(Keys.NAME).isEmpty() ? ONLY_NAME : given.get(Keys.NAME));
     }
 
     private static String restoreOf(Configuration configuration) {
@@ -238,6 +282,21 @@ final class ClusterPorts {
 
     Newcomer newcomer() {
         return newcomer;
+    }
+
+    /// The least number of shards: that of the settings and, for a node that joins, that of the members that it hears.
+    int shardCount() {
+        int heard = network.heard().stream()
+                .filter(said -> said.state() instanceof Introduction.State.Settled)
+                .mapToInt(said -> said.newcomer().description().shardCount())
+                .min()
+                .orElse(1);
+        return Math.max(shardCountMin, heard);
+    }
+
+    /// Tells the cluster from now on how many shards the process runs.
+    void run(int shardCount) {
+        newcomer = newcomer.running(shardCount);
     }
 
     /// True if the data folder names the node's cluster.
@@ -316,12 +375,12 @@ final class ClusterPorts {
         boolean isFirst = listener == null;
         listener = node;
         served = node;
+        List<String> list = addresses.list().stream().map(Endpoint::toString).toList();
+        var self = new Introduction(newcomer, list, settled.state(false));
         if (isFirst) {
-            List<String> list =
-                    addresses.list().stream().map(Endpoint::toString).toList();
-            network.start(new Introduction(newcomer, list, settled.state(false)), new Relay());
+            network.start(self, new Relay());
             lookForCluster();
-        }
+        } else if (gathering != null && !gathering.introduction().newcomer().equals(newcomer)) network.introduce(self);
     }
 
     /// Passes messages to the gathering first, and to the node once it serves.

@@ -53,13 +53,13 @@ final class DamageWatch {
         String remedy = isCurable
                 ? "this node is rebuilt once every table can do without it; else replace it with `quorate node replace`"
                 : "replace this node, or restore a backup";
-        return storage.get().store().damage().map(why -> "the data are damaged (" + why + "): " + remedy).stream()
+        return storage.get().damage().map(why -> "the data are damaged (" + why + "): " + remedy).stream()
                 .toList();
     }
 
     /// Logs new damage, and writes the peers down if they have changed. On the watch's thread.
     void look() {
-        Optional<String> damage = storage.get().store().damage();
+        Optional<String> damage = storage.get().damage();
         if (damage.isPresent() && !isLogged) NodeLog.error("data.damaged", "why", damage.get());
         isLogged = damage.isPresent();
         Optional<Rejoining.Peers> now = peers;

@@ -7,6 +7,8 @@ import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.control.Standing;
+import io.quorate.core.identity.ShardId;
+import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.admin.AdminServer;
 import io.quorate.server.admin.Exposition;
@@ -27,6 +29,9 @@ import io.quorate.server.console.ConsoleApi;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.net.IoThreads;
+import io.quorate.server.net.Listener;
+import io.quorate.server.net.ShardThreads;
 import io.quorate.server.net.Transport;
 import io.quorate.server.net.WallClock;
 import io.quorate.server.tls.Credentials;
@@ -42,26 +47,32 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A running node with its data, its shard and its ports.
+/// A running node with its data, its shards and its ports.
 ///
 /// [#start] opens the client port first: a port in use is reported before any data is read, and early clients wait
 /// until the commit log is replayed instead of being refused. [#stop] accepts no more requests, makes a checkpoint,
-/// sends the last replies and closes everything. If the shard stops by itself, the node ends with status 1.
+/// sends the last replies and closes everything. If a shard stops by itself, the node ends with status 1.
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
 public final class Node {
     /// Longest wait for the checkpoint at the end. Without one nothing is lost: the commit log has everything.
     private static final int CHECKPOINT_SECONDS_MAX = 30;
     /// Shorter in a cluster: a leader without a majority would never have all of its log in the store.
     private static final int CLUSTER_CHECKPOINT_SECONDS_MAX = 3;
+    /// Longer than a shard takes to hand its partitions over.
+    private static final int HAND_OVER_SECONDS_MAX = 5;
+
     /// Time for clients to read their last replies.
     private static final long FAREWELL_MILLIS = 200;
 
@@ -79,7 +90,11 @@ public final class Node {
         STOPPING
     }
 
-    private final EventLoopGroup group;
+    private final Transport transport;
+
+    /// The threads of the shards; the first is the node's own.
+    private final List<EventLoopGroup> groups = new CopyOnWriteArrayList<>();
+
     private final EventLoop loop;
     private final Credentials credentials;
     private final Users users;
@@ -92,7 +107,9 @@ public final class Node {
     private @Nullable ClientPorts clientPorts;
     private @Nullable ClusterPorts cluster;
     private @Nullable Watch watch;
-    private volatile @Nullable ShardHost host;
+    private @Nullable Handshakes handshakes;
+    private volatile @Nullable ShardHosts hosts;
+    private volatile @Nullable IoThreads ioThreads;
     private @Nullable AdminServer admin;
     private Audit audit = Audit.OFF;
     private volatile int status;
@@ -101,8 +118,9 @@ public final class Node {
     private Node(Transport transport, Credentials credentials, Users users) {
         this.users = users;
         this.credentials = credentials;
-        group = transport.newGroup("shard");
-        loop = group.next();
+        this.transport = transport;
+        groups.add(transport.newGroup("shard"));
+        loop = groups.getFirst().next();
     }
 
     /// Starts a node and waits until it serves.
@@ -118,7 +136,7 @@ public final class Node {
         var node = new Node(transport, credentials, new Users(checked));
         boolean isOpen = false;
         try {
-            node.open(checked, transport);
+            node.open(checked);
             isOpen = true;
         } finally {
             // After a failure the port must close too: clients would wait for a node that never serves.
@@ -150,13 +168,14 @@ public final class Node {
         }
     }
 
-    private void open(Configuration configuration, Transport transport) throws StartException {
+    private void open(Configuration configuration) throws StartException {
         long began = System.nanoTime();
         var handshakes = new Handshakes(credentials);
+        this.handshakes = handshakes;
         var listening = new ClientPorts(loop, transport, configuration, handshakes);
         clientPorts = listening;
         Ports numbers = listening.numbers();
-        Storage data = Storage.open(configuration, this::onShard);
+        Storage data = Storage.open(configuration, 1, this::onShard);
         storage = data;
         var watching = new Watch(data.folder(), () -> hostConfiguration(configuration), this::estimates);
         watch = watching;
@@ -190,30 +209,97 @@ public final class Node {
     private void run(Configuration configuration, Storage data, NodeFacts facts, Watch watching, long began) {
         ClusterPorts ports = cluster;
         if (ports == null) {
-            host(
-                    configuration,
-                    data,
-                    facts,
-                    watching,
-                    terms -> new AloneEngine(data, configuration.get(Keys.PARTITION), terms),
-                    began);
+            ShardHosts alone = newHosts(withIoThreads(configuration), data, facts, watching, new WallClock());
+            var only = new ShardHost(
+                    alone,
+                    ShardId.FIRST,
+                    users,
+                    terms -> new AloneEngine(data, configuration.get(Keys.PARTITION), terms));
+            hosts = alone;
+            facts.alsoWarn(() -> only.backupSchedule().alarm().stream().toList());
+            facts.alsoWarn(only.timekeeper()::alarms); // a cluster's node has them with its own
+            only.start(() -> serve(List.of(only.door(Objects.requireNonNull(handshakes))), began));
             return;
         }
         loop.schedule(() -> greet(facts), GREETING_MILLIS, TimeUnit.MILLISECONDS);
         new ClusterEntry(
                         ports,
                         data,
-                        then -> reopen(configuration, then),
-                        (settled, its) -> host(
-                                configuration,
-                                its,
+                        (count, then) -> reopen(configuration, count, then),
+                        (settled, its) -> enter(
+                                ports,
+                                settled,
+                                newHosts(
+                                        configuration,
+                                        its,
+                                        facts,
+                                        watching,
+                                        ports.network().clock()),
                                 facts,
-                                watching,
-                                terms -> new ClusterEngine(
-                                        clusterNode(configuration, facts, ports, settled, its, terms)),
                                 began),
                         this::fail)
                 .begin();
+    }
+
+    private static Configuration withIoThreads(Configuration single) {
+        if (single.has(Keys.IO_THREADS)) return single;
+        return single.with(
+                Keys.IO_THREADS,
+                Long.toString(IoThreads.defaultSetting(Runtime.getRuntime().availableProcessors())));
+    }
+
+    /// The shards that the data are opened for, on as many threads as there are processors for them.
+    private ShardHosts newHosts(
+            Configuration configuration, Storage data, NodeFacts facts, Watch watching, WallClock clock) {
+        int count = data.shards().size();
+        while (groups.size() < Math.min(count, Runtime.getRuntime().availableProcessors()))
+            groups.add(transport.newGroup("shard"));
+        var threads = new ShardThreads(groups.stream().map(EventLoopGroup::next).toList(), count, this::bug);
+        ioThreads = new IoThreads(configuration.count(Keys.IO_THREADS) - 1, transport, facts::moreHandshakes, threads);
+        return new ShardHosts(
+                new ShardHosts.NodeParts(clock, data, watching, facts, this::failFromAnyShard, this::stop),
+                threads,
+                configuration);
+    }
+
+    private void enter(ClusterPorts ports, Standing settled, ShardHosts all, NodeFacts facts, long began) {
+        ports.run(all.threads.count());
+        var start = new ClusterStart(ports, settled, all, facts, this::bug);
+        ClusterNode node = start.makeFirst(users);
+        hosts = all;
+        facts.alsoWarn(() -> all.first().backupSchedule().alarm().stream().toList());
+        facts.alsoWarn(node::clockAlarm);
+        facts.alsoWarn(node::memberAlarms);
+        damage.introduce(node, settled);
+        all.node.watch().also(() -> onLoop(() -> lookForDamage(node)));
+        start.begin(users, Objects.requireNonNull(handshakes), doors -> serve(doors, began));
+    }
+
+    /// Gives clients to some shards. Called again when there are more.
+    private void serve(List<Listener.Door> doors, long began) {
+        if (clientPorts != null)
+            clientPorts.accept(Objects.requireNonNull(ioThreads).before(doors));
+        if (served.getCount() == 0) return;
+        if (cluster != null) cluster.compareDivision();
+        state.compareAndSet(State.STARTING, State.SERVING);
+        ShardHosts all = Objects.requireNonNull(hosts);
+        NodeLog.info(
+                "node.ready",
+                "port",
+                port() == Ports.NONE ? "none" : port(),
+                "admin-port",
+                adminPort().map(Object::toString).orElse("none"),
+                "tls-port",
+                tlsPort() == Ports.NONE ? "none" : tlsPort(),
+                "data",
+                all.node.storage().folder(),
+                "durability",
+                all.configuration().print(Keys.DURABILITY),
+                "version",
+                all.node.facts().version(),
+                "millis",
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
+        served.countDown();
     }
 
     /// Answers clients while the node waits for other nodes, which may take for ever. Most starts are quicker, and
@@ -226,14 +312,14 @@ public final class Node {
 
     private Optional<StoreEstimates> estimates() {
         Storage data = storage;
-        return data == null ? Optional.empty() : data.store().estimates();
+        return data == null ? Optional.empty() : data.estimates();
     }
 
     /// Closes and reopens the data while nobody uses it. On a thread of its own, because it blocks.
-    private void reopen(Configuration configuration, Consumer<Storage> then) {
+    private void reopen(Configuration configuration, int shardCount, Consumer<Storage> then) {
         Thread.ofPlatform().name("reopen").start(() -> {
             try {
-                Storage reopened = reopened(configuration);
+                Storage reopened = reopened(configuration, shardCount);
                 if (reopened != null) onLoop(() -> then.accept(reopened));
             } catch (StartException failure) {
                 onLoop(() -> fail(String.valueOf(failure.getMessage())));
@@ -241,54 +327,13 @@ public final class Node {
         });
     }
 
-    private synchronized @Nullable Storage reopened(Configuration configuration) throws StartException {
+    private synchronized @Nullable Storage reopened(Configuration configuration, int shardCount) throws StartException {
         Storage former = storage;
         if (ended.isDone() || former == null) return null;
         former.close();
-        Storage reopened = Storage.open(configuration, this::onShard);
+        Storage reopened = Storage.open(configuration, shardCount, this::onShard);
         storage = reopened;
         return reopened;
-    }
-
-    private ClusterNode clusterNode(
-            Configuration configuration,
-            NodeFacts facts,
-            ClusterPorts ports,
-            Standing settled,
-            Storage data,
-            ShardTerms terms) {
-        var node = new ClusterNode(
-                new ClusterNode.Parts(
-                        settled,
-                        ports.newcomer(),
-                        ports.network(),
-                        data.store(),
-                        data::log,
-                        data.recovered().records(),
-                        users.join(settled, data.folder()),
-                        this::fail),
-                new ClusterNode.ShardTerms(
-                        terms.env(),
-                        terms.commands(),
-                        terms.services(),
-                        terms.config()
-                                .withReadBytesMax(MemoryPlan.ofThisProcess().clusterReadBytesMax()),
-                        configuration.get(Keys.MAX_CLOCK_SKEW),
-                        terms.observer()));
-        users.follow(node.runtime().users());
-        Watch watching = Objects.requireNonNull(watch);
-        node.runtime()
-                .loads()
-                .follow(
-                        () -> hostConfiguration(configuration).get(Keys.MOVE_RATE),
-                        () -> watching.vitals().diskFreeBytes());
-        ports.serve(node, settled);
-        facts.alsoWarn(node::clockAlarm);
-        facts.alsoWarn(node::memberAlarms);
-        node.node().health().repairAfter(configuration.get(Keys.REPAIR_AFTER));
-        damage.introduce(node, settled);
-        watching.also(() -> onLoop(() -> lookForDamage(node)));
-        return node;
     }
 
     private void lookForDamage(ClusterNode node) {
@@ -309,7 +354,7 @@ public final class Node {
         if (data == null
                 || cluster == null
                 || state.get() == State.STOPPING
-                || data.store().damage().isEmpty()) return;
+                || data.damage().isEmpty()) return;
         if (cluster.served()
                 .filter(node -> node.node().health().seemsDispensable())
                 .isPresent()) hasGivenUpFolder = DamageWatch.giveUp(data.rejoining(), why);
@@ -320,55 +365,14 @@ public final class Node {
         return hasGivenUpFolder;
     }
 
-    private void host(
-            Configuration configuration,
-            Storage data,
-            NodeFacts facts,
-            Watch watching,
-            Engine.Maker maker,
-            long began) {
-        var shardHost = new ShardHost(
-                loop,
-                cluster == null ? new WallClock() : cluster.network().clock(),
-                data,
-                watching,
-                facts,
-                configuration,
-                users,
-                maker,
-                this::fail,
-                this::stop);
-        host = shardHost;
-        facts.alsoWarn(() -> shardHost.backupSchedule().alarm().stream().toList());
-        data.store().startScrub(() -> hostConfiguration(configuration).get(Keys.SCRUB_RATE));
-        if (cluster == null) facts.alsoWarn(shardHost.timekeeper()::alarms); // a cluster's node has them with its own
-        shardHost.start(() -> {
-            if (clientPorts != null) clientPorts.accept(shardHost.clients(), shardHost.shard());
-            if (cluster != null) cluster.compareDivision();
-            state.compareAndSet(State.STARTING, State.SERVING);
-            NodeLog.info(
-                    "node.ready",
-                    "port",
-                    port() == Ports.NONE ? "none" : port(),
-                    "admin-port",
-                    adminPort().map(Object::toString).orElse("none"),
-                    "tls-port",
-                    tlsPort() == Ports.NONE ? "none" : tlsPort(),
-                    "data",
-                    data.folder(),
-                    "durability",
-                    configuration.print(Keys.DURABILITY),
-                    "version",
-                    facts.version(),
-                    "millis",
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
-            served.countDown();
-        });
-    }
-
     private void bug(Throwable thrown) {
         NodeLog.bug("bug", thrown);
-        fail("bug: " + thrown);
+        failFromAnyShard("bug: " + thrown);
+    }
+
+    private void failFromAnyShard(String why) {
+        if (loop.inEventLoop()) fail(why);
+        else onShard(() -> fail(why));
     }
 
     private Guard openGuard(Configuration configuration) throws StartException {
@@ -402,7 +406,7 @@ public final class Node {
         }
     }
 
-    private void awaitServing() throws StartException {
+    void awaitServing() throws StartException {
         try {
             served.await();
         } catch (InterruptedException interrupted) {
@@ -456,9 +460,17 @@ public final class Node {
 
     /// The commands that the node knows. Any thread may call.
     public CommandTable commands() {
-        ShardHost shardHost = host;
-        if (shardHost == null) throw new IllegalStateException("the node has not started");
-        return shardHost.shard().commands();
+        ShardHosts all = hosts;
+        if (all == null) throw new IllegalStateException("the node has not started");
+        return all.first().shard().commands();
+    }
+
+    /// Gives a benchmark each shard of a node that serves, with an executor for the next round of the shard's event
+    /// loop. A shard may be used only there.
+    public void forEachShard(BiConsumer<Shard, Executor> visitor) {
+        for (ShardHost host :
+                Objects.requireNonNull(hosts, "the node has not started").all())
+            visitor.accept(host.shard(), task -> host.schedule(1, task));
     }
 
     /// Begins to stop the node. Any thread may call, also more than once.
@@ -476,43 +488,49 @@ public final class Node {
     }
 
     private void finish() {
-        ShardHost shardHost = host;
-        if (shardHost == null) {
+        ShardHosts all = hosts;
+        if (all == null) {
             if (clientPorts != null) clientPorts.close();
             if (cluster != null) cluster.close();
             closeElsewhere();
             return;
         }
-        shardHost.leave(() -> finish(shardHost));
+        // A stuck shard would never answer.
+        Runnable next = once(() -> finish(all));
+        all.first().schedule(TimeUnit.SECONDS.toNanos(HAND_OVER_SECONDS_MAX), next);
+        all.<Boolean>gather(ShardId.FIRST, (host, left) -> host.leave(() -> left.accept(true)), _ -> next.run());
     }
 
-    private void finish(ShardHost shardHost) {
-        ClusterPorts ports = cluster;
+    private void finish(ShardHosts all) {
         // In a cluster the other nodes serve the clients by now, so this node need not wait for its checkpoint.
-        if (ports == null) stopTaking(shardHost);
-        var isFarewellSaid = new boolean[1];
-        Runnable farewell = () -> {
-            if (isFarewellSaid[0]) return;
-            isFarewellSaid[0] = true;
-            stopTaking(shardHost);
-            sayFarewell(shardHost);
-        };
-        int secondsMax = ports == null ? CHECKPOINT_SECONDS_MAX : CLUSTER_CHECKPOINT_SECONDS_MAX;
-        shardHost.schedule(TimeUnit.SECONDS.toNanos(secondsMax), farewell);
-        shardHost.checkpoints().save(shardHost.shard(), outcome -> {
+        if (cluster == null) stopTaking(all);
+        Runnable farewell = once(() -> {
+            stopTaking(all);
+            sayFarewell(all);
+        });
+        int secondsMax = cluster == null ? CHECKPOINT_SECONDS_MAX : CLUSTER_CHECKPOINT_SECONDS_MAX;
+        all.first().schedule(TimeUnit.SECONDS.toNanos(secondsMax), farewell);
+        all.first().save(outcome -> {
             if (!(outcome instanceof OrderedStore.Outcome.Done)) NodeLog.warn("node.no-checkpoint", "outcome", outcome);
             farewell.run();
         });
     }
 
-    private void stopTaking(ShardHost shardHost) {
-        if (clientPorts != null) clientPorts.close();
-        shardHost.clients().stopReading();
+    private static Runnable once(Runnable task) {
+        var hasRun = new AtomicBoolean();
+        return () -> {
+            if (!hasRun.getAndSet(true)) task.run();
+        };
     }
 
-    private void sayFarewell(ShardHost shardHost) {
-        shardHost.clients().closeAll();
-        shardHost.schedule(TimeUnit.MILLISECONDS.toNanos(FAREWELL_MILLIS), () -> {
+    private void stopTaking(ShardHosts all) {
+        if (clientPorts != null) clientPorts.close();
+        all.onAll(ShardId.FIRST, host -> host.clients().stopReading());
+    }
+
+    private void sayFarewell(ShardHosts all) {
+        all.onAll(ShardId.FIRST, host -> host.clients().closeAll());
+        all.first().schedule(TimeUnit.MILLISECONDS.toNanos(FAREWELL_MILLIS), () -> {
             if (cluster != null) cluster.close();
             closeElsewhere();
         });
@@ -526,7 +544,8 @@ public final class Node {
         served.countDown();
         if (state.getAndSet(State.STOPPING) == State.STOPPING) return;
         if (clientPorts != null) clientPorts.close();
-        if (host != null) sayFarewell(host);
+        ShardHosts all = hosts;
+        if (all != null) sayFarewell(all);
         else closeElsewhere();
     }
 
@@ -540,23 +559,25 @@ public final class Node {
         if (ended.isDone()) return;
         if (admin != null) admin.close();
         if (watch != null) watch.close();
-        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        if (ioThreads != null) ioThreads.close();
+        groups.stream()
+                .map(group -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS))
+                .toList()
+                .forEach(ending -> ending.awaitUninterruptibly());
         if (cluster != null) cluster.awaitEnd();
-        if (host != null) host.close();
+        ShardHosts all = hosts;
+        if (all != null) all.all().forEach(ShardHost::close);
         audit.close();
         if (storage != null) storage.close();
         if (status == 0) NodeLog.info("node.stopped");
         ended.complete(status);
     }
 
-    /// Runs a task on the shard's thread. Completions that arrive after the loop has ended are dropped: everything
+    /// Runs a task on the first shard's thread. Completions that arrive after the loop has ended are dropped:
+    /// everything
     /// acknowledged is durable already.
     private void onShard(Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException ended) {
-            if (!loop.isShuttingDown()) throw ended;
-        }
+        ShardThreads.hand(loop, task);
     }
 
     private void onLoop(Runnable task) {
@@ -575,7 +596,8 @@ public final class Node {
     }
 
     private Configuration hostConfiguration(Configuration first) {
-        return host == null ? first : host.configuration();
+        ShardHosts all = hosts;
+        return all == null ? first : all.configuration();
     }
 
     /// Answers the admin port.
@@ -587,7 +609,12 @@ public final class Node {
 
         @Override
         public Future<Boolean> pulse() {
-            return host == null || loop.isShuttingDown() ? noShard() : loop.submit(() -> true);
+            ShardHosts all = hosts;
+            if (all == null || loop.isShuttingDown()) return noShard();
+            var answer = new CompletableFuture<Boolean>();
+            onShard(() ->
+                    all.<Boolean>gather(ShardId.FIRST, (_, alive) -> alive.accept(true), _ -> answer.complete(true)));
+            return answer;
         }
 
         private static <T> Future<T> noShard() {
@@ -598,14 +625,14 @@ public final class Node {
 
         @Override
         public Future<MetricSnapshots> metrics() {
-            ShardHost shardHost = host;
-            if (shardHost == null || loop.isShuttingDown()) return noShard();
-            return loop.submit(() -> {
+            ShardHosts all = hosts;
+            if (all == null || loop.isShuttingDown()) return noShard();
+            return loop.submit(() -> all.first().inHalt(_ -> {
                 ClusterPorts ports = cluster;
                 return Exposition.of(
-                        shardHost,
+                        all.all(),
                         ports == null ? Optional.empty() : ports.served().map(ClusterFigures::of));
-            });
+            }));
         }
 
         @Override
@@ -619,10 +646,10 @@ public final class Node {
 
         @Override
         public Future<ConsoleApi.Answer> console(List<String> path, Account account) {
-            ShardHost shardHost = host;
-            if (shardHost == null || loop.isShuttingDown()) return noShard();
+            ShardHosts all = hosts;
+            if (all == null || loop.isShuttingDown()) return noShard();
             var answer = new CompletableFuture<ConsoleApi.Answer>();
-            onShard(() -> shardHost.console().answer(path, account, answer));
+            onShard(() -> all.first().console().answer(path, account, answer));
             return answer;
         }
 

@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.quorate.server.command.Facts;
 import io.quorate.server.config.Ports;
+import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
 import io.quorate.server.tls.Credentials;
 import io.quorate.server.tls.Handshakes;
@@ -24,7 +25,7 @@ final class NodeFacts implements Facts {
     private final String transport;
     private final Ports ports;
     private final Credentials credentials;
-    private final Handshakes handshakes;
+    private final List<Handshakes> handshakes = new CopyOnWriteArrayList<>();
     private final Guard guard;
     private final long startedMillis = System.currentTimeMillis();
     private final String runId;
@@ -37,7 +38,7 @@ final class NodeFacts implements Facts {
         this.transport = transport;
         this.ports = ports;
         this.credentials = credentials;
-        this.handshakes = handshakes;
+        this.handshakes.add(handshakes);
         byte[] id = new byte[RUN_ID_BYTES];
         new SecureRandom().nextBytes(id);
         runId = HexFormat.of().formatHex(id);
@@ -86,7 +87,15 @@ final class NodeFacts implements Facts {
 
     @Override
     public long failedHandshakeCount() {
-        return handshakes.failedCount();
+        return handshakes.stream().mapToLong(Handshakes::failedCount).sum();
+    }
+
+    /// The handshakes of a further shard.
+    Handshakes moreHandshakes() {
+        var more = new Handshakes(credentials);
+        more.auditTo(guard.audit(), Audit.Via.CLIENT);
+        handshakes.add(more);
+        return more;
     }
 
     @Override

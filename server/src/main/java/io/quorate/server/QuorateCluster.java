@@ -37,14 +37,16 @@ public final class QuorateCluster implements AutoCloseable {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /// Small buffers, because all nodes share one heap.
+    /// Small buffers and one shard, because all nodes share one heap. The property `quorate.shards` sets another
+    /// number.
     private static final List<String> SMALL = List.of(
             "rows.cache-bytes=16mb",
             "rows.backlog-bytes=16mb",
             "store.block-cache-bytes=8mb",
             "store.write-buffer-bytes=4mb",
             "commitlog.segment-bytes=4mb",
-            "commitlog.flush-bytes=16mb");
+            "commitlog.flush-bytes=16mb",
+            "shards=" + Integer.getInteger("quorate.shards", 1));
 
     private record Ports(int plain, int direct, int peer) {}
 

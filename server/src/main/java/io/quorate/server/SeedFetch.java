@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.control.Founding;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Seed;
 import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
@@ -27,15 +28,17 @@ import java.util.function.Consumer;
 final class SeedFetch implements S3Restore.Founder {
     private final EventLoop loop;
     private final Storage storage;
+    private final OrderedStore stores;
     private final Consumer<String> waitsFor;
     private final SortedMap<Integer, OrderedStore.Applied> marks;
 
     /// @param waitsFor receives the progress in words, on any thread
-    SeedFetch(EventLoop loop, Storage storage, Consumer<String> waitsFor) {
+    SeedFetch(EventLoop loop, Storage storage, Metadata first, Consumer<String> waitsFor) {
+        stores = storage.storesOf(first);
         this.loop = loop;
         this.storage = storage;
         this.waitsFor = waitsFor;
-        marks = new TreeMap<>(storage.store().applied());
+        marks = new TreeMap<>(stores.applied());
     }
 
     /// @param then receives the reason of a failure, or nothing, on the shard's thread
@@ -83,17 +86,17 @@ final class SeedFetch implements S3Restore.Founder {
 
     @Override
     public void apply(SortedMap<Integer, OrderedStore.Batch> batches) throws IOException {
-        await(then -> storage.store().apply(batches, then));
+        await(then -> stores.apply(batches, then));
     }
 
     @Override
     public void clear(int partition) throws IOException {
-        await(then -> storage.store().clear(partition, then));
+        await(then -> stores.clear(partition, then));
     }
 
     @Override
     public void flush() throws IOException {
-        await(storage.store()::flush);
+        await(stores::flush);
     }
 
     private void await(Consumer<Consumer<OrderedStore.Outcome>> change) throws IOException {

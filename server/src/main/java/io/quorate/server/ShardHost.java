@@ -12,6 +12,8 @@ import io.quorate.core.command.Secrets;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.command.table.TableCommands;
+import io.quorate.core.identity.ShardId;
+import io.quorate.core.runtime.Errand;
 import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.script.Libraries;
@@ -30,14 +32,18 @@ import io.quorate.server.admin.Figures;
 import io.quorate.server.backup.Schedule;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
+import io.quorate.server.command.Host;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.NodeCommands;
 import io.quorate.server.command.StoreCheckpoints;
 import io.quorate.server.command.Timekeeper;
 import io.quorate.server.command.Topology;
+import io.quorate.server.command.Totals;
+import io.quorate.server.command.Waits;
 import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Durability;
+import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.config.S3Address;
@@ -47,8 +53,9 @@ import io.quorate.server.memory.NativeBlocks;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.Clients;
 import io.quorate.server.net.EventLoopEnv;
+import io.quorate.server.net.Listener;
 import io.quorate.server.net.Revocations;
-import io.quorate.server.net.WallClock;
+import io.quorate.server.net.ShardThreads;
 import io.quorate.server.script.LateInterpreter;
 import io.quorate.server.script.LibraryFile;
 import io.quorate.server.script.LongScripts;
@@ -58,8 +65,10 @@ import io.quorate.server.stats.LatencyMonitor;
 import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
 import io.quorate.server.stats.Traffic;
+import io.quorate.server.tls.Handshakes;
 import io.quorate.server.users.Users;
 import io.quorate.storage.StoreEstimates;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,8 +80,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A shard on its event loop, with its clients, its commands and their statistics.
@@ -83,12 +95,13 @@ final class ShardHost implements Figures {
     /// Longest time between the acknowledgement of a buffered write and its sync.
     private static final Duration BUFFERED_SYNC_INTERVAL = Duration.ofSeconds(1);
 
+    private final ShardHosts all;
+    private final int number;
     private final EventLoop loop;
     private final Storage storage;
-    private final Watch watch;
+    private final ShardFiles files;
     private final Facts facts;
-    private final Consumer<String> failed;
-    private final Runnable stop;
+
     private final Clients clients;
     private final EventLoopEnv env;
     private final Engine engine;
@@ -99,9 +112,9 @@ final class ShardHost implements Figures {
     private final SideThread sideThread;
     private final CommandStats commandStats = new CommandStats();
     private final Encodings encodings = new Encodings();
-    private final SlowLog slowLog = new SlowLog();
-    private final Denials denials = new Denials(this);
-    private final LatencyMonitor latency = new LatencyMonitor();
+    private final Waits waits = new Waits(this);
+    private final Denials denials;
+    private final LatencyMonitor latency;
     private final SlowTurns slowTurns;
     private final Rates rates = new Rates();
     private final LateInterpreter interpreter;
@@ -116,25 +129,23 @@ final class ShardHost implements Figures {
 
     /// Commands that run longer are kept in the slow log.
     private long slowNanos;
-    private volatile Configuration configuration;
+
     private final Timekeeper timekeeper;
 
+    /// @param number of this shard
     /// @param maker creates the shard with its engine
-    /// @param failed called once, with the reason, when the shard has stopped by itself
-    /// @param stop stops the node
-    ShardHost(
-            EventLoop loop,
-            WallClock clock,
-            Storage storage,
-            Watch watch,
-            Facts facts,
-            Configuration configuration,
-            Users users,
-            Engine.Maker maker,
-            Consumer<String> failed,
-            Runnable stop) {
-        this.loop = loop;
-        this.storage = storage;
+    ShardHost(ShardHosts all, int number, Users users, Engine.Maker maker) {
+        this.all = all;
+        this.number = number;
+        loop = all.threads.loopOf(number);
+        storage = all.node.storage();
+        files = storage.shards().get(number);
+        files.answerOn(task -> ShardThreads.hand(loop, task));
+        facts = all.node.facts();
+        latency = all.latency;
+        denials = new Denials(this, all.denials);
+        Configuration configuration = all.configuration();
+        int shardCount = all.threads.count();
         var scriptBounds = new ScriptBounds(
                 configuration.get(Keys.SCRIPTS_MEMORY_BYTES),
                 MemoryPlan.ofThisProcess().readBytesMax());
@@ -142,34 +153,35 @@ final class ShardHost implements Figures {
         longScripts = new LongScripts(this::inTurn, scriptBounds);
         LibraryFile libraryFile = new LibraryFile(storage.folder());
         libraries = new Libraries(
-                interpreter, libraryFile::write, MemoryPlan.ofThisProcess().libraryBytesMax());
+                interpreter,
+                isFirst() ? libraryFile::write : (_, _) -> true,
+                MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
-        this.watch = watch;
-        this.facts = facts;
-        this.configuration = configuration;
-        this.failed = failed;
-        this.stop = stop;
+
         sideThread = new SideThread(loop);
         backups = new Backups(
                 loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
         checkpoints = new StoreCheckpoints(facts.startedMillis());
-        clients = new Clients(loop, configuration, users, facts.guard(), new Traffic(), this::bug);
+        clients = new Clients(all.clients, number, configuration, users, facts.guard(), new Traffic(), this::bug);
         services = new NodeServices(
                 new ServiceHost(users), interpreter, libraries, clients.exchange(), clients.tracking());
         clients.pause().letThrough(new ScriptPromises(services.scriptCache(), () -> libraries)::isWithoutWrites);
         slowNanos = slowNanos(configuration);
         slowTurns = new SlowTurns(loop, nanos -> latency.took(LatencyMonitor.Event.TURN, nanos));
-        storage.disk().observe(nanos -> latency.took(LatencyMonitor.Event.SYNC, nanos));
+        files.disk().observe(nanos -> latency.took(LatencyMonitor.Event.SYNC, nanos));
         sampleLatency(configuration);
         encodings.become(bounds(configuration));
-        cacheBlocks = new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration)::bytes);
-        SteadyClock time = clock.steady(configuration.get(Keys.MAX_CLOCK_SKEW));
+        cacheBlocks =
+                new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration).sharedBy(shardCount));
+        SteadyClock time = all.node.clock().steady(configuration.get(Keys.MAX_CLOCK_SKEW));
         env = new EventLoopEnv(loop, time, this::happened, this::bug, longScripts, cacheBlocks);
         timekeeper = new Timekeeper(this, env, time, storage::needsNewestFormat);
-        engine = maker.make(
-                new ShardTerms(env, commands(configuration), services, shardConfig(configuration), new Observed()));
+        engine = maker.make(new ShardTerms(
+                env, commands(configuration), services, shardConfig(configuration, shardCount), new Observed()));
         engine.newQueue(env).ifPresent(clients::admitBy);
         engine.clusterNode().ifPresent(node -> node.runtime().backup().uploads().sendTo(backups.s3()));
+        if (shardCount > 1)
+            engine.clusterNode().ifPresent(node -> clients.beforeReplies(node.runtime()::beforeReplies));
         schedule = new Schedule(
                 backups.s3(), new ScheduledNode(this, engine, storage.folder()), System::currentTimeMillis);
         console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode(), this::store));
@@ -177,17 +189,28 @@ final class ShardHost implements Figures {
         shard().hotKeys().sketchWith(FrequentKeys::new);
         users.onChange(() -> Revocations.apply(clients, shard().rights()));
         shard().longScript().refuseOthersAfter(configuration.get(Keys.BUSY_REPLY_THRESHOLD));
-        shard().bulkPace().limitTo(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
+        limitBulkReads(configuration);
+        files.store().startScrub(() -> Math.ceilDiv(configuration().get(Keys.SCRUB_RATE), shardCount));
+        all.add(number, this);
+    }
+
+    private boolean isFirst() {
+        return number == ShardId.FIRST;
+    }
+
+    private void limitBulkReads(Configuration configuration) {
+        shard().bulkPace()
+                .limitTo(Math.ceilDiv(configuration.get(Keys.BULK_BUSY_KEYS_PER_SECOND), all.threads.count()));
     }
 
     private List<Command> commands(Configuration configuration) {
         var limits = CommandLimits.of(configuration.get(Keys.PROTO_MAX_BULK_LEN))
                 .withDatabases(configuration.count(Keys.DATABASES));
-        List<Command> all = new ArrayList<>(DataCommands.all(limits, encodings));
-        all.add(Lateness.command(limits));
-        all.addAll(NodeCommands.all(this));
-        all.addAll(new TableCommands(this::tables, clients.keyByKey()::hint).commands());
-        return all;
+        List<Command> commands = new ArrayList<>(DataCommands.all(limits, encodings));
+        commands.add(Lateness.command(limits));
+        commands.addAll(NodeCommands.all(this));
+        commands.addAll(new TableCommands(this::tables, clients.keyByKey()::hint).commands());
+        return commands;
     }
 
     private void inTurn(Runnable task) {
@@ -228,13 +251,13 @@ final class ShardHost implements Figures {
         return engine.tables();
     }
 
-    private static ShardConfig shardConfig(Configuration configuration) {
+    private static ShardConfig shardConfig(Configuration configuration, int shardCount) {
         boolean isSynced = configuration.get(Keys.DURABILITY) == Durability.FSYNC;
         MemoryPlan memory = MemoryPlan.ofThisProcess();
         return new ShardConfig(
                 isSynced ? ShardConfig.Durability.FSYNC : ShardConfig.Durability.BUFFERED,
-                configuration.get(Keys.ROWS_CACHE_BYTES),
-                configuration.get(Keys.ROWS_BACKLOG_BYTES),
+                configuration.get(Keys.ROWS_CACHE_BYTES) / shardCount,
+                memory.share(configuration, Keys.ROWS_BACKLOG_BYTES, shardCount),
                 configuration.get(Keys.COMMITLOG_FLUSH_BYTES),
                 BUFFERED_SYNC_INTERVAL,
                 memory.readBytesMax(),
@@ -254,23 +277,40 @@ final class ShardHost implements Figures {
 
     /// Replays the commit log, then serves.
     void start(Runnable whenServing) {
-        storage.recovered()
+        files.recovered()
                 .tornTail()
                 .ifPresent(tail -> happened(new Event.TornTailCut(tail.segment(), tail.position(), tail.why())));
         clients.start();
-        timekeeper.start();
+        timekeeper.start(isFirst());
         loop.scheduleAtFixedRate(this::sample, 0, 1, TimeUnit.SECONDS);
         engine.start(() -> users().whenKnown(() -> {
             whenServing.run();
             interpreter.begin(); // not before: it would take time from the start
             cacheBlocks.begin();
-            loop.scheduleAtFixedRate(schedule::tick, 0, 1, TimeUnit.SECONDS);
+            if (isFirst()) loop.scheduleAtFixedRate(schedule::tick, 0, 1, TimeUnit.SECONDS);
         }));
+        all.threads.open(number);
     }
 
     private void sample() {
         rates.sample(commandStats, clients.traffic(), System.nanoTime());
         clients.traffic().history().tick(System.currentTimeMillis());
+    }
+
+    /// The way of new clients to this shard.
+    Listener.Door door(Handshakes handshakes) {
+        return new Listener.Door(loop, handshakes, clients, shard());
+    }
+
+    /// Runs a command for the node itself.
+    void run(String command, Consumer<Reply> then) {
+        Errand.run(
+                shard(),
+                env,
+                Stream.of(command.split(" ", -1))
+                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                        .toArray(byte[][]::new),
+                then);
     }
 
     /// The data of the console.
@@ -322,18 +362,18 @@ final class ShardHost implements Figures {
         commandStats.ran(command, nanos, reply);
         boolean isFast = command.is(Command.Flag.FAST);
         latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
-        storage.disk().ran(command);
+        files.disk().ran(command);
         if (reply instanceof Reply.Closing && connection.client() instanceof ClientConnection client) client.quit();
         if (nanos <= slowNanos || command.is(Command.Flag.SKIP_SLOWLOG)) return;
         // A forwarded request came from a client of another node; only that node knows its address.
         boolean isOwn = connection.client() instanceof ClientConnection;
-        slowLog.add(
+        all.slowLog.add(
                 TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 TimeUnit.NANOSECONDS.toMicros(nanos),
                 Secrets.hidden(arguments, AbuseKeys::isPlain),
                 isOwn ? ClientConnection.of(connection).state().address() : "",
                 isOwn ? ClientConnection.of(connection).state().name() : "",
-                configuration.get(Keys.SLOWLOG_MAX_LEN));
+                configuration().get(Keys.SLOWLOG_MAX_LEN));
     }
 
     private void happened(Event event) {
@@ -360,7 +400,7 @@ final class ShardHost implements Figures {
                 NodeLog.info("disk.has-room", "effect", "writes are accepted");
             }
             case Event.Flushed flushed -> checkpoints.flushed(flushed.lsn());
-            case Event.ShardStopped stopped -> failed.accept(stopped.why());
+            case Event.ShardStopped stopped -> all.node.failed().accept(stopped.why());
             case Event.ReadOvertaken overtaken ->
                 NodeLog.warn(
                         "read.overtaken",
@@ -381,7 +421,7 @@ final class ShardHost implements Figures {
 
     private void bug(Throwable thrown) {
         NodeLog.bug("bug", thrown);
-        failed.accept("bug: " + thrown);
+        all.node.failed().accept("bug: " + thrown);
     }
 
     @Override
@@ -436,7 +476,7 @@ final class ShardHost implements Figures {
 
     @Override
     public SlowLog slowLog() {
-        return slowLog;
+        return all.slowLog;
     }
 
     @Override
@@ -457,17 +497,58 @@ final class ShardHost implements Figures {
     /// Any thread may call.
     @Override
     public Configuration configuration() {
-        return configuration;
+        return all.configuration();
     }
 
     @Override
-    public void configure(Configuration changed) {
-        configuration = changed;
+    public void configure(Configuration before, Configuration after) {
+        all.change(before, after);
+        all.onAll(number, ShardHost::applyConfiguration);
+    }
+
+    @Override
+    public Set<Key<?>> changedKeys() {
+        return all.changedKeys;
+    }
+
+    @Override
+    public <T> T inHalt(Function<Totals, T> reader) {
+        return all.threads.halted(number, () -> reader.apply(new Totals(all.all())));
+    }
+
+    @Override
+    public void onAll(Consumer<Host> task) {
+        all.onAll(number, task::accept);
+    }
+
+    @Override
+    public List<Timekeeper> timekeepers() {
+        return all.all().stream().map(ShardHost::timekeeper).toList();
+    }
+
+    @Override
+    public Waits waits() {
+        return waits;
+    }
+
+    @Override
+    public void save(Consumer<OrderedStore.Outcome> then) {
+        all.<OrderedStore.Outcome>gather(
+                number,
+                (host, saved) -> host.checkpoints.save(host.shard(), saved),
+                outcomes -> then.accept(outcomes.stream()
+                        .filter(outcome -> !(outcome instanceof OrderedStore.Outcome.Done))
+                        .findFirst()
+                        .orElse(outcomes.getFirst())));
+    }
+
+    private void applyConfiguration() {
+        Configuration changed = configuration();
         clients.configure(changed);
         slowNanos = slowNanos(changed);
         sampleLatency(changed);
         shard().longScript().refuseOthersAfter(changed.get(Keys.BUSY_REPLY_THRESHOLD));
-        shard().bulkPace().limitTo(changed.get(Keys.BULK_BUSY_KEYS_PER_SECOND));
+        limitBulkReads(changed);
         encodings.become(bounds(changed));
     }
 
@@ -503,12 +584,19 @@ final class ShardHost implements Figures {
 
     @Override
     public void backUp(Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
-        withSavedLibraries(() -> engine.backUp(backups, folder, gaps, then), then);
+        backUp((first, done) -> first.engine.backUp(first.backups, folder, gaps, done), then);
     }
 
     @Override
     public void backUp(S3Address place, Gaps gaps, Consumer<OrderedStore.Outcome> then) {
-        withSavedLibraries(() -> backups.toS3(engine, place, gaps, then), then);
+        backUp((first, done) -> first.backups.toS3(first.engine, place, gaps, done), then);
+    }
+
+    /// The first shard makes all backups of a node.
+    private void backUp(
+            BiConsumer<ShardHost, Consumer<OrderedStore.Outcome>> backup, Consumer<OrderedStore.Outcome> then) {
+        Consumer<OrderedStore.Outcome> done = outcome -> all.on(number, ShardId.FIRST, _ -> then.accept(outcome));
+        all.on(ShardId.FIRST, number, first -> first.withSavedLibraries(() -> backup.accept(first, done), done));
     }
 
     private void withSavedLibraries(Runnable backup, Consumer<OrderedStore.Outcome> then) {
@@ -538,12 +626,12 @@ final class ShardHost implements Figures {
 
     @Override
     public void stop() {
-        stop.run();
+        all.node.stop().run();
     }
 
     @Override
     public LatencyBuckets syncs() {
-        return storage.disk().syncs();
+        return files.disk().syncs();
     }
 
     @Override
@@ -553,6 +641,6 @@ final class ShardHost implements Figures {
 
     @Override
     public Optional<StoreEstimates> store() {
-        return watch.vitals().store();
+        return all.node.watch().vitals().store();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.core.identity.ShardId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 /// USERS      empty; there if the node's cluster has users
 /// ORIGIN     a random number, if the folder was restored ([OriginFile])
 /// SERIES     the name of a single node's scheduled backups ([SeriesFile])
+/// SHARDS     the number of shards that the node's cluster uses, if there are several
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
+/// shards/N/  log/ and rows/ of each shard but the first
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open
 /// ```
 public final class DataFolder implements AutoCloseable {
@@ -45,7 +48,13 @@ public final class DataFolder implements AutoCloseable {
     static final int KEPT_ROWS_VERSION = 6;
 
     /// The version of a folder with anything that programs of format 6 would misread, such as a rewound time.
-    static final int NEWEST_VERSION = 7;
+    static final int ERAS_VERSION = 7;
+
+    /// The version of a folder with several shards. Format 7 otherwise.
+    static final int NEWEST_VERSION = 8;
+
+    static final String SHARD_COUNT = "SHARDS";
+    static final String SHARDS = "shards";
 
     /// Name of the file with the libraries of functions.
     public static final String FUNCTIONS = "FUNCTIONS";
@@ -120,7 +129,7 @@ public final class DataFolder implements AutoCloseable {
     }
 
     void endRecovery() throws IOException {
-        writeFormat(NEWEST_VERSION);
+        writeFormat(shardCount() > 1 ? NEWEST_VERSION : ERAS_VERSION);
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
@@ -157,6 +166,78 @@ public final class DataFolder implements AutoCloseable {
     /// Folder of RocksDB's files.
     public Path rows() {
         return folder.resolve("rows");
+    }
+
+    /// Folder of a shard's commit log.
+    public Path log(int shard) {
+        return homeOf(folder, shard).resolve("log");
+    }
+
+    /// Folder of a shard's rows.
+    public Path rows(int shard) {
+        return homeOf(folder, shard).resolve("rows");
+    }
+
+    private static Path homeOf(Path folder, int shard) {
+        return shard == 0 ? folder : folder.resolve(SHARDS).resolve(Integer.toString(shard));
+    }
+
+    /// The number of shards whose files the node needs.
+    public int shardCount() throws IOException {
+        return shardCount(folder);
+    }
+
+    static int shardCount(Path folder) throws IOException {
+        Path file = folder.resolve(SHARD_COUNT);
+        if (Files.notExists(file)) return 1;
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        if (text.matches("[1-9][0-9]?") && Integer.parseInt(text) <= ShardId.COUNT_MAX) return Integer.parseInt(text);
+        throw new IOException(file
+                + " is damaged: write into it the number of the cluster's shards, as INFO on another node shows it");
+    }
+
+    /// Creates the missing folders of so many shards.
+    public void makeShards(int count) throws IOException {
+        makeShards(folder, count);
+    }
+
+    static void makeShards(Path folder, int count) throws IOException {
+        for (int shard = 1; shard < count; shard++) {
+            Files.createDirectories(homeOf(folder, shard).resolve("log"));
+            Files.createDirectories(homeOf(folder, shard).resolve("rows"));
+            sync(homeOf(folder, shard));
+        }
+        if (count > 1) sync(folder.resolve(SHARDS));
+    }
+
+    /// Has every later start need the files of so many shards. Durable when the call returns.
+    public synchronized void needsShards(int count) throws IOException {
+        if (count <= shardCount()) return;
+        makeShards(count);
+        raise(NEWEST_VERSION);
+        Path file = folder.resolve(SHARD_COUNT + ".new");
+        Files.writeString(
+                file,
+                count + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
+        Files.move(file, folder.resolve(SHARD_COUNT), StandardCopyOption.ATOMIC_MOVE);
+        sync(folder);
+    }
+
+    /// A shard that began anew would have forgotten its promises to leaders.
+    ///
+    /// @throws UnusableStoreException if the folders of a shard that the node needs are missing
+    public void requireShards() throws IOException, UnusableStoreException {
+        for (int shard = shardCount() - 1; shard > 0; shard--) {
+            for (Path part : List.of(log(shard), rows(shard))) {
+                if (Files.isDirectory(part)) continue;
+                throw new UnusableStoreException(
+                        part
+                                + " is missing, which has data of this node: put it back, or start with an empty data folder and run `quorate node replace`");
+            }
+        }
     }
 
     /// Bytes on the folder's file system that this user may still fill. May block on the file system.
@@ -245,10 +326,10 @@ public final class DataFolder implements AutoCloseable {
     /// Keeps programs that know no eras of time and no `commit-wait` from
     /// opening the folder. Durable when the call returns.
     public void needsNewestFormat() throws IOException {
-        raise(NEWEST_VERSION);
+        raise(ERAS_VERSION);
     }
 
-    private void raise(int version) throws IOException {
+    private synchronized void raise(int version) throws IOException {
         String format = format();
         for (int known = version; known <= NEWEST_VERSION; known++) {
             if ((FORMAT_WORDS + known).equals(format)) return;

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public final class Rejoining {
     private static final String PEERS = "PEERS";
     private static final String DAMAGED = "DAMAGED";
-    private static final List<String> DATA =
-            List.of("log", "rows", StandingFile.NAME, DataFolder.FUNCTIONS, DataFolder.ACCOUNTS, "ORIGIN");
+    private static final List<String> DATA = List.of(
+            "log", "rows", DataFolder.SHARDS, StandingFile.NAME, DataFolder.FUNCTIONS, DataFolder.ACCOUNTS, "ORIGIN");
 
     /// Fewer other members are no majority without this node.
     private static final int PEERS_MIN = 2;
@@ -116,6 +116,8 @@ public final class Rejoining {
         Peers peers = peers().orElseThrow(() -> new IOException(folder.resolve(PEERS) + " cannot be read"));
         Path aside = Files.createDirectories(folder.resolve(Files.readString(folder.resolve(DAMAGED))));
         Files.copy(folder.resolve("FORMAT"), aside.resolve("FORMAT"), StandardCopyOption.REPLACE_EXISTING);
+        int shardCount = DataFolder.shardCount(folder);
+        if (shardCount > 1) Files.writeString(aside.resolve(DataFolder.SHARD_COUNT), shardCount + "\n");
         for (String name : DATA) {
             if (Files.exists(folder.resolve(name)) && Files.notExists(aside.resolve(name)))
                 Files.move(folder.resolve(name), aside.resolve(name));
@@ -123,6 +125,7 @@ public final class Rejoining {
         DataFolder.sync(aside);
         Files.createDirectories(folder.resolve("log"));
         Files.createDirectories(folder.resolve("rows"));
+        DataFolder.makeShards(folder, shardCount);
         var cluster = new Standing.Belonging(
                 peers.clusterId(),
                 Optional.empty(),

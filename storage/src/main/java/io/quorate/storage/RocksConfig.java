@@ -21,6 +21,8 @@ public record RocksConfig(
     /// Keeps all files open.
     public static final int ALL_FILES = -1;
 
+    public static final int OPEN_FILES_MIN = 20;
+
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
     private static final long GIB = 1024 * MIB;
@@ -54,7 +56,7 @@ public record RocksConfig(
         requireWithin("readers", readerCount, 1, 64);
         requireWithin("waiting reads", waitingReadsMax, 1, 4 * MIB);
         requireWithin("background jobs", backgroundJobCount, 2, 64);
-        if (openFilesMax != ALL_FILES) requireWithin("open files", openFilesMax, 20, Integer.MAX_VALUE);
+        if (openFilesMax != ALL_FILES) requireWithin("open files", openFilesMax, OPEN_FILES_MIN, Integer.MAX_VALUE);
     }
 
     private static void requireWithin(String what, long value, long min, long max) {

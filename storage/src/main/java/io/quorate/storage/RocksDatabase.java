@@ -46,10 +46,6 @@ final class RocksDatabase implements AutoCloseable {
     private static final long LEVEL_0_BYTES = 256L << 20;
 
     private static final int LEVEL_0_FILES = 12;
-    /// Lets the block cache adapt to the size of its blocks.
-    private static final long ANY_ENTRY_BYTES = 0;
-    /// Lets RocksDB choose the number of cache shards.
-    private static final int ANY_SHARD_BITS = -1;
     /// Open files while a backup is verified.
     private static final int VERIFY_OPEN_FILES_MAX = 64;
     /// Size at which RocksDB's info log (`LOG`) is rolled over; two of these files are kept.
@@ -65,6 +61,10 @@ final class RocksDatabase implements AutoCloseable {
     private final Options options;
     private final CompactionPace pace;
     private final Scrub scrub;
+
+    /// The owner of the block cache, if no other database has it.
+    private @Nullable SharedRocks own;
+
     private final SortedMap<Integer, AppliedRow> applied;
 
     private RocksDatabase(
@@ -87,9 +87,22 @@ final class RocksDatabase implements AutoCloseable {
     ///
     /// @throws UnusableStoreException if the folder's content is damaged, foreign or in use
     static RocksDatabase open(Path folder, RocksConfig config) throws UnusableStoreException {
-        RocksLibrary.load(folder);
+        var own = new SharedRocks(folder, config.blockCacheBytes(), 1);
+        try {
+            RocksDatabase database = open(folder, config, own.blockCache());
+            database.own = own;
+            return database;
+        } catch (UnusableStoreException unusable) {
+            own.close();
+            throw unusable;
+        }
+    }
+
+    /// As above, with the block cache of other databases.
+    static RocksDatabase open(Path folder, RocksConfig config, HyperClockCache blockCache)
+            throws UnusableStoreException {
         requireWhole(folder);
-        var blockCache = new HyperClockCache(config.blockCacheBytes(), ANY_ENTRY_BYTES, ANY_SHARD_BITS, false);
+
         var filter = new BloomFilter(FILTER_BITS_PER_ROW);
         var pace = new CompactionPace();
         Options options = options(config, blockCache, filter).setRateLimiter(pace.limiter());
@@ -98,11 +111,11 @@ final class RocksDatabase implements AutoCloseable {
             db = RocksDB.open(options, folder.toString());
             return new RocksDatabase(db, blockCache, filter, options, pace, readApplied(db));
         } catch (RocksDBException failure) {
-            close(db, options, filter, blockCache);
+            close(db, options, filter);
             pace.close();
             throw unusable(folder, message(failure), whatToDo(failure), failure);
         } catch (MalformedException failure) {
-            close(db, options, filter, blockCache);
+            close(db, options, filter);
             pace.close();
             String toDo = "start the version of Quorate that wrote them, or " + RESTORE;
             throw unusable(folder, String.valueOf(failure.getMessage()), toDo, failure);
@@ -242,8 +255,9 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
-        close(db, options, filter, blockCache);
+        close(db, options, filter);
         pace.close();
+        if (own != null) own.close();
     }
 
     /// Refuses a folder that lost its file CURRENT: RocksDB would take it for a new one and start empty.
@@ -340,10 +354,9 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /// Closes the database before the objects that it uses.
-    private static void close(@Nullable RocksDB db, Options options, BloomFilter filter, HyperClockCache blockCache) {
+    private static void close(@Nullable RocksDB db, Options options, BloomFilter filter) {
         if (db != null) db.close();
         options.close();
         filter.close();
-        blockCache.close();
     }
 }

@@ -56,6 +56,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private static final int HEAP_PER_FILTER = 32;
 
     private final RocksDatabase database;
+
     private final Executor shard;
     private final MemoryReads memoryReads;
     private final DiskReads diskReads;
@@ -98,7 +99,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         T run() throws RocksDBException;
     }
 
-    private RocksStore(RocksDatabase database, Path folder, RocksConfig config, Executor shard) {
+    private RocksStore(RocksDatabase database, Path folder, RocksConfig config, int storeCount, Executor shard) {
         this.database = database;
         this.shard = shard;
         var garbage = new Garbage();
@@ -111,12 +112,13 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         ahead = threads("rows-ahead", AHEAD_THREADS, WAITING_AHEAD_MAX);
         ahead.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         longScans = threads("rows-scan", 1, waitingReadsMax);
-        bulkScans = threads("rows-bulk", Math.max(1, Runtime.getRuntime().availableProcessors() / 2), waitingReadsMax);
+        bulkScans = threads(
+                "rows-bulk", Math.max(1, Runtime.getRuntime().availableProcessors() / 2 / storeCount), waitingReadsMax);
         viewer = threads("rows-view", 1, WAITING_WRITES_MAX);
         writer = threads("rows-write", 1, WAITING_WRITES_MAX);
         flusher = threads("rows-flush", 1, WAITING_WRITES_MAX);
         filterScans = threads("rows-filter", 1, AbsenceFilter.Scope.values().length);
-        long filterBytes = Math.min(Runtime.getRuntime().maxMemory() / HEAP_PER_FILTER, Integer.MAX_VALUE);
+        long filterBytes = Math.min(Runtime.getRuntime().maxMemory() / HEAP_PER_FILTER / storeCount, Integer.MAX_VALUE);
         var threads =
                 new AbsenceFilter.Threads(task -> writer.execute(() -> guarded(task)), diskWrites::runs, filterScans);
         long capacity = BloomWords.capacityOf(filterBytes);
@@ -147,7 +149,14 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     ///     reports a bug
     /// @throws UnusableStoreException if the folder is damaged, foreign, of a newer version or in use
     public static RocksStore open(Path folder, RocksConfig config, Executor shard) throws UnusableStoreException {
-        return new RocksStore(RocksDatabase.open(folder, config), folder, config, shard);
+        return new RocksStore(RocksDatabase.open(folder, config), folder, config, 1, shard);
+    }
+
+    /// As above, for one of the stores of a node. The block cache is the shared one.
+    public static RocksStore open(Path folder, RocksConfig config, SharedRocks shared, Executor shard)
+            throws UnusableStoreException {
+        return new RocksStore(
+                RocksDatabase.open(folder, config, shared.blockCache()), folder, config, shared.storeCount(), shard);
     }
 
     /// Lets [#get] read rows from the files, too, for as long as that is fast: see [InlineReads]. Called before the
@@ -402,6 +411,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
             diskWrites.close();
             compactions.close();
             database.close();
+
         } finally {
             open.writeLock().unlock();
         }

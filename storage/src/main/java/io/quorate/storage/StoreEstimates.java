@@ -18,4 +18,17 @@ public record StoreEstimates(
         long fileBytes,
         long pendingMergeBytes,
         long backgroundErrorCount,
-        int waitingReadCount) {}
+        int waitingReadCount) {
+    /// The figures of two stores of a node, which have one block cache.
+    public StoreEstimates plus(StoreEstimates other) {
+        return new StoreEstimates(
+                Math.max(blockCacheBytes, other.blockCacheBytes),
+                indexBytes + other.indexBytes,
+                writeBufferBytes + other.writeBufferBytes,
+                fileCount + other.fileCount,
+                fileBytes + other.fileBytes,
+                pendingMergeBytes + other.pendingMergeBytes,
+                backgroundErrorCount + other.backgroundErrorCount,
+                waitingReadCount + other.waitingReadCount);
+    }
+}

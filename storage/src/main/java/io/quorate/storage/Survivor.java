@@ -12,6 +12,7 @@ import io.quorate.core.control.Standing;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.ReplicaDamage;
 import io.quorate.core.log.StoppedLog;
 import io.quorate.core.node.metadata.StoredMetadata;
@@ -37,7 +38,7 @@ import java.util.function.Predicate;
 /// The rows stay where they are. The steps are:
 /// 1. The folder is marked with the new cluster's number. From then on no node starts on it.
 /// 2. All records of the commit log are applied, the locks are voided and the intents marked. All may be repeated.
-/// 3. One batch gives every partition, and `system`, the first state of the new cluster.
+/// 3. One batch for each shard gives its partitions the first state of the new cluster. The last is that with `system`.
 /// 4. The commit log is deleted, the node gets its new identity, and the mark is removed.
 ///
 /// After a crash the number in the store's metadata tells whether step 3 was done.
@@ -49,12 +50,14 @@ public final class Survivor {
     private static final int KEYS_SHOWN = 20;
 
     private final DataFolder folder;
-    private final WaitingStore rows;
+    /// The store of each shard.
+    private final List<WaitingStore> stores;
+
     private final Runnable afterStep;
 
-    private Survivor(DataFolder folder, WaitingStore rows, Runnable afterStep) {
+    private Survivor(DataFolder folder, List<WaitingStore> stores, Runnable afterStep) {
         this.folder = folder;
-        this.rows = rows;
+        this.stores = stores;
         this.afterStep = afterStep;
     }
 
@@ -73,9 +76,13 @@ public final class Survivor {
             throws UnusableStoreException {
         try (DataFolder folder = DataFolder.openToRecover(path)) {
             FolderOwner owner = FolderOwner.of(path);
-            try (var rows = new WaitingStore(folder.rows())) {
-                return new Survivor(folder, rows, afterStep).run(consent);
+            List<WaitingStore> stores = new ArrayList<>();
+            try {
+                folder.requireShards();
+                while (stores.size() < folder.shardCount()) stores.add(new WaitingStore(folder.rows(stores.size())));
+                return new Survivor(folder, stores, afterStep).run(consent);
             } finally {
+                stores.forEach(WaitingStore::close);
                 owner.take();
             }
         } catch (IOException | UnusableStoreException | DamagedLogException | ReplicaDamage | MalformedException e) {
@@ -86,42 +93,59 @@ public final class Survivor {
     private OptionalLong run(Predicate<List<String>> consent)
             throws IOException, UnusableStoreException, DamagedLogException {
         OptionalLong begun = folder.recovering();
-        Metadata stored = StoredMetadata.read(rows.store().applied(PartitionId.SYSTEM.code()), new StoppedLog());
+        Metadata stored =
+                StoredMetadata.read(stores.getFirst().store().applied(PartitionId.SYSTEM.code()), new StoppedLog());
         if (begun.equals(OptionalLong.of(stored.clusterId()))) {
             if (!consent.test(List.of("an interrupted recovery is completed"))) return OptionalLong.empty();
             return finish(stored);
         }
         NodeId self = oldIdentity();
-        var copies = new SurvivorRows(rows, folder.log());
-        Metadata old = copies.metadata();
+        List<SurvivorRows> shards =
+                new ArrayList<>(List.of(new SurvivorRows(stores.getFirst(), folder.log(), ShardId.FIRST, null)));
+        Metadata old = shards.getFirst().metadata();
+        // The node may have stopped before it made the files of the newest shards.
+        folder.makeShards(old.shards().count());
+        while (stores.size() < old.shards().count()) stores.add(new WaitingStore(folder.rows(stores.size())));
+        for (int shard = 1; shard < stores.size(); shard++)
+            shards.add(new SurvivorRows(stores.get(shard), folder.log(shard), shard, old));
         Member member = old.members()
                 .find(self)
                 .filter(_ -> old.isInvolved(self))
                 .orElseThrow(() -> new UnusableStoreException(
                         "the node has no copy of any partition: choose another survivor, or restore a backup"));
-        long newestTime = copies.newestTime();
+        long newestTime =
+                shards.stream().mapToLong(SurvivorRows::newestTime).max().orElseThrow();
         long time = nextEra(old, newestTime);
         List<String> lines = forecast(old, member, newestTime);
-        if (old.level() >= FeatureLevel.TRANSACTIONS) lines.addAll(doubts(copies.inDoubt()));
+        if (old.level() >= FeatureLevel.TRANSACTIONS) lines.addAll(doubts(SurvivorRows.inDoubt(shards)));
         if (!consent.test(lines)) return OptionalLong.empty();
 
         var random = new SecureRandom();
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
+        folder.needsShards(old.shards().count());
         folder.beginRecovery(clusterId);
         afterStep.run();
-        copies.settle();
-        rows.flush();
+        for (SurvivorRows each : shards) each.settle();
+        flush();
         afterStep.run();
-        copies.voidLocks(time);
-        copies.orphanIntents();
-        rows.flush();
+        for (SurvivorRows each : shards) {
+            each.voidLocks(time);
+            each.orphanIntents();
+        }
+        flush();
         afterStep.run();
         var founder = new ProcessId(new NodeId(random.nextLong(1, Long.MAX_VALUE)), 1);
         Metadata first = old.refounded(
                 clusterId, new Newcomer(founder, member.description().at(FeatureLevel.NEWEST)));
-        copies.refound(inEra(first, time), founder.node());
-        afterStep.run();
+        for (SurvivorRows each : shards.reversed()) {
+            each.refound(inEra(first, time), founder.node());
+            afterStep.run();
+        }
         return finish(first);
+    }
+
+    private void flush() throws IOException {
+        for (WaitingStore store : stores) store.flush();
     }
 
     private NodeId oldIdentity() throws UnusableStoreException {
@@ -130,7 +154,7 @@ public final class Survivor {
         if (standing.isEmpty()) {
             throw new UnusableStoreException("it belongs to no cluster, and needs no recovery: start a node on it");
         }
-        if (Adoption.isDue(rows.store())) {
+        if (Adoption.isDue(stores.getFirst().store())) {
             throw new UnusableStoreException(
                     "the node has not divided its data into partitions yet: start it, stop it after the log has said"
                             + " cluster.adopted, and try again");
@@ -188,8 +212,10 @@ public final class Survivor {
     }
 
     private OptionalLong finish(Metadata first) throws IOException {
-        for (Path segment : BackupFiles.list(folder.log())) BackupFiles.delete(segment);
-        BackupFiles.syncFolder(folder.log());
+        for (int shard = 0; shard < stores.size(); shard++) {
+            for (Path segment : BackupFiles.list(folder.log(shard))) BackupFiles.delete(segment);
+            BackupFiles.syncFolder(folder.log(shard));
+        }
         afterStep.run();
         Member founder = first.members().takingPart().getFirst();
         var cluster = new Standing.Belonging(first.clusterId(), Optional.empty(), List.of(founder.id()));

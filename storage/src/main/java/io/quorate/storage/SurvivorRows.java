@@ -7,6 +7,7 @@ import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.lock.LockRow;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.StoppedLog;
@@ -33,8 +34,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
-/// The copies of a stopped node of a cluster: its store, and the records of its commit log that the store lacks.
+/// The copies in one shard of a stopped node of a cluster: its store, and the records of its commit log that the store
+/// lacks.
 ///
 /// Each write leaves marks that fit the rows, so the next attempt goes on wherever a crash has ended this one.
 final class SurvivorRows {
@@ -53,10 +56,14 @@ final class SurvivorRows {
 
     private final long lastLsn;
     private final Metadata metadata;
+    private final int shard;
     private final List<PartitionId> partitions = new ArrayList<>();
 
     /// Reads the commit log into memory, as a node does at its start.
-    SurvivorRows(WaitingStore rows, Path log) throws DamagedLogException {
+    ///
+    /// @param known the metadata that the first shard has; null for the first shard itself
+    SurvivorRows(WaitingStore rows, Path log, int shard, @Nullable Metadata known) throws DamagedLogException {
+        this.shard = shard;
         this.rows = rows;
         marks = new TreeMap<>(rows.store().applied());
         try (FileDisk disk = FileDisk.open(log, rows.executor(), () -> false)) {
@@ -64,9 +71,10 @@ final class SurvivorRows {
             lastLsn = recovered.lastLsn();
             recovered.records().forEachRemaining(this::take);
         }
-        metadata = StoredMetadata.read(mark(SYSTEM), log(SYSTEM));
+        metadata = known != null ? known : StoredMetadata.read(mark(SYSTEM), log(SYSTEM));
         metadata.placements().forEach((partition, _) -> partitions.add(partition));
         metadata.leaderless().forEach((partition, _) -> partitions.add(partition));
+        partitions.removeIf(partition -> metadata.shardOf(partition) != shard);
     }
 
     private void take(LogRecord record) {
@@ -176,10 +184,16 @@ final class SurvivorRows {
         }
     }
 
-    /// The intents whose decision this node does not have, with their keys. Changes nothing.
-    Map<String, List<Key>> inDoubt() throws IOException {
+    /// The intents whose decision the node does not have, with their keys. Changes nothing.
+    static Map<String, List<Key>> inDoubt(List<SurvivorRows> shards) throws IOException {
         Map<String, List<Key>> keys = new TreeMap<>();
         List<String> decided = new ArrayList<>();
+        for (SurvivorRows each : shards) each.findTransactions(keys, decided);
+        decided.forEach(keys::remove);
+        return keys;
+    }
+
+    private void findTransactions(Map<String, List<Key>> keys, List<String> decided) throws IOException {
         for (PartitionId partition : partitions) {
             if (partition.isLeaderless()) continue;
             transactionRows(partition.code()).forEach((row, value) -> {
@@ -194,8 +208,6 @@ final class SurvivorRows {
                                 .toList());
             });
         }
-        decided.forEach(keys::remove);
-        return keys;
     }
 
     /// The rows of transactions in a partition, as they are once its log is applied.
@@ -241,7 +253,8 @@ final class SurvivorRows {
     /// Makes the settled rows those of a new cluster, in one durable step. The commit log is needless afterwards.
     void refound(Metadata first, NodeId founder) throws IOException {
         SortedMap<Integer, Batch> batches = new TreeMap<>(Recycling.noted(lastLsn));
-        batches.put(SYSTEM, new Batch(List.of(), StoredMetadata.first(first, List.of(founder))));
+        if (shard == ShardId.FIRST)
+            batches.put(SYSTEM, new Batch(List.of(), StoredMetadata.first(first, List.of(founder))));
         for (PartitionId partition : partitions) {
             batches.put(partition.code(), Adoption.asFirstCopy(partition, mark(partition.code())));
         }

@@ -91,11 +91,67 @@ class DataFolderTest {
     }
 
     @Test
+    void aFolderWithOneShardStaysAtItsOlderFormat() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            folder.needsShards(1);
+            assertThat(temp.resolve("FORMAT")).hasContent("quorate data 3");
+            folder.needsNewestFormat();
+            assertThat(folder.shardCount()).isEqualTo(1);
+            assertThat(folder.log(0)).isEqualTo(folder.log());
+            assertThat(folder.rows(0)).isEqualTo(folder.rows());
+        }
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 7");
+        assertThat(temp.resolve("SHARDS")).doesNotExist();
+    }
+
+    @Test
+    void aFolderWithSeveralShardsSaysSoWhateverFollows() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            folder.needsShards(3);
+            folder.needsShards(2);
+            folder.needsNewestFormat();
+        }
+        try (DataFolder folder = DataFolder.open(temp)) {
+            folder.requireShards();
+            assertThat(folder.shardCount()).isEqualTo(3);
+        }
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 8");
+        assertThat(temp.resolve("shards/2/log")).isEmptyDirectory();
+        assertThat(temp.resolve("shards/2/rows")).isEmptyDirectory();
+    }
+
+    @Test
+    void aDamagedNumberOfShardsIsRefused() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            for (String count : new String[] {"", "0", "65", "two", "\0\0"}) {
+                Path file = Files.writeString(temp.resolve("SHARDS"), count);
+
+                assertThatThrownBy(folder::shardCount).hasMessageContaining(file + " is damaged: write into it");
+            }
+        }
+    }
+
+    @Test
+    void aMissingFolderOfAShardIsRefused() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            folder.needsShards(3);
+            for (Path part : new Path[] {folder.log(1), folder.rows(2)}) {
+                Files.delete(part);
+                assertThatThrownBy(folder::requireShards)
+                        .isInstanceOf(UnusableStoreException.class)
+                        .hasMessageContaining(part + " is missing")
+                        .hasMessageContaining("put it back");
+                Files.createDirectory(part);
+            }
+        }
+    }
+
+    @Test
     void aNewerVersionIsRefused() throws Exception {
-        Files.writeString(temp.resolve("FORMAT"), "quorate data 8\n");
+        Files.writeString(temp.resolve("FORMAT"), "quorate data 9\n");
 
         refused(
-                "says format 8, and this program knows 3 to 7",
+                "says format 9, and this program knows 3 to 8",
                 "start the version of Quorate that wrote the folder, or a later one");
     }
 
@@ -103,7 +159,7 @@ class DataFolderTest {
     void anOlderVersionIsRefused() throws Exception {
         Files.writeString(temp.resolve("FORMAT"), "quorate data 1\n");
 
-        refused("says format 1, and this program knows 3 to 7", "start the version of Quorate that wrote the folder");
+        refused("says format 1, and this program knows 3 to 8", "start the version of Quorate that wrote the folder");
     }
 
     @Test

@@ -66,6 +66,24 @@ class RejoiningTest {
     }
 
     @Test
+    void theDataOfAllShardsAreSetAside() throws Exception {
+        folder.needsShards(2);
+        Files.writeString(folder.rows(1).resolve("2.sst"), "more rows");
+        remember(CLUSTER, 2);
+        assertThat(folder.rejoining().giveUp()).isTrue();
+        Path aside = folder.rejoining().setAside().orElseThrow();
+
+        folder.requireShards();
+        assertThat(folder.shardCount()).isEqualTo(2);
+        assertThat(folder.rows(1)).isEmptyDirectory();
+        try (DataFolder former = DataFolder.open(aside)) {
+            former.requireShards();
+            assertThat(former.shardCount()).isEqualTo(2);
+            assertThat(former.rows(1).resolve("2.sst")).hasContent("more rows");
+        }
+    }
+
+    @Test
     void dataAreSetAsideWholeEvenIfThatIsRepeatedAfterACrash() throws Exception {
         remember(CLUSTER, 2);
         assertThat(folder.rejoining().giveUp()).isTrue();

@@ -3,26 +3,40 @@ package io.quorate.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.control.Description;
+import io.quorate.core.control.Founding;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Standing;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.lock.LockRow;
 import io.quorate.core.log.StoppedLog;
 import io.quorate.core.node.metadata.StoredMetadata;
+import io.quorate.core.partition.Partitioning;
 import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.table.Preset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Recovers a folder that a released program left after `kill -9`.
 class SurvivorTest {
@@ -106,6 +120,72 @@ class SurvivorTest {
             Survivor.recover(folder, _ -> true);
             assertThat(content(folder)).as("after step %d", step).isEqualTo(expected);
         }
+    }
+
+    /// The folder of the only node of a cluster with two shards, and no rows yet.
+    ///
+    /// @param shardCount the shards that the folder has files for
+    private Path sharded(String name, int shardCount) throws IOException, UnusableStoreException {
+        Path folder = temporary.resolve(name);
+        var self = new NodeId(1);
+        var description = new Description("n1", List.of("n1:7000"), "", 1).at(FeatureLevel.SHARDS);
+        var founder = new Newcomer(new ProcessId(self, 1), description.running(2));
+        Metadata metadata = Founding.metadata(
+                Founding.formed(77, new Partitioning(4), List.of(founder), Preset.STRONG.table("default")));
+        var system = new OrderedStore.Batch(List.of(), StoredMetadata.first(metadata, List.of(self)));
+        try (DataFolder data = DataFolder.open(folder);
+                var rows = new WaitingStore(data.rows())) {
+            data.needsShards(shardCount);
+            var cluster = new Standing.Belonging(77, Optional.empty(), List.of(self));
+            data.standing().write(Standing.first(self).belonging(cluster));
+            rows.apply(new TreeMap<>(Map.of(PartitionId.SYSTEM.code(), system)));
+            rows.flush();
+        }
+        return folder;
+    }
+
+    private static void assertEachShardHasItsPartitions(Path folder) throws IOException, UnusableStoreException {
+        assertThat(folder.resolve("FORMAT")).hasContent("quorate data 8");
+        try (DataFolder data = DataFolder.open(folder);
+                var first = new WaitingStore(data.rows(0));
+                var second = new WaitingStore(data.rows(1))) {
+            assertThat(data.shardCount()).isEqualTo(2);
+            Metadata metadata = StoredMetadata.read(first.store().applied(PartitionId.SYSTEM.code()), new StoppedLog());
+            assertThat(metadata.clusterId()).isNotEqualTo(77);
+            assertThat(second.store().applied()).doesNotContainKey(PartitionId.SYSTEM.code());
+            metadata.placements().forEach((id, _) -> {
+                assertThat(first.store().applied().containsKey(id.code())).isEqualTo(metadata.shardOf(id) == 0);
+                assertThat(second.store().applied().containsKey(id.code())).isEqualTo(metadata.shardOf(id) == 1);
+            });
+        }
+    }
+
+    /// A node may have stopped before it made the files of a shard that its metadata name.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void allShardsAreRecoveredWhereverTheFirstAttemptIsInterrupted(int shardsWithFiles) throws Exception {
+        Path whole = sharded("whole", shardsWithFiles);
+        int[] steps = {0};
+        Survivor.recover(whole, _ -> true, () -> steps[0]++);
+        assertEachShardHasItsPartitions(whole);
+        for (int step = 1; step <= steps[0]; step++) {
+            Path folder = sharded("after" + step, shardsWithFiles);
+            int[] left = {step};
+            assertThatThrownBy(() -> Survivor.recover(folder, _ -> true, () -> {
+                        if (--left[0] == 0) throw new Crash();
+                    }))
+                    .isInstanceOf(Crash.class);
+            assertThatThrownBy(() -> DataFolder.open(folder)).hasMessageContaining("run `quorate recover");
+            Survivor.recover(folder, _ -> true);
+            assertEachShardHasItsPartitions(folder);
+        }
+    }
+
+    @Test
+    void aSurvivorWithoutTheFilesOfAShardIsRefused() throws Exception {
+        Path folder = sharded("incomplete", 2);
+        Files.delete(folder.resolve("shards/1/log"));
+        assertThatThrownBy(() -> Survivor.recover(folder, _ -> true)).hasMessageContaining("shards/1/log is missing");
     }
 
     @Test

@@ -93,6 +93,12 @@ public final class ClusterProcesses implements AutoCloseable {
         return start(local(count, folder), folder, flags);
     }
 
+    /// Like [#start(int, Path, List)], with four shards in each node.
+    public static ClusterProcesses startWithShards(int count, Path folder, List<String> flags) throws IOException {
+        return start(
+                local(count, folder), folder, flags, List.of("--set=shards=4"), System.getProperty("java.class.path"));
+    }
+
     /// Starts a short-lived cluster on loopback in which all keys lie in one partition, and waits until it serves.
     ///
     /// @param folder for the nodes' data and output

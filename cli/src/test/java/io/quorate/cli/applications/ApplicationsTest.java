@@ -80,7 +80,7 @@ class ApplicationsTest {
 
     @Test
     void applicationsWorkOnTheDefaultCluster() throws Exception {
-        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+        try (var cluster = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF)) {
             long before = newestEpochs(cluster);
             try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1))) {
                 applications.awaitDone(JOBS);

@@ -29,7 +29,7 @@ class FailoverTest {
         Scripts.install();
         long seed = FreshSeed.draw();
         // A separate cluster, because a node that was in trouble leads nothing for a while.
-        try (var nodes = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF);
+        try (var nodes = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF);
                 var workload = new LiveWorkload(new SplittableRandom(seed))) {
             // On a busy machine a node may pause while the cluster forms, and then lead nothing. That node is the
             // witness, which never dies and can be asked for the leaders.

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/// Three nodes, shared by all test classes that do not harm a node, and started by the first of them.
+/// Three nodes of four shards, shared by all test classes that do not harm a node, and started by the first of them.
 final class SharedCluster implements BeforeAllCallback {
     private static final int NODES = 3;
     /// The launcher's settings for a node: clients also send values of 64 MiB.
@@ -24,7 +24,7 @@ final class SharedCluster implements BeforeAllCallback {
             try {
                 Path folder = Files.createTempDirectory("quorate-clients");
                 try {
-                    return new Running(folder, ClusterProcesses.start(NODES, folder, HEAP));
+                    return new Running(folder, ClusterProcesses.startWithShards(NODES, folder, HEAP));
                 } catch (IOException failure) {
                     remove(folder);
                     throw failure;

@@ -2,6 +2,7 @@ package io.quorate.core.backup;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// All methods are called on the shard's thread, and none blocks.
 public final class ClusterBackup implements PeerService {
     private final ProcessId self;
+    private final ShardId shard;
     private final ShardEnv env;
     private final KnownCluster cluster;
     private final PeerChannel carriage;
@@ -37,6 +39,7 @@ public final class ClusterBackup implements PeerService {
             int pieceBytesMax,
             KnownCluster cluster) {
         this.self = self;
+        shard = replicas.shard();
         this.env = env;
         this.cluster = cluster;
         carriage = replicas.carry(this);
@@ -55,7 +58,7 @@ public final class ClusterBackup implements PeerService {
         return views.keep(asker, new BackupMessage.Subject(task.backup(), task.number(), task.partition(), 0));
     }
 
-    /// Copies the rows of all partitions. A node makes one backup at a time.
+    /// Copies the rows of all partitions. A node makes one backup at a time, on its first shard.
     ///
     /// The backup has all partitions with leaders as they were at one moment between this call and the end. Until
     /// the cluster takes cuts, each partition has a moment of its own.
@@ -69,8 +72,13 @@ public final class ClusterBackup implements PeerService {
         copying.begin();
     }
 
-    private void say(NodeId to, BackupMessage message) {
-        if (to.equals(self.node())) env.schedule(0, () -> take(to, message));
+    /// Questions go to the shard with the partition, and answers to the first one, which makes a node's backups.
+    private void say(NodeId node, BackupMessage message) {
+        boolean isQuestion = message instanceof BackupMessage.Open
+                || message instanceof BackupMessage.Fetch
+                || message instanceof BackupMessage.Close;
+        ShardId to = isQuestion ? cluster.shardOf(message.subject().partition(), node) : ShardId.first(node);
+        if (to.equals(shard)) env.schedule(0, () -> take(node, message));
         else carriage.send(to, message::encode);
     }
 
@@ -80,8 +88,8 @@ public final class ClusterBackup implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
-        take(from, BackupMessage.decode(message));
+    public void receive(ShardId from, ByteSource message) {
+        take(from.node(), BackupMessage.decode(message));
     }
 
     private void take(NodeId from, BackupMessage message) {

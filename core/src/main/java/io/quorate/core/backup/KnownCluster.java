@@ -2,7 +2,9 @@ package io.quorate.core.backup;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.shard.slots.SlotMap;
@@ -52,6 +54,11 @@ public interface KnownCluster {
     /// The newest metadata.
     default Metadata metadata() {
         return Metadata.EMPTY;
+    }
+
+    /// The address of a node's copy of a partition.
+    default ShardId shardOf(int partition, NodeId node) {
+        return metadata().shardOf(PartitionId.of(partition), node);
     }
 
     /// The tables with their options.

@@ -2,6 +2,7 @@ package io.quorate.core.backup;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// All methods are called on the shard's thread, and none blocks.
 public final class Uploads implements PeerService {
     private final ProcessId self;
+    private final ShardId shard;
     private final ShardEnv env;
     private final KnownCluster cluster;
     private final PeerChannel channel;
@@ -36,6 +38,7 @@ public final class Uploads implements PeerService {
             int pieceBytesMax,
             BiConsumer<NodeId, BackupMessage> aboutViews) {
         this.self = self;
+        shard = replicas.shard();
         this.env = env;
         this.cluster = cluster;
         this.aboutViews = aboutViews;
@@ -77,8 +80,11 @@ public final class Uploads implements PeerService {
         }
     }
 
-    private void say(NodeId to, UploadMessage message) {
-        if (to.equals(self.node())) env.schedule(0, () -> take(to, message));
+    private void say(NodeId node, UploadMessage message) {
+        ShardId to = message instanceof UploadMessage.Send send
+                ? cluster.shardOf(send.task().partition(), node)
+                : ShardId.first(node);
+        if (to.equals(shard)) env.schedule(0, () -> take(node, message));
         else channel.send(to, message::encode);
     }
 
@@ -88,8 +94,8 @@ public final class Uploads implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
-        UploadMessage.decode(message).ifPresent(known -> take(from, known));
+    public void receive(ShardId from, ByteSource message) {
+        UploadMessage.decode(message).ifPresent(known -> take(from.node(), known));
     }
 
     private void take(NodeId from, UploadMessage message) {

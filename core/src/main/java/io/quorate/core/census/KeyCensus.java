@@ -1,6 +1,6 @@
 package io.quorate.core.census;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -27,11 +27,11 @@ import java.util.function.Function;
 public final class KeyCensus implements PeerService {
     /// The cluster as this node knows it now.
     public interface Cluster {
-        /// The numbers of all partitions with leaders.
+        /// The numbers of the partitions with leaders that this shard's number has.
         Collection<Integer> partitions();
 
         /// The nodes to report to.
-        Collection<NodeId> others();
+        Collection<ShardId> others();
 
         /// See [CopyCounts#led].
         Optional<CopyCounts.Led> led(int partition);
@@ -115,7 +115,7 @@ public final class KeyCensus implements PeerService {
         sent = led;
         sentNanos = env.monotonicNanos();
         long number = lastNumber;
-        if (!led.isEmpty()) for (NodeId node : cluster.others()) carriage.send(node, sink -> put(sink, number, led));
+        if (!led.isEmpty()) for (ShardId node : cluster.others()) carriage.send(node, sink -> put(sink, number, led));
         reports.keySet().retainAll(new TreeSet<>(partitions));
         // A copy may have to read its counts from the store: it does so before a client needs them.
         partitions.forEach(this::countsOf);
@@ -139,7 +139,7 @@ public final class KeyCensus implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         long number = message.getVarint();
         for (int left = message.getCount(ENTRY_BYTES_MIN); left > 0; left--) {
             int partition = Math.toIntExact(message.getVarint());

@@ -1,8 +1,8 @@
 package io.quorate.core.clients;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
@@ -35,12 +35,12 @@ public final class RemoteClients implements PeerService {
     /// Longest wait for an answer: as long as for that of a forwarded request.
     private static final long WAIT_NANOS = 3_000_000_000L;
 
-    private final Function<NodeId, String> names;
+    private final Function<ShardId, String> names;
     private final BiConsumer<byte[][], Consumer<Reply>> here;
     private final PeerChannel channel;
     private final PeerCalls<Reply> calls;
     /// The latest request of each other node.
-    private final Map<NodeId, RequestId> carriedOut = new TreeMap<>();
+    private final Map<ShardId, RequestId> carriedOut = new TreeMap<>();
 
     /// @param names the names of nodes, for people
     /// @param here carries out a command on this node, and passes on its reply
@@ -49,7 +49,7 @@ public final class RemoteClients implements PeerService {
     public RemoteClients(
             ProcessId self,
             Timers env,
-            Function<NodeId, String> names,
+            Function<ShardId, String> names,
             BiConsumer<byte[][], Consumer<Reply>> here,
             Function<PeerService, PeerChannel> carry) {
         calls = new PeerCalls<>(self.start(), env, WAIT_NANOS);
@@ -62,7 +62,7 @@ public final class RemoteClients implements PeerService {
     ///
     /// @param nodes those that may have the client; at least one
     /// @param then receives the reply, or `-UNCERTAIN` if a node does not answer; never inside the call
-    public void ask(Collection<NodeId> nodes, byte[][] request, Consumer<Reply> then) {
+    public void ask(Collection<ShardId> nodes, byte[][] request, Consumer<Reply> then) {
         var call = calls.call(
                 nodes,
                 (node, id) -> channel.send(node, sink -> {
@@ -77,7 +77,7 @@ public final class RemoteClients implements PeerService {
         });
     }
 
-    private Reply uncertainty(Set<NodeId> silent) {
+    private Reply uncertainty(Set<ShardId> silent) {
         String nodes = silent.stream().map(names).collect(Collectors.joining(" or "));
         return Reply.error("UNCERTAIN the client belongs to node " + nodes + ", which does not answer");
     }
@@ -88,7 +88,7 @@ public final class RemoteClients implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         switch (message.getByte()) {
             case REQUEST -> onRequest(from, RequestId.decode(message), message);
             case ANSWER -> onAnswer(from, RequestId.decode(message), message);
@@ -96,7 +96,7 @@ public final class RemoteClients implements PeerService {
         }
     }
 
-    private void onRequest(NodeId from, RequestId id, ByteSource message) {
+    private void onRequest(ShardId from, RequestId id, ByteSource message) {
         RequestId latest = carriedOut.get(from);
         if (latest != null && !id.isAfter(latest)) return;
         carriedOut.put(from, id);
@@ -105,7 +105,7 @@ public final class RemoteClients implements PeerService {
         here.accept(request, reply -> answer(from, id, reply));
     }
 
-    private void answer(NodeId to, RequestId id, Reply reply) {
+    private void answer(ShardId to, RequestId id, Reply reply) {
         channel.send(to, sink -> {
             sink.putByte(ANSWER);
             id.encode(sink);
@@ -114,7 +114,7 @@ public final class RemoteClients implements PeerService {
         });
     }
 
-    private void onAnswer(NodeId from, RequestId id, ByteSource message) {
+    private void onAnswer(ShardId from, RequestId id, ByteSource message) {
         long found = message.getVarint();
         String error = message.getText();
         calls.answered(from, id, error.isEmpty() ? Reply.integer(found) : Reply.error(error));

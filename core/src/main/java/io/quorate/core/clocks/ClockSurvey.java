@@ -2,6 +2,7 @@ package io.quorate.core.clocks;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Sight;
@@ -35,7 +36,7 @@ import java.util.function.Function;
 /// reading:  | node | offset signed | error | has drift u8 [| ppm signed | error |] |
 /// ```
 ///
-/// All methods are called on the node's thread.
+/// All methods are called on the thread of the node's first shard.
 public final class ClockSurvey implements PeerService {
     /// The surroundings of a survey.
     public interface Env extends Timers {
@@ -110,9 +111,9 @@ public final class ClockSurvey implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         switch (message.getByte()) {
-            case QUESTION -> onQuestion(from, RequestId.decode(message));
+            case QUESTION -> onQuestion(from.node(), RequestId.decode(message));
             case ANSWER -> calls.answered(from, RequestId.decode(message), readings(message));
             default -> {} // sent by a newer version
         }
@@ -137,7 +138,7 @@ public final class ClockSurvey implements PeerService {
         new TreeMap<>(questions).forEach((asker, question) -> {
             if (isMeasured(question) || now - question.arrivedNanos() >= MEASURE_NANOS_MAX) answer(asker, question);
         });
-        calls.endIf(call -> call.silent().stream().noneMatch(this::mayAnswer));
+        calls.endIf(call -> call.silent().stream().map(ShardId::node).noneMatch(this::mayAnswer));
         if (!isSurveying && !nextAskers.isEmpty()) begin(now);
         if (isSurveying || !questions.isEmpty()) lookSoon();
     }
@@ -149,8 +150,8 @@ public final class ClockSurvey implements PeerService {
         nextAskers.clear();
         isSurveying = true;
         SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers = new TreeMap<>();
-        calls.call(nodes(), this::sendQuestion)
-                .onAnswer((node, readings) -> answers.put(node, readings))
+        calls.call(nodes().stream().map(ShardId::first).toList(), this::sendQuestion)
+                .onAnswer((from, readings) -> answers.put(from.node(), readings))
                 .onEnd(_ -> {
                     isSurveying = false;
                     answers.computeIfAbsent(
@@ -160,9 +161,9 @@ public final class ClockSurvey implements PeerService {
                 });
     }
 
-    private void sendQuestion(NodeId to, RequestId id) {
-        if (to.equals(self.node())) onQuestion(to, id);
-        else if (mayAnswer(to)) channel.send(to, sink -> putHead(sink, QUESTION, id));
+    private void sendQuestion(ShardId to, RequestId id) {
+        if (to.node().equals(self.node())) onQuestion(self.node(), id);
+        else if (mayAnswer(to.node())) channel.send(to, sink -> putHead(sink, QUESTION, id));
     }
 
     private ClockTable tableOf(SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
@@ -216,10 +217,10 @@ public final class ClockSurvey implements PeerService {
         questions.remove(asker);
         SortedMap<NodeId, ClockReading> readings = readingsAfter(question.arrivedNanos());
         if (asker.equals(self.node())) {
-            calls.answered(asker, question.id(), readings);
+            calls.answered(ShardId.first(asker), question.id(), readings);
             return;
         }
-        channel.send(asker, sink -> {
+        channel.send(ShardId.first(asker), sink -> {
             putHead(sink, ANSWER, question.id());
             sink.putVarint(readings.size());
             readings.forEach((node, reading) -> put(sink, node, reading));

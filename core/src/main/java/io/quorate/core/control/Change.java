@@ -386,6 +386,14 @@ public sealed interface Change extends Versioned {
         }
     }
 
+    /// Raises the number of shards to one that all nodes run: see [Shards].
+    record ShardsRaised(int count) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.SHARDS;
+        }
+    }
+
     /// Raises the cluster to a feature level that all its nodes know. From now on changes may need that level, and
     /// older programs are refused.
     record Raised(int level) implements Change {

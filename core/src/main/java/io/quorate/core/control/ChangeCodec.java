@@ -55,6 +55,7 @@ public final class ChangeCodec {
     private static final int REPAIR_TIME_SET = 44;
     private static final int HANDED_OVER = 45;
     private static final int FOLLOWERS_SET = 46;
+    private static final int SHARDS_RAISED = 47;
 
     private ChangeCodec() {}
 
@@ -212,6 +213,10 @@ public final class ChangeCodec {
             case Change.TimeRewound rewound -> {
                 sink.putByte(TIME_REWOUND);
                 sink.putVarint(rewound.millis());
+            }
+            case Change.ShardsRaised raised -> {
+                sink.putByte(SHARDS_RAISED);
+                sink.putVarint(raised.count());
             }
             case Change.Raised raised -> {
                 sink.putByte(RAISED);
@@ -385,6 +390,7 @@ public final class ChangeCodec {
                         Fields.flag(source),
                         new LibraryList.Code(source.getSized()));
             case TIME_REWOUND -> new Change.TimeRewound(source.getVarint());
+            case SHARDS_RAISED -> new Change.ShardsRaised(Fields.smallNumber(source));
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);
         };

@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.table.Regions;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -12,8 +13,8 @@ import java.util.Optional;
 /// A node's description of itself, which may change at each start.
 ///
 /// @param name chosen by people: 1 to 64 letters, digits, `.`, `_` and `-`
-/// @param addresses the node's [Addresses], its [#level()], [#region()] and [#commit()]: 1 to 8 entries of up to 255
-///     bytes
+/// @param addresses the node's [Addresses], its [#level()], [#region()], [#shardCount()] and [#commit()]: 1 to 9
+///     entries of up to 255 bytes
 /// @param zone failure domain of the node, up to 64 characters; the empty name is a zone like any other
 /// @param weight relative capacity, 1 to 16: the node receives this many times the data of a node of weight 1
 public record Description(String name, List<String> addresses, String zone, int weight) {
@@ -32,8 +33,15 @@ public record Description(String name, List<String> addresses, String zone, int 
     /// Prefix of the entry with the node's region.
     private static final String REGION = "region=";
 
+    /// Prefix of the entry of a node with several shards.
+    private static final String SHARDS = "shards=";
+
     private static final int NAME_CHARS_MAX = 64;
-    private static final int ADDRESSES_MAX = 8;
+    private static final int ADDRESSES_MAX = 9;
+
+    /// Most entries that a program without shards reads.
+    private static final int OLDER_ADDRESSES_MAX = 8;
+
     private static final int ADDRESS_CHARS_MAX = 255;
 
     public Description {
@@ -99,7 +107,7 @@ public record Description(String name, List<String> addresses, String zone, int 
     /// commit is left out if there is no room: add it last.
     public Description builtFrom(String commit) {
         List<String> entries = new ArrayList<>(addresses);
-        if (entries.size() < ADDRESSES_MAX) entries.add(COMMIT + commit);
+        if (entries.size() < OLDER_ADDRESSES_MAX) entries.add(COMMIT + commit);
         return new Description(name, entries, zone, weight);
     }
 
@@ -125,6 +133,23 @@ public record Description(String name, List<String> addresses, String zone, int 
     /// The zone with its region: zones of the same name in two regions are two zones.
     public String domain() {
         return find(REGION).map(region -> region + "/" + zone).orElse(zone);
+    }
+
+    /// The same description, of a process with so many shards. The commit makes room if need be.
+    public Description running(int shardCount) {
+        List<String> entries = new ArrayList<>(addresses);
+        entries.removeIf(entry -> entry.startsWith(SHARDS));
+        if (shardCount > 1) entries.add(SHARDS + shardCount);
+        if (entries.size() > OLDER_ADDRESSES_MAX) entries.removeIf(entry -> entry.startsWith(COMMIT));
+        return new Description(name, entries, zone, weight);
+    }
+
+    /// The least number of shards that the process runs.
+    public int shardCount() {
+        return find(SHARDS)
+                .filter(count -> count.matches("[0-9]{1,3}"))
+                .map(count -> Math.clamp(Integer.parseInt(count), 1, ShardId.COUNT_MAX))
+                .orElse(1);
     }
 
     private Optional<String> find(String prefix) {

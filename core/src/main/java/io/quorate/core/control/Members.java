@@ -49,6 +49,15 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         return present;
     }
 
+    /// The number of shards that all nodes run, as they have described themselves.
+    public int shardCount() {
+        return byId.values().stream()
+                .filter(member -> isPresent(member.id()))
+                .mapToInt(member -> member.description().shardCount())
+                .min()
+                .orElse(1);
+    }
+
     /// The nodes that wait for a share of the data.
     public SortedSet<NodeId> spares() {
         SortedSet<NodeId> spares = new TreeSet<>();

@@ -5,6 +5,7 @@ import static io.quorate.core.control.RefusedException.unless;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -41,7 +42,8 @@ public record Metadata(
         LeaderlessPlacements leaderless,
         int level,
         UserList users,
-        LibraryList libraries) {
+        LibraryList libraries,
+        Shards shards) {
 
     /// The metadata before the cluster is formed, which is the only change that it allows.
     public static final Metadata EMPTY = new Metadata(
@@ -54,7 +56,8 @@ public record Metadata(
             LeaderlessPlacements.NONE,
             FeatureLevel.FIRST,
             UserList.NONE,
-            LibraryList.NONE);
+            LibraryList.NONE,
+            Shards.ONE);
 
     /// First byte of the encoding: its version.
     private static final int VERSION = 1;
@@ -64,6 +67,9 @@ public record Metadata(
 
     /// The version from [FeatureLevel#REPAIR] on, with the conditions of members and with absent replicas.
     private static final int WITH_CONDITIONS = 3;
+
+    /// The version of a cluster with several shards.
+    private static final int WITH_SHARDS = 4;
 
     /// Result of applying a change.
     public sealed interface Outcome {
@@ -157,6 +163,7 @@ public record Metadata(
             case Change.LibraryPiece piece -> with(libraries.received(piece, rules));
             case Change.TimeRewound rewound -> with(tables.with(tables.times().rewound(rewound)));
             case Change.Raised raised -> raised(raised.level());
+            case Change.ShardsRaised raised -> with(shards.raised(raised.count(), this));
         };
     }
 
@@ -176,7 +183,8 @@ public record Metadata(
     }
 
     private Metadata atLevel(long at, int to) {
-        return new Metadata(at, clusterId, partitioning, members, tables, placements, leaderless, to, users, libraries);
+        return new Metadata(
+                at, clusterId, partitioning, members, tables, placements, leaderless, to, users, libraries, shards);
     }
 
     /// True if a process may lead a partition in an epoch: the epoch must be the newest, and have been given to
@@ -188,6 +196,19 @@ public record Metadata(
                 .anyMatch(leader -> rules.hold(Rule.EPOCH_NAMES_ONE_PROCESS)
                         ? leader.equals(process)
                         : leader.node().equals(process.node()));
+    }
+
+    /// The shard that has a partition, on every node with a copy; the first for `system` and for unknown partitions.
+    public int shardOf(PartitionId id) {
+        if (shards.count() == 1) return ShardId.FIRST;
+        if (id.isLeaderless()) return shards.ofLeaderless(id);
+        PartitionState state = placements.find(id).orElse(null);
+        return state == null ? ShardId.FIRST : shards.of(id, state);
+    }
+
+    /// The address of a node's copy of a partition.
+    public ShardId shardOf(PartitionId id, NodeId node) {
+        return new ShardId(node, shardOf(id));
     }
 
     /// True if a node has, or is being given, a copy of any partition.
@@ -237,11 +258,12 @@ public record Metadata(
                 leaderless.on((_, _) -> alone),
                 Math.max(level, FeatureLevel.ERAS),
                 users,
-                libraries);
+                libraries,
+                shards);
     }
 
     /// The first metadata of a new cluster that begins with a backup of this one. Tables, partitions, users and
-    /// libraries stay, and the ring places the replicas.
+    /// libraries stay. The ring places the replicas, and the partitions are dealt to the new shards.
     ///
     /// @param fresh that with which the new cluster would begin otherwise
     Metadata restoredIn(Metadata fresh) {
@@ -257,7 +279,8 @@ public record Metadata(
                         number, tables.find(name).orElseThrow().table().placement()))),
                 Math.max(level, fresh.level),
                 users.isUsed() ? users : fresh.users,
-                libraries);
+                libraries,
+                fresh.shards);
     }
 
     /// True if the rows of all partitions mean the same by other metadata: only replicas and leaders may differ.
@@ -304,8 +327,14 @@ public record Metadata(
                 "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
         int known = founders.level() >= FeatureLevel.TRANSACTIONS
-                ? Math.min(founders.level(), FeatureLevel.REPAIR)
+                ? Math.min(founders.level(), FeatureLevel.SHARDS)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
+        int shardCount = known < FeatureLevel.SHARDS
+                ? 1
+                : formed.founders().stream()
+                        .mapToInt(its -> its.description().shardCount())
+                        .max()
+                        .orElse(1);
         return new Metadata(
                 index + 1,
                 formed.clusterId(),
@@ -316,7 +345,8 @@ public record Metadata(
                 seated,
                 Math.max(needed, known),
                 awaited,
-                libraries);
+                libraries,
+                Shards.of(shardCount));
     }
 
     /// The first replica sets of a placement.
@@ -432,7 +462,17 @@ public record Metadata(
 
     private Metadata with(Members changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, changed, tables, placements, leaderless, level, users, libraries);
+                index + 1,
+                clusterId,
+                partitioning,
+                changed,
+                tables,
+                placements,
+                leaderless,
+                level,
+                users,
+                libraries,
+                shards);
     }
 
     private Metadata with(Tables changed) {
@@ -450,33 +490,94 @@ public record Metadata(
                 leaderless.retained(changed),
                 level,
                 users,
-                libraries);
+                libraries,
+                shards);
     }
 
     private Metadata with(Placements changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, tables, changed, leaderless, level, users, libraries);
+                index + 1,
+                clusterId,
+                partitioning,
+                members,
+                tables,
+                changed,
+                leaderless,
+                level,
+                users,
+                libraries,
+                shards);
     }
 
     private Metadata with(LeaderlessPlacements changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, tables, placements, changed, level, users, libraries);
+                index + 1,
+                clusterId,
+                partitioning,
+                members,
+                tables,
+                placements,
+                changed,
+                level,
+                users,
+                libraries,
+                shards);
     }
 
     private Metadata with(UserList changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, changed, libraries);
+                index + 1,
+                clusterId,
+                partitioning,
+                members,
+                tables,
+                placements,
+                leaderless,
+                level,
+                changed,
+                libraries,
+                shards);
     }
 
     private Metadata with(LibraryList changed) {
         return new Metadata(
-                index + 1, clusterId, partitioning, members, tables, placements, leaderless, level, users, changed);
+                index + 1,
+                clusterId,
+                partitioning,
+                members,
+                tables,
+                placements,
+                leaderless,
+                level,
+                users,
+                changed,
+                shards);
+    }
+
+    private Metadata with(Shards changed) {
+        return new Metadata(
+                index + 1,
+                clusterId,
+                partitioning,
+                members,
+                tables,
+                placements,
+                leaderless,
+                level,
+                users,
+                libraries,
+                changed);
     }
 
     /// Appends the encoded metadata to a sink.
     public void encode(ByteSink sink) {
         boolean hasConditions = level >= FeatureLevel.REPAIR;
-        sink.putByte(hasConditions ? WITH_CONDITIONS : level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
+        if (shards.count() > 1) {
+            sink.putByte(WITH_SHARDS);
+            shards.encode(sink);
+        } else {
+            sink.putByte(hasConditions ? WITH_CONDITIONS : level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
+        }
         sink.putVarint(index);
         sink.putLong(clusterId);
         sink.putVarint(partitioning.count());
@@ -501,9 +602,10 @@ public record Metadata(
     /// @throws MalformedException if the bytes are not metadata, or have an unknown version
     public static Metadata decode(ByteSource source) {
         int version = source.getByte();
-        if (version < VERSION || version > WITH_CONDITIONS)
+        if (version < VERSION || version > WITH_SHARDS)
             throw new MalformedException("metadata of unknown version " + version);
         try {
+            Shards shards = version >= WITH_SHARDS ? Shards.decode(source) : Shards.ONE;
             long index = source.getVarint();
             long clusterId = source.getLong();
             var partitioning = new Partitioning(Fields.smallNumber(source));
@@ -519,7 +621,17 @@ public record Metadata(
             UserList users = hasUsers ? UserList.decode(source) : UserList.NONE;
             LibraryList libraries = source.remaining() > 0 ? LibraryList.decode(source) : LibraryList.NONE;
             return new Metadata(
-                    index, clusterId, partitioning, members, tables, placements, leaderless, level, users, libraries);
+                    index,
+                    clusterId,
+                    partitioning,
+                    members,
+                    tables,
+                    placements,
+                    leaderless,
+                    level,
+                    users,
+                    libraries,
+                    shards);
         } catch (IllegalArgumentException impossible) {
             // Well-formed numbers may be out of a record's range, such as the size of an empty replica set.
             throw new MalformedException(String.valueOf(impossible.getMessage()));

@@ -9,6 +9,11 @@ public record Newcomer(ProcessId process, Description description) {
     /// Smallest encoding of a newcomer.
     static final int BYTES_MIN = 15;
 
+    /// See [Description#running].
+    public Newcomer running(int shardCount) {
+        return new Newcomer(process, description.running(shardCount));
+    }
+
     void encode(ByteSink sink) {
         process.encode(sink);
         description.encode(sink);

@@ -65,11 +65,11 @@ public final class Spans {
     private final int bornCount;
     private final List<Share> shares;
 
-    /// Made at the first lookup: most nodes apply many changes between two.
-    private @Nullable List<Owner> owners;
+    /// Made at the first lookup: most nodes apply many changes between two. The shards of a node share it.
+    private volatile @Nullable List<Owner> owners;
 
     /// The first slot and the number of each owner, in turn. Made at the first lookup by slot.
-    private int @Nullable [] bySlot;
+    private volatile int @Nullable [] bySlot;
 
     private Spans(int bornCount, List<Share> shares) {
         this.bornCount = bornCount;
@@ -97,15 +97,17 @@ public final class Spans {
 
     /// The partitions that own keys, in the order of their spans.
     public List<Owner> owners() {
-        if (owners != null) return owners;
+        List<Owner> known = owners;
+        if (known != null) return known;
         List<Owner> all = new ArrayList<>();
         for (int number = 0; number < shares.size(); number++) {
             Optional<KeySpan> span = shares.get(number).span();
             if (span.isPresent()) all.add(new Owner(number, span.get()));
         }
         all.sort(Comparator.comparing(Owner::span, KeySpan.ORDER));
-        owners = List.copyOf(all);
-        return owners;
+        known = List.copyOf(all);
+        owners = known;
+        return known;
     }
 
     /// @param key as a [KeySpan#bound]; any text unless the placement is divided by ranges
@@ -115,15 +117,18 @@ public final class Spans {
 
     /// The number of a slot's partition, in a placement that is not divided by ranges.
     public int numberOf(int slot) {
-        if (bySlot == null)
-            bySlot = owners().stream()
+        int[] table = bySlot;
+        if (table == null) {
+            table = owners().stream()
                     .flatMapToInt(owner -> IntStream.of(owner.span().firstSlot(), owner.number()))
                     .toArray();
-        int low = 0;
-        for (int count = bySlot.length / 2; count > 1; count -= count / 2) {
-            if (bySlot[2 * (low + count / 2)] <= slot) low += count / 2;
+            bySlot = table;
         }
-        return bySlot[2 * low + 1];
+        int low = 0;
+        for (int count = table.length / 2; count > 1; count -= count / 2) {
+            if (table[2 * (low + count / 2)] <= slot) low += count / 2;
+        }
+        return table[2 * low + 1];
     }
 
     /// The partition whose range ends where another begins; empty for the first range of a bucket.

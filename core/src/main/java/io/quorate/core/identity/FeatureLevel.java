@@ -15,6 +15,7 @@ package io.quorate.core.identity;
 /// | 4 | the third | the additions whose constants below are 4 |
 /// | 5 | the fourth | the additions whose constants below are 5 |
 /// | 6 to 8 | the fifth | the additions whose constants below are 6 to 8 |
+/// | 9 | the sixth | several shards |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -24,7 +25,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -86,6 +87,10 @@ public final class FeatureLevel {
 
     /// The regions of nodes count: tables name them, followers hold copies without a vote, and messages are relayed.
     public static final int REGIONS = 8;
+
+    /// Nodes have several shards. A new cluster has this level; others are raised once all their nodes run more than
+    /// one.
+    public static final int SHARDS = 9;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

@@ -61,6 +61,12 @@ public final class Freshness {
         return mark != null && mark.asOfNanos() - momentNanos >= 0;
     }
 
+    /// The newest moment for which [#isReached] holds; empty if there is none.
+    public OptionalLong reachedNanos() {
+        Mark mark = reached;
+        return mark == null ? OptionalLong.empty() : OptionalLong.of(mark.asOfNanos());
+    }
+
     /// The greatest possible age of the state; empty if it is unknown.
     public OptionalLong ageNanos(long nowNanos) {
         Mark mark = reached;

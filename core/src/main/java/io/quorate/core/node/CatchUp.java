@@ -6,11 +6,9 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.Replicas;
-import io.quorate.core.node.metadata.SystemPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +18,12 @@ import java.util.function.Predicate;
 ///
 /// 1. This process and each running node hear each other directly.
 /// 2. The controller is among them, and the metadata is recent and names this process. So a majority runs.
-/// 3. Each replica on this node is recent.
+/// 3. Each replica on this shard is recent.
 ///
 /// Nodes that are down are not waited for, nor are partitions that have no majority without them.
 ///
 /// @param isInTouch whether another node and this one say that they hear each other
-record CatchUp(
-        ProcessId self, Replicas replicas, SystemPartition system, Membership membership, Predicate<NodeId> isInTouch) {
+record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<NodeId> isInTouch) {
     /// Greatest age of a recent state. Under load no replica is ever level with its leader, and [Marks] overstate the
     /// age by up to a second.
     private static final long AGE_NANOS_MAX = 2_000_000_000L;
@@ -36,25 +33,27 @@ record CatchUp(
 
     /// The first condition that is not met, in words for an operator; empty if all are met.
     Optional<String> lack(long nowNanos) {
-        Metadata metadata = system.metadata();
+        Metadata metadata = sight.metadata();
         List<String> unreached = new ArrayList<>();
         for (Member member : metadata.members().byId().values()) {
             if (isRunning(member.id()) && !isReached(member.id()))
                 unreached.add(member.description().name());
         }
         if (!unreached.isEmpty()) return Optional.of("not connected with " + String.join(", ", unreached));
-        if (system.leader().filter(this::isRunning).isEmpty()) {
+        if (sight.controller().filter(this::isRunning).isEmpty()) {
             return Optional.of("not connected with a majority of the nodes");
         }
         long recentNanos = nowNanos
                 - AGE_NANOS_MAX
                 - MARK_ROUND_TRIPS * replicas.distances().farthestNanos();
-        if (!system.hasAllUntil(recentNanos) || !metadata.members().isRunning(self)) {
+        if (!sight.hasAllUntil(recentNanos) || !metadata.members().isRunning(self)) {
             return Optional.of("the cluster's metadata is behind");
         }
         List<PartitionId> behind = new ArrayList<>();
         metadata.placements().forEach((id, state) -> {
-            if (isAwaited(state.current()) && !hasAllUntil(id, recentNanos)) behind.add(id);
+            if (metadata.shardOf(id) == replicas.shard().number()
+                    && isAwaited(state.current())
+                    && !hasAllUntil(id, recentNanos)) behind.add(id);
         });
         return behind.isEmpty() ? Optional.empty() : Optional.of("partitions behind: " + behind.size());
     }
@@ -62,18 +61,15 @@ record CatchUp(
     /// True if any node hears a node, even if this process has never done so.
     private boolean isRunning(NodeId node) {
         return node.equals(self.node())
-                || membership.verdict(node).filter(CatchUp::isHeardByAny).isPresent();
+                || sight.verdict(node).filter(CatchUp::isHeardByAny).isPresent();
     }
 
     private static boolean isHeardByAny(Verdict verdict) {
         return verdict.isAlive() || !verdict.heardBy().isEmpty();
     }
 
-    /// A new process counts every node as heard. The offset of a clock proves a round trip of this process's
-    /// heartbeats.
     private boolean isReached(NodeId node) {
-        return node.equals(self.node())
-                || isInTouch.test(node) && membership.clockOffset(node).isPresent();
+        return node.equals(self.node()) || isInTouch.test(node);
     }
 
     private boolean isAwaited(ReplicaSet set) {

@@ -5,17 +5,13 @@ import io.quorate.core.control.Condition;
 import io.quorate.core.control.LeaderlessPlacements;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.UserList;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
-import io.quorate.core.membership.Membership;
-import io.quorate.core.membership.MembershipMessage;
 import io.quorate.core.membership.Sight;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.admin.LibraryRequests;
@@ -36,27 +32,24 @@ import io.quorate.core.node.metadata.ControlLoop;
 import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.node.metadata.ReportSender;
 import io.quorate.core.node.metadata.Reporter;
-import io.quorate.core.node.metadata.SystemPartition;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// A node's part in the control plane: follows the log of `system`, carries out its decisions, reports to its leader
-/// what the node observes, and makes the decisions itself while the node is that leader.
+/// A shard's part in the control plane: carries out the decisions about its partitions, reports on them to the
+/// controller, and asks for changes on behalf of its clients. The [Steward] has the part of the node as a whole.
 final class ControlPlane {
-    private static final long MICROS_PER_MILLI = 1_000;
     /// Silence after which a node that leaves is not waited for: far longer than a restart.
     private static final long GONE_NANOS = 60_000_000_000L;
 
@@ -65,9 +58,8 @@ final class ControlPlane {
     private final NodeEnv env;
     private final Rules rules;
     private final Replicas replicas;
-    private final SystemPartition system;
-    private final Membership membership;
-    private final ControlLoop loop;
+    private final Supplier<ClusterSight> sight;
+    private final LocalShards shards;
     private final ReportSender sender;
     private final Reporter reporter;
     private final TableRequests tables;
@@ -82,23 +74,11 @@ final class ControlPlane {
     private final FigureSurvey figures;
     private final ControlLoop.Messenger messenger;
     private final Retirees retirees;
-    private final Health health;
     /// Partitions whose leaders here were asked to hand over, and are not ready yet.
     private final SortedSet<PartitionId> leaving = new TreeSet<>();
 
-    /// True if a leader elsewhere has reported to be ready to hand over, and no decision was made since.
-    private boolean isDecisionDue;
-
-    /// True if this process led `system` at the end of the last turn.
-    private boolean wasServing;
-
-    private boolean hasBegun;
-
-    /// Index of the metadata since which the members are known to be unchanged.
-    private long membersIndex;
     /// Nodes that are to leave and do not answer, each with the time since when.
     private final Map<NodeId, Long> silentSince = new TreeMap<>();
-    private OptionalLong skewMicros = OptionalLong.empty();
     private final long beganNanos;
 
     ControlPlane(
@@ -106,55 +86,40 @@ final class ControlPlane {
             NodeEnv env,
             Rules rules,
             Replicas replicas,
-            SystemPartition system,
+            Supplier<ClusterSight> sight,
+            LocalShards shards,
             ControlLoop.Messenger messenger,
-            io.quorate.core.membership.MembershipEnv membershipEnv,
             RandomGenerator random) {
         this.self = setup.newcomer().process();
         this.setup = setup;
         this.env = env;
         this.rules = rules;
         this.replicas = replicas;
-        this.system = system;
+        this.sight = sight;
+        this.shards = shards;
         this.messenger = messenger;
-        membership = new Membership(
-                self.node(), self.start(), membershipEnv, setup.config().membership(), rules);
-        health = new Health(self.node(), env, system, replicas, membership, messenger, this::propose, this::isAlive);
-        loop = new ControlLoop(
-                setup.config(),
-                rules,
-                system,
-                messenger,
-                this::level,
-                () -> health.repairAfter().toNanos());
         sender = new ReportSender(self.start());
         reporter = new Reporter(setup.config());
-        losses = new LossSurvey(self, env, replicas, system::metadata, messenger::send);
-        discards = new DiscardSurvey(self, env, replicas, system::metadata, messenger::send);
-        lossInquiry = new LossInquiry(env, replicas, system::metadata, messenger::send);
-        figures = new FigureSurvey(self, env, replicas, system::metadata, this::isAlive, messenger::send);
-        reach = new MetadataReach(system::metadata, this::isHeard, messenger::send);
+        losses = new LossSurvey(self, env, replicas, this::metadata, messenger::send);
+        discards = new DiscardSurvey(self, env, replicas, this::metadata, messenger::send);
+        lossInquiry = new LossInquiry(env, replicas, this::metadata, messenger::send);
+        figures = new FigureSurvey(self, env, replicas, this::metadata, this::isAlive, messenger::send);
+        reach = new MetadataReach(replicas.shard(), this::metadata, this::isHeard, messenger::send, rules);
         tables = new TableRequests(
-                system::metadata, this::isAlive, reach, this::propose, losses, discards, figures, random, env);
-        members = new MemberRequests(system::metadata, this::isAlive, this::propose, env);
-        users = new UserRequests(
-                self.node(), system::metadata, reach, this::isHeard, this::propose, random, env, rules);
+                this::metadata, this::isAlive, reach, this::propose, losses, discards, figures, random, env);
+        members = new MemberRequests(this::metadata, this::isAlive, this::propose, env);
+        users = new UserRequests(self.node(), this::metadata, reach, this::isHeard, this::propose, random, env, rules);
         libraries = new LibraryRequests(new LibrarySide(), reach, random, env, rules);
         marks = new Marks(self, env, replicas, messenger::send);
-        retirees = new Retirees(env, replicas, system::hasAllUntil);
+        retirees = new Retirees(env, replicas, nanos -> sight.get().hasAllUntil(nanos));
         replicas.reachedIf(this::isAlive);
         replicas.goneIf(this::isGone);
-        replicas.timed(setup.config().quorum(), this::skewMillis);
+        replicas.timed(setup.config().quorum(), () -> sight.get().skewMillis());
         beganNanos = env.monotonicNanos();
     }
 
-    /// Puts the recovered metadata into effect, and starts the timers.
-    void begin() {
-        hasBegun = true;
-        system.founding().ifPresent(formed -> meet(founders(formed)));
-        carryOut(Metadata.EMPTY, system.metadata());
-        env.scheduleTick(setup.config().membership().tickInterval().toNanos(), this::tickMembership);
-        env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
+    private Metadata metadata() {
+        return sight.get().metadata();
     }
 
     TableRequests tables() {
@@ -177,21 +142,20 @@ final class ControlPlane {
     private final class LibrarySide implements LibraryRequests.Cluster {
         @Override
         public Metadata metadata() {
-            return system.metadata();
+            return ControlPlane.this.metadata();
         }
 
         @Override
         public boolean confirms(long nanos) {
-            if (system.hasAllUntil(nanos)) return true;
-            marks.hurry();
-            marks.tick();
+            if (sight.get().hasAllUntil(nanos)) return true;
+            hurryMetadata();
+            if (replicas.shard().isFirst()) marks.tick();
             return false;
         }
 
         @Override
         public boolean hearsAll() {
-            return system.metadata().members().present().stream()
-                    .allMatch(node -> node.equals(self.node()) || isHeard(node));
+            return metadata().members().present().stream().allMatch(node -> node.equals(self.node()) || isHeard(node));
         }
 
         @Override
@@ -202,18 +166,29 @@ final class ControlPlane {
 
     /// See [Node#knowsUsers].
     boolean knowsUsers(boolean hadUsers) {
-        UserList known = system.metadata().users();
+        UserList known = metadata().users();
         // A new node reads the log from its start, and has seen all earlier users when it finds its own arrival.
         if (!hadUsers && !known.isUsed())
-            return system.metadata().members().find(self.node()).isPresent();
-        if (known.version() > 0 && system.hasAllUntil(beganNanos)) return true;
-        marks.hurry();
+            return metadata().members().find(self.node()).isPresent();
+        if (known.version() > 0 && sight.get().hasAllUntil(beganNanos)) return true;
+        hurryMetadata();
         return false;
     }
 
+    /// Has the first shard ask soon how new the node's metadata are.
+    void hurryMetadata() {
+        if (replicas.shard().isFirst()) marks.hurry();
+        else shards.post(ShardId.FIRST, Node::hurryMetadata);
+    }
+
+    /// The metadata are known to be newer than before.
+    void metadataConfirmed() {
+        libraries.queue().advance();
+    }
+
     /// See [Node#whyNotCaughtUp].
-    Optional<String> whyNotCaughtUp(Predicate<NodeId> isInTouch) {
-        Optional<String> why = new CatchUp(self, replicas, system, membership, isInTouch).lack(env.monotonicNanos());
+    Optional<String> whyNotCaughtUp(Predicate<NodeId> isReached) {
+        Optional<String> why = new CatchUp(self, replicas, sight.get(), isReached).lack(env.monotonicNanos());
         if (why.isPresent()) marks.hurry();
         return why;
     }
@@ -224,68 +199,25 @@ final class ControlPlane {
         report();
     }
 
-    Membership membership() {
-        return membership;
-    }
-
-    /// See [Node#hasFoundCluster].
-    boolean hasFoundCluster(boolean hearsMajority) {
-        return system.metadata().members().isRunning(self) && hearsMajority
-                || !rules.hold(Rule.LOST_NODE_LOOKS_BY_NAME);
-    }
-
-    Health health() {
-        return health;
-    }
-
-    private int level(NodeId node) {
-        return node.equals(self.node()) ? FeatureLevel.NEWEST : env.level(node);
-    }
-
     boolean isAlive(NodeId node) {
         return node.equals(self.node())
-                || membership.verdict(node).filter(Verdict::isAlive).isPresent();
+                || sight.get().verdict(node).filter(Verdict::isAlive).isPresent();
     }
 
     private boolean isHeard(NodeId node) {
-        return membership
+        return sight.get()
                 .verdict(node)
                 .filter(verdict -> verdict.sight() == Sight.HEARD)
                 .isPresent();
     }
 
-    private static SortedSet<NodeId> founders(Change.Formed formed) {
-        SortedSet<NodeId> founders = new TreeSet<>();
-        for (Newcomer founder : formed.founders())
-            founders.add(founder.process().node());
-        return founders;
-    }
-
     // ---- Timers ----
 
-    private void tickMembership() {
-        membership.tick();
-        health.tick(setup.config().membership().tickInterval().toNanos());
-        replicas.endTurnSoon();
-        env.scheduleTick(setup.config().membership().tickInterval().toNanos(), this::tickMembership);
-    }
-
-    private void measureDistances() {
-        Metadata metadata = system.metadata();
-        // Replica sets may name removed nodes, whose regions still count.
-        Collection<NodeId> nodes = metadata.index() == 0
-                ? system.voters()
-                : metadata.members().byId().keySet();
-        replicas.distances(new DistanceSurvey(self.node(), membership, rules).of(metadata, nodes));
-    }
-
-    private void tick() {
-        measureDistances();
-        introduce();
-        retirees.tick(system.metadata().placements());
+    void tick() {
+        retirees.tick(metadata().placements());
         dismiss();
         watchLeaving();
-        skewMicros = membership.skewMicros(setup.config().quorum().skewMax().toMillis() * MICROS_PER_MILLI);
+
         report();
         tellDone();
         tables.tick();
@@ -294,37 +226,12 @@ final class ControlPlane {
         libraries.queue().advance();
         marks.tick();
         lossInquiry.tick();
-        decide();
-        env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
     }
 
-    private void decide() {
-        loop.decide(
-                env.monotonicNanos(),
-                nodes(verdict -> !verdict.isAlive()),
-                nodes(verdict -> membership.hasEnded(verdict.node())),
-                nodes(verdict -> verdict.sight() != Sight.HEARD));
-        replicas.touch(PartitionId.SYSTEM.code());
-    }
-
-    /// Requests wait while a leader hands over, so its readiness is reported at once, and acted on at once.
+    /// Requests wait while a leader hands over, so its readiness is reported at once.
     void turnEnded() {
         if (leaving.removeIf(partition -> !isLeaving(partition))) report();
         marks.turnEnded();
-        // A new controller decides at once: the former controller's node may have led other partitions.
-        isDecisionDue |= system.isServing() && !wasServing;
-        wasServing = system.isServing();
-        if (!isDecisionDue || !system.isSettled()) return;
-        isDecisionDue = false;
-        decide();
-    }
-
-    /// The failure detector has changed a verdict. The end of a process is acted on at once.
-    void changed(Verdict verdict) {
-        if (!membership.hasEnded(verdict.node())) return;
-        system.ended(verdict.node());
-        isDecisionDue = true;
-        replicas.endTurnSoon();
     }
 
     /// True while a leader on this node may still be preparing to hand over.
@@ -335,78 +242,56 @@ final class ControlPlane {
                 && hosted.successor().isEmpty();
     }
 
-    private SortedSet<NodeId> nodes(Predicate<Verdict> which) {
-        SortedSet<NodeId> nodes = new TreeSet<>();
-        for (Verdict verdict : membership.verdicts()) if (which.test(verdict)) nodes.add(verdict.node());
-        return nodes;
-    }
-
-    /// Introduces this process to the cluster: it is given no tasks until the metadata names it.
-    private void introduce() {
-        Optional<Member> known = system.metadata().members().find(self.node());
-        if (system.metadata().index() == 0 && system.founding().isPresent()) return;
-        if (known.isEmpty()) propose(health.arrival(setup.newcomer()));
-        else if (known.get().start() < self.start()) propose(new Change.Started(setup.newcomer()));
-    }
-
     private void report() {
-        Optional<NodeId> controller = system.leader();
+        Optional<NodeId> controller = sight.get().controller();
         if (controller.isEmpty()) return;
-        var reports = reporter.reports(env.monotonicNanos(), system.metadata().index(), ledHere());
-        sender.next(controller.get(), system.epoch(), reports)
-                .ifPresent(reported -> messenger.send(controller.get(), reported));
+        var reports = reporter.reports(env.monotonicNanos(), metadata().index(), ledHere());
+        sender.next(controller.get(), sight.get().controllerEpoch(), reports)
+                .ifPresent(reported -> messenger.send(ShardId.first(controller.get()), reported));
     }
 
     private Map<PartitionId, HostedReplica> ledHere() {
         Map<PartitionId, HostedReplica> led = new TreeMap<>();
         replicas.forEachReplica((partition, number) -> {
-            if (partition != system && partition.replica().reign() != null) led.put(PartitionId.of(number), partition);
+            if (number != PartitionId.SYSTEM.code() && partition.replica().reign() != null)
+                led.put(PartitionId.of(number), partition);
         });
         return led;
     }
 
     private void tellDone() {
-        if (system.leader().isEmpty()) return; // proposed again later, and only to a leader that can act on it
+        if (sight.get().controller().isEmpty()) return; // proposed again later, and only to a leader that can act on it
         for (Hosted partition : replicas.partitions().values()) partition.done().forEach(this::propose);
     }
 
     /// Proposes a change to the leader of `system`; if that is unknown, to all known nodes.
     void propose(Change change) {
-        List<NodeId> asked = system.leader().map(List::of).orElseGet(this::everyoneKnown);
+        List<NodeId> asked = sight.get().controller().map(List::of).orElseGet(this::everyoneKnown);
         for (NodeId node : asked)
             messenger.send(
-                    node, ControlMessage.Proposed.of(change, system.metadata().index()));
+                    ShardId.first(node),
+                    ControlMessage.Proposed.of(change, metadata().index()));
     }
 
     private List<NodeId> everyoneKnown() {
         SortedSet<NodeId> known = new TreeSet<>(setup.contacts());
-        known.addAll(system.voters());
+        known.addAll(sight.get().voters());
         known.remove(self.node());
         return List.copyOf(known);
     }
 
     // ---- Messages ----
 
-    void receive(NodeId from, MembershipMessage message) {
-        membership.receive(from, message);
-    }
-
-    void receive(NodeId from, ControlMessage message) {
+    void receive(ShardId from, ControlMessage message) {
         switch (message) {
-            case ControlMessage.Proposed proposed -> proposed(proposed);
-            case ControlMessage.Reported reported -> {
-                loop.report(from, reported);
-                isDecisionDue |= reported.reports().values().stream()
-                        .anyMatch(report -> report.successor().isPresent());
-                replicas.endTurnSoon();
-            }
+            case ControlMessage.Proposed _, ControlMessage.Reported _, ControlMessage.Delayed _ -> {} // the steward's
+
             case ControlMessage.Noted noted -> sender.noted(noted);
-            case ControlMessage.Delayed(long nanos) -> loop.delayed(from, nanos);
+
             case ControlMessage.MarksAsked question -> marks.asked(from, question);
             case ControlMessage.MarksTold told -> {
                 marks.told(from, told);
-                if (system.leader().filter(from::equals).isPresent())
-                    libraries.queue().advance();
+                if (sight.get().controller().filter(from.node()::equals).isPresent()) metadataConfirmed();
             }
             case ControlMessage.LossesAsked question -> losses.asked(from, question);
             case ControlMessage.LossesTold told -> losses.told(from, told);
@@ -437,66 +322,23 @@ final class ControlPlane {
         return reign != null && reign.epoch() == epoch;
     }
 
-    /// See [ControlLoop#checkLearners].
-    void checkLearners(Predicate<Change.LearnerAdded> check) {
-        loop.checkLearners(check);
-    }
-
-    private void proposed(ControlMessage.Proposed proposed) {
-        if (system.isServing()) {
-            // A change is proposed again until it is seen to be made, so one that the metadata refuses need not be
-            // logged.
-            boolean isAllowed = loop.isRead(proposed.change(), system.metadata(), node -> !isAlive(node))
-                    && proposed.seen().orElse(membersIndex) >= membersIndex
-                    && isDue(proposed.change())
-                    && system.metadata().apply(proposed.change(), rules) instanceof Metadata.Outcome.Changed;
-            // All partitions close at the same time, and these changes do not conflict.
-            boolean isInLine = system.isSettled() || proposed.change() instanceof Change.TableClosed;
-            if (isAllowed && isInLine) system.append(proposed.change());
-        } else if (!proposed.isPassedOn()) {
-            system.leader()
-                    .filter(leader -> !leader.equals(self.node()))
-                    .ifPresent(leader -> messenger.send(leader, proposed.passedOn()));
-        }
-    }
-
-    /// False for a table that only its proposer finds blocked: that node may have been cut off itself. False also for a
-    /// damaged node that is still needed.
-    private boolean isDue(Change change) {
-        if (change instanceof Change.Marked marked && marked.condition() == Condition.DAMAGED)
-            return health.canDoWithout(marked.node()) || !rules.hold(Rule.NEEDED_FOLDER_IS_KEPT);
-        if (!(change instanceof Change.TableAbandoned abandoned)) return true;
-        var outage = new Outage(system.metadata(), this::isAlive);
-        return system.metadata()
-                .tables()
-                .find(abandoned.name())
-                .filter(outage::blocks)
-                .isPresent();
-    }
-
     // ---- Decisions ----
 
     /// Carries out the difference between two versions of the metadata.
     void carryOut(Metadata before, Metadata after) {
-        if (!hasBegun) return; // the recovered metadata is carried out as a whole
-        if (after.index() != before.index() + 1 || !before.members().equals(after.members())) {
-            membersIndex = after.index();
-        }
-        if (before.level() != after.level() || !before.members().equals(after.members())) measureDistances();
-        loop.changed(before, after);
         reach.changed();
         tables.changed();
         members.changed();
         users.queue().advance();
         libraries.changed();
-        if (!before.members().equals(after.members())) meet(after.members().present());
+
         seat(before, after);
         if (before.index() > 0 && after.index() != before.index() + 1) doubtLearners(before, after);
         if (before.placements().equals(after.placements())) return;
         retirees.dropEnded(after.placements());
         after.placements().forEach((id, state) -> {
             boolean isNews = before.placements().find(id).filter(state::equals).isEmpty();
-            if (isNews) assign(id, state);
+            if (isNews && isOwn(id, after)) assign(id, state);
         });
     }
 
@@ -510,7 +352,10 @@ final class ControlPlane {
                     .find(id)
                     .filter(former -> former.epoch() == state.epoch())
                     .isPresent();
-            if (!isLedHere || !isSameEpoch || state.nonVoters().isEmpty()) return;
+            if (!isLedHere
+                    || !isSameEpoch
+                    || !isOwn(id, after)
+                    || state.nonVoters().isEmpty()) return;
             replicas.assign(
                     id.code(),
                     new Assignment(state.epoch(), self, state.current().nodes(), List.of()));
@@ -522,7 +367,7 @@ final class ControlPlane {
 
     /// Notes since when nodes are silent that are to leave.
     private void watchLeaving() {
-        for (Member member : system.metadata().members().byId().values()) {
+        for (Member member : metadata().members().byId().values()) {
             // No operator has given a damaged node up, so the controller decides whether its rows are needed.
             boolean isAwaited = member.is(Member.State.MEMBER) || member.condition() == Condition.DAMAGED;
             if (isAwaited || isAlive(member.id())) silentSince.remove(member.id());
@@ -534,16 +379,11 @@ final class ControlPlane {
     private boolean isGone(NodeId node) {
         long now = env.monotonicNanos();
         return now - silentSince.getOrDefault(node, now) > GONE_NANOS
-                || system.metadata()
+                || metadata()
                         .members()
                         .find(node)
                         .filter(member -> member.is(Member.State.REMOVED))
                         .isPresent();
-    }
-
-    /// How far this node's clock is off, milliseconds, positive if it is ahead; empty if it is right.
-    OptionalLong skewMillis() {
-        return skewMicros.isEmpty() ? skewMicros : OptionalLong.of(skewMicros.getAsLong() / MICROS_PER_MILLI);
     }
 
     private void seat(Metadata before, Metadata after) {
@@ -551,7 +391,7 @@ final class ControlPlane {
         after.leaderless().forEach((id, seating) -> {
             boolean isNews =
                     before.leaderless().find(id).filter(seating::equals).isEmpty();
-            if (!isNews || seating.keptBy(self.node()).isEmpty()) return;
+            if (!isNews || !isOwn(id, after) || seating.keptBy(self.node()).isEmpty()) return;
             if (replicas.host(id.code()) instanceof LeaderlessCopy copy) copy.seated(seating);
         });
         dismiss();
@@ -561,23 +401,21 @@ final class ControlPlane {
     ///
     /// After a start, the metadata may be older than a copy that this node was given since.
     private void dismiss() {
-        LeaderlessPlacements leaderless = system.metadata().leaderless();
+        LeaderlessPlacements leaderless = metadata().leaderless();
         List<Integer> gone = new ArrayList<>();
         replicas.partitions().forEach((code, hosted) -> {
             PartitionId id = PartitionId.of(code);
             if (!(hosted instanceof LeaderlessCopy copy)) return;
             if (leaderless.find(id).flatMap(its -> its.keptBy(self.node())).isPresent()) return;
-            if (!leaderless.hasEnded(id) && !system.hasAllUntil(beganNanos)) return;
+            if (!leaderless.hasEnded(id) && !sight.get().hasAllUntil(beganNanos)) return;
             copy.dismiss();
             if (leaderless.hasEnded(id) && copy.isEnded()) gone.add(code);
         });
         gone.forEach(replicas::forget);
     }
 
-    private void meet(SortedSet<NodeId> members) {
-        membership.setMembers(members);
-        membership.setSpares(system.metadata().members().dispensable());
-        system.setLearners(List.copyOf(members));
+    private boolean isOwn(PartitionId id, Metadata metadata) {
+        return metadata.shardOf(id) == replicas.shard().number();
     }
 
     private void assign(PartitionId id, PartitionState state) {

@@ -3,13 +3,12 @@ package io.quorate.core.node;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
-import io.quorate.core.membership.Membership;
-import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.node.transport.NodeEnv;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Hands leadership over to other nodes before this node stops.
 ///
@@ -22,15 +21,16 @@ final class Drain {
     private static final long LOOK_NANOS = 20_000_000;
 
     private final Replicas replicas;
-    private final Membership membership;
+    private final Predicate<NodeId> isThere;
     private final NodeEnv env;
     private final Runnable then;
     private final long untilNanos;
 
+    /// @param isThere true for another node that is alive
     /// @param then runs when the handover has ended
-    Drain(Replicas replicas, Membership membership, NodeEnv env, Runnable then) {
+    Drain(Replicas replicas, Predicate<NodeId> isThere, NodeEnv env, Runnable then) {
         this.replicas = replicas;
-        this.membership = membership;
+        this.isThere = isThere;
         this.env = env;
         this.then = then;
         untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
@@ -58,13 +58,7 @@ final class Drain {
         Reign reign = hosted.replica().reign();
         if (reign == null) return Optional.empty();
         List<NodeId> there =
-                reign.assignment().replicas().stream().filter(this::isThere).toList();
+                reign.assignment().replicas().stream().filter(isThere).toList();
         return there.isEmpty() ? Optional.empty() : Optional.of(there.get(partition % there.size()));
-    }
-
-    private boolean isThere(NodeId replica) {
-        return membership.verdicts().stream()
-                .filter(verdict -> verdict.node().equals(replica))
-                .anyMatch(Verdict::isAlive);
     }
 }

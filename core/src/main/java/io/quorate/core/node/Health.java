@@ -8,6 +8,7 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Outage;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.RecentDelays;
 import io.quorate.core.membership.Verdict;
@@ -54,7 +55,7 @@ public final class Health {
     private final Consumer<Change> proposer;
     private final Predicate<NodeId> isAlive;
     private final RecentDelays turns = new RecentDelays(TURNS_MAX);
-    private Duration ownRepairAfter = USUAL_REPAIR_AFTER;
+    private volatile Duration ownRepairAfter = USUAL_REPAIR_AFTER;
     private Optional<NodeId> former = Optional.empty();
     private boolean isDamaged;
     private long tickedNanos;
@@ -93,7 +94,9 @@ public final class Health {
         tickedNanos = now;
         if (now - reportedNanos < REPORT_NANOS || system.metadata().level() < FeatureLevel.REPAIR) return;
         reportedNanos = now;
-        system.leader().ifPresent(leader -> messenger.send(leader, new ControlMessage.Delayed(delay().longest())));
+        system.leader()
+                .ifPresent(
+                        leader -> messenger.send(ShardId.first(leader), new ControlMessage.Delayed(delay().longest())));
         if (isDamaged && isStaying() && !mayGiveUpFolder()) proposer.accept(new Change.Marked(self, Condition.DAMAGED));
     }
 
@@ -110,6 +113,11 @@ public final class Health {
     /// Sets this node's `repair-after`, which holds until one is set for the whole cluster; zero for never.
     public void repairAfter(Duration silence) {
         ownRepairAfter = silence;
+    }
+
+    /// This node's `repair-after`. Any shard may call.
+    public Duration ownRepairAfter() {
+        return ownRepairAfter;
     }
 
     /// The `repair-after` that holds while this node is the controller.

@@ -2,6 +2,7 @@ package io.quorate.core.node;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.Replicas;
@@ -38,12 +39,12 @@ final class Marks {
 
     private final NodeEnv env;
     private final Replicas replicas;
-    private final BiConsumer<NodeId, ControlMessage> messenger;
-    private final Map<NodeId, Waiting> waiting = new TreeMap<>();
+    private final BiConsumer<ShardId, ControlMessage> messenger;
+    private final Map<ShardId, Waiting> waiting = new TreeMap<>();
     private final PeerCalls<ControlMessage.MarksTold> calls;
     private long askedNanos;
 
-    Marks(ProcessId self, NodeEnv env, Replicas replicas, BiConsumer<NodeId, ControlMessage> messenger) {
+    Marks(ProcessId self, NodeEnv env, Replicas replicas, BiConsumer<ShardId, ControlMessage> messenger) {
         this.env = env;
         this.replicas = replicas;
         this.messenger = messenger;
@@ -58,13 +59,14 @@ final class Marks {
         long now = env.monotonicNanos();
         if (now - askedNanos < INTERVAL_NANOS) return;
         askedNanos = now;
-        SortedMap<NodeId, SortedMap<Integer, Long>> byLeader = new TreeMap<>();
+        SortedMap<ShardId, SortedMap<Integer, Long>> byLeader = new TreeMap<>();
         replicas.forEachReplica((partition, number) -> {
             partition
                     .replica()
                     .leader()
-                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new TreeMap<>())
-                            .put(number, partition.appliedOffset()));
+                    .ifPresent(
+                            leader -> byLeader.computeIfAbsent(replicas.shard().on(leader), _ -> new TreeMap<>())
+                                    .put(number, partition.appliedOffset()));
         });
         calls.endIf(call -> !byLeader.keySet().containsAll(call.silent()));
         byLeader.forEach((leader, ends) -> {
@@ -84,7 +86,7 @@ final class Marks {
                 > 2 * INTERVAL_NANOS + 3 * replicas.distances().farthestNanos());
     }
 
-    void told(NodeId from, ControlMessage.MarksTold told) {
+    void told(ShardId from, ControlMessage.MarksTold told) {
         calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
@@ -114,11 +116,11 @@ final class Marks {
 
     // ---- Answering ----
 
-    void asked(NodeId from, ControlMessage.MarksAsked question) {
+    void asked(ShardId from, ControlMessage.MarksAsked question) {
         SortedMap<Integer, End> ends = new TreeMap<>();
         replicas.forEachReplica((partition, number) -> {
             Reign reign = partition.replica().reign();
-            if (reign == null || !reign.isServing() || !isOver(reign, from)) return;
+            if (reign == null || !reign.isServing() || !isOver(reign, from.node())) return;
             long end = partition.replica().log().end().offset();
             ends.put(number, new End(reign, end, reign.roundForRead()));
         });
@@ -138,7 +140,7 @@ final class Marks {
     }
 
     @SuppressWarnings("ReferenceEquality") // a new reign is another object
-    private void answer(NodeId node, Waiting its) {
+    private void answer(ShardId node, Waiting its) {
         List<Integer> over = new ArrayList<>();
         its.ends().forEach((number, end) -> {
             HostedReplica partition = replicas.replica(number);

@@ -8,11 +8,12 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.Versioned;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.MembershipCodec;
 import io.quorate.core.membership.MembershipMessage;
-import io.quorate.core.membership.Verdict;
+import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.node.admin.TableRequests;
@@ -27,6 +28,8 @@ import io.quorate.core.node.transport.ControlCodec;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.Detours;
 import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.node.transport.ShardNumber;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSink;
@@ -35,12 +38,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
-/// A process in a cluster: its replicas, and its part in the control plane.
+/// One shard of a process in a cluster: its replicas, and its part in the control plane. The first shard also has the
+/// [Steward] of the node, and briefs the others. Methods that say "first shard" throw on any other.
 ///
 /// All methods are called on one thread, and none blocks.
 ///
@@ -58,42 +64,68 @@ public final class Node {
     private static final int HEARTBEAT_BYTES = 128;
 
     private final NodeEnv env;
+    private final NodeSetup setup;
     private final NodeId self;
+    private final LocalShards shards;
+    private final Rules rules;
     private final Detours detours;
     private final OrderedStore store;
     private final Replicas replicas;
-    private final SystemPartition system;
     private final ControlPlane control;
     private final Recycling recycling;
 
-    /// A process that has yet to read its commit log: see [#recover].
+    /// Null on all shards but the first.
+    private final @Nullable Steward steward;
+
+    private ClusterSight sight;
+    private boolean hasBegun;
+
+    /// A shard that has yet to read its commit log: see [#recover].
     ///
     /// @param maker creates the layer above each replica, except for that of `system`
-    /// @param log creates the commit log, which reports to the given listener
-    /// @param store holds the state of all partitions, including `system`
+    /// @param log creates the shard's commit log, which reports to the given listener
+    /// @param store holds the state of the shard's partitions; on the first shard also that of `system`
     /// @param random draws the election time-outs
     public Node(
             NodeSetup setup,
             NodeEnv env,
+            LocalShards shards,
             HostedReplica.Maker<?> maker,
             Function<CommitLog.Listener, CommitLog> log,
             OrderedStore store,
             RandomGenerator random,
             Rules rules) {
         this.env = env;
-        self = setup.newcomer().process().node();
+        this.setup = setup;
+        this.shards = shards;
         this.store = store;
+        this.rules = rules;
+        self = process().node();
         detours = new Detours(self, env);
-        replicas =
-                new Replicas(setup.newcomer().process(), detours, setup.config().leaseTerms(), rules, maker, log);
+        replicas = new Replicas(process(), shards.own(), detours, setup.config().leaseTerms(), rules, maker, log);
+        steward = shard().isFirst() ? newSteward(random) : null;
+        sight = steward == null ? Briefing.NONE : steward;
+        recycling = new Recycling(env, store, replicas, setup.config().recycleEveryBytes());
+        control = new ControlPlane(setup, env, rules, replicas, () -> sight, shards, this::send, random);
+        replicas.onTurnEnded(this::turnEnded);
+    }
+
+    private Steward newSteward(RandomGenerator random) {
         int code = PartitionId.SYSTEM.code();
         Runnable touch = () -> replicas.touch(code);
-        system = replicas.make(
+        SystemPartition system = replicas.make(
                 code, ports -> new SystemPartition(setup, ports, store, env, random, rules, this::changed, touch));
-        recycling = new Recycling(env, store, replicas, setup.config().recycleEveryBytes());
-        control = new ControlPlane(setup, env, rules, replicas, system, this::send, new MembershipSide(), random);
-        detours.follow(control.membership());
-        replicas.onTurnEnded(control::turnEnded);
+        return new Steward(
+                setup,
+                new Steward.Ports(detours, shards, this::send, this::send, this::propose),
+                rules,
+                replicas,
+                system);
+    }
+
+    private Steward steward() {
+        if (steward == null) throw new IllegalStateException(shard() + " is not the first shard of its node");
+        return steward;
     }
 
     /// Sets the maker of copies without a leader. Called before [#recover].
@@ -110,12 +142,80 @@ public final class Node {
             if (partition > PartitionId.SYSTEM.code()) replicas.host(partition);
         replicas.recover(records);
         recycling.begin();
-        control.begin();
+        hasBegun = true;
+        if (steward != null) steward.begin();
+        control.carryOut(Metadata.EMPTY, metadata());
+        env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
+    }
+
+    private void tick() {
+        if (steward != null) steward.look();
+        control.tick();
+        if (steward != null) steward.decide();
+        env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
+    }
+
+    private void turnEnded() {
+        control.turnEnded();
+        if (steward != null) steward.turnEnded();
+    }
+
+    // ---- The shards of the process ----
+
+    public ProcessId process() {
+        return setup.newcomer().process();
+    }
+
+    public ShardId shard() {
+        return replicas.shard();
+    }
+
+    /// True if the cluster has this shard, as far as it knows. Until then it neither sends nor receives.
+    public boolean isInUse() {
+        return shards.own() < metadata().shards().count();
+    }
+
+    /// True while another shard of the process is stuck. The first one then sends nothing to other nodes, so that they
+    /// take over.
+    public boolean isSilenced() {
+        return steward != null && steward.briefer().isAnyStuck() && rules.hold(Rule.STUCK_SHARD_STOPS_HEARTBEATS);
+    }
+
+    /// Has the first shard answer a question, from any other.
+    ///
+    /// @param question runs on the first shard's thread; its answer must never change
+    /// @param then receives the answer, on this shard's thread
+    public <T> void askFirst(BiConsumer<Node, Consumer<T>> question, Consumer<T> then) {
+        int own = shards.own();
+        shards.post(
+                ShardId.FIRST,
+                first -> question.accept(first, answer -> first.shards.post(own, _ -> then.accept(answer))));
+    }
+
+    /// Takes the first shard's knowledge.
+    void take(Briefing briefing) {
+        ClusterSight before = sight;
+        sight = briefing;
+        detours.follow(briefing.ways());
+        replicas.distances(briefing.distances());
+        if (before.metadata().index() != briefing.metadata().index()) changed(before.metadata(), briefing.metadata());
+        else control.metadataConfirmed();
+    }
+
+    /// As [#take], and shows that this shard is not stuck.
+    void takeAndConfirm(Briefing briefing) {
+        take(briefing);
+        int own = shards.own();
+        shards.post(ShardId.FIRST, first -> first.steward().briefer().confirmed(own));
+    }
+
+    void hurryMetadata() {
+        control.hurryMetadata();
     }
 
     // ---- Messages ----
 
-    /// Takes a frame from another node.
+    /// Takes a frame from another node or shard. One for another shard of this process is passed on.
     public void receive(NodeId from, byte[] frame) {
         receive(from, frame, false);
         replicas.endTurnSoon();
@@ -123,28 +223,42 @@ public final class Node {
 
     private void receive(NodeId from, byte[] frame, boolean hasMadeDetour) {
         var source = new ByteSource(frame);
-        if (!replicas.isForThisShard(source)) return;
+        ShardNumber numbers = ShardNumber.take(source);
+        if (numbers.to() != shards.own() && numbers.to() < shards.count()) {
+            shards.post(numbers.to(), node -> node.receive(from, frame));
+            return;
+        }
+        if (numbers.to() != shards.own() || !isInUse()) {
+            replicas.ignoreFrame();
+            return;
+        }
+        var sender = new ShardId(from, numbers.from());
         while (source.remaining() > 0) {
             int kind = source.peekByte();
             boolean isOfNode = kind == MEMBERSHIP || kind == CONTROL || kind == Detours.KIND;
             if (!isOfNode) {
-                replicas.receiveNext(from, source);
+                replicas.receiveNext(sender, source);
                 continue;
             }
             source.getByte();
             ByteSource body = source.slice(source.getInt());
             if (kind == CONTROL) {
-                control.receive(from, ControlCodec.decode(body));
+                receive(sender, ControlCodec.decode(body));
             } else if (kind == MEMBERSHIP) {
                 // A heartbeat that took a detour does not prove that this node hears the sender.
-                if (!hasMadeDetour) control.receive(from, MembershipCodec.decode(body));
+                if (!hasMadeDetour && steward != null) membership().receive(from, MembershipCodec.decode(body));
             } else if (!hasMadeDetour) {
                 detours.receive(body).ifPresent(arrived -> receive(arrived.from(), arrived.frame(), true));
             }
         }
     }
 
-    /// Takes the word of another node's machine that a process is gone: see [Membership#ended].
+    private void receive(ShardId from, ControlMessage message) {
+        if (steward != null) steward.receive(from, message);
+        control.receive(from, message);
+    }
+
+    /// Takes the word of another node's machine that a process is gone: see [Membership#ended]. First shard.
     public void ended(ProcessId process) {
         membership().ended(process);
     }
@@ -155,9 +269,9 @@ public final class Node {
         control.propose(change);
     }
 
-    /// Sets the check that a new replica has to pass while this node is the controller.
+    /// Sets the check that a new replica has to pass while this node is the controller. First shard.
     public void checkLearners(Predicate<Change.LearnerAdded> check) {
-        control.checkLearners(check);
+        steward().checkLearners(check);
     }
 
     /// Tells the controller that this process is about to stop. Otherwise the controller would give back the
@@ -171,7 +285,7 @@ public final class Node {
     /// @param then runs when this node leads nothing, or when the rest cannot be handed over
     public void leave(Runnable then) {
         beginStop();
-        new Drain(replicas, membership(), env, then).begin();
+        new Drain(replicas, other -> !other.equals(self) && isAlive(other), env, then).begin();
     }
 
     // ---- Queries ----
@@ -202,12 +316,12 @@ public final class Node {
 
     /// The cluster's metadata, as far as this node knows it.
     public Metadata metadata() {
-        return system.metadata();
+        return sight.metadata();
     }
 
     /// True if this node's metadata contains every decision made before a moment of its monotonic clock.
     public boolean hasMetadataUntil(long nanos) {
-        return system.hasAllUntil(nanos);
+        return sight.hasAllUntil(nanos);
     }
 
     /// True if this process knows enough to let clients in: the users as they were when it began or later, or that the
@@ -218,25 +332,27 @@ public final class Node {
         return control.knowsUsers(hadUsers);
     }
 
-    /// The reason why this process could not take over from another node now; empty if it could. See [CatchUp] for the
+    /// The reason why this shard could not take over from another node now; empty if it could. See [CatchUp] for the
     /// conditions. To be asked a few times a second until it is empty.
     public Optional<String> whyNotCaughtUp() {
-        return control.whyNotCaughtUp(this::isInTouch);
+        // A new process counts every node as heard. The offset of a clock proves a round trip of its heartbeats.
+        return control.whyNotCaughtUp(other -> isInTouch(other)
+                && (steward == null || membership().clockOffset(other).isPresent()));
     }
 
     /// The leader of `system`, as far as this node knows.
     public Optional<NodeId> controller() {
-        return system.leader();
+        return sight.controller();
     }
 
     /// The voters of `system`, as far as this node knows.
     public List<NodeId> voters() {
-        return system.voters();
+        return sight.voters();
     }
 
-    /// The health of this node and of the others.
+    /// The health of this node and of the others. First shard.
     public Health health() {
-        return control.health();
+        return steward().health();
     }
 
     /// The regions of the other nodes, and the round trips to them.
@@ -254,33 +370,43 @@ public final class Node {
     /// True if the cluster knows this process, which hears a majority of it. Until then the others may have other
     /// addresses than the metadata say, and are to be looked for.
     public boolean hasFoundCluster() {
-        return control.hasFoundCluster(hearsMajority());
+        return steward().hasFoundCluster(hearsMajority());
     }
 
-    /// The failure detector.
+    /// The failure detector. First shard.
     public Membership membership() {
-        return control.membership();
+        return steward().membership();
     }
 
     /// True if a process is known to have ended, because a later one of the same node has started.
     public boolean hasEnded(ProcessId process) {
-        return membership().startOf(process.node()) > process.start();
+        return sight.startOf(process.node()) > process.start();
     }
 
     /// True if the port of a process refuses connections, and the process is suspected.
     public boolean seemsEnded(ProcessId process) {
-        return membership().hasEnded(process.node()) && membership().startOf(process.node()) == process.start();
+        return sight.hasEnded(process.node()) && sight.startOf(process.node()) == process.start();
     }
 
     /// How far this node's clock is off, milliseconds, positive if it is ahead; empty if it is right. While it is off,
     /// this node starts no write where the last one wins.
     public OptionalLong skewMillis() {
-        return control.skewMillis();
+        return sight.skewMillis();
     }
 
     /// True unless another node is known to be down.
     public boolean isAlive(NodeId other) {
         return control.isAlive(other);
+    }
+
+    /// True if the failure detector suspects another node. One that it does not watch yet is not suspected.
+    public boolean suspects(NodeId other) {
+        return sight.verdict(other).filter(verdict -> !verdict.isAlive()).isPresent();
+    }
+
+    /// The wall clocks of the other nodes.
+    public PeerClocks peerClocks() {
+        return sight.peerClocks();
     }
 
     /// True if another node and this one hear each other directly, without a detour.
@@ -291,21 +417,29 @@ public final class Node {
     // ---- Sending ----
 
     private void changed(Metadata before, Metadata after) {
-        control.carryOut(before, after);
+        if (hasBegun) { // the recovered metadata are carried out as a whole
+            if (steward != null) steward.carryOut(before, after);
+            control.carryOut(before, after);
+        }
         env.changed(after);
+        if (hasBegun && steward != null) steward.briefer().brief();
     }
 
-    private void send(NodeId to, ControlMessage message) {
-        if (to.equals(self)) {
-            env.schedule(0, () -> control.receive(self, message));
+    private void send(NodeId to, MembershipMessage message) {
+        put(ShardId.first(to), MEMBERSHIP, message, sink -> MembershipCodec.encode(message, sink));
+    }
+
+    private void send(ShardId to, ControlMessage message) {
+        if (to.equals(shard())) {
+            env.schedule(0, () -> receive(to, message));
             return;
         }
         put(to, CONTROL, message, sink -> ControlCodec.encode(message, sink));
     }
 
-    /// The node's heartbeat, for another thread to send while this one is busy.
+    /// The node's heartbeat, for another thread to send while this one is busy. First shard.
     public Pulse pulse() {
-        return new Pulse(control.membership().rows().getFirst(), env.monotonicNanos());
+        return new Pulse(steward().membership().rows().getFirst(), env.monotonicNanos());
     }
 
     /// A frame with a single message.
@@ -315,8 +449,8 @@ public final class Node {
         return frame.toByteArray();
     }
 
-    private void put(NodeId to, int kind, Versioned message, Consumer<ByteSink> body) {
-        if (!replicas.isRead(to, message)) return;
+    private void put(ShardId to, int kind, Versioned message, Consumer<ByteSink> body) {
+        if (!to.node().equals(self) && !replicas.isRead(to.node(), message)) return;
         put(replicas.outbox().urgentlyTo(to), kind, body);
         replicas.endTurnSoon();
     }
@@ -327,28 +461,5 @@ public final class Node {
         frame.putInt(0);
         body.accept(frame);
         frame.setInt(lengthAt, frame.size() - lengthAt - Integer.BYTES);
-    }
-
-    /// Callbacks from the failure detector.
-    private final class MembershipSide implements io.quorate.core.membership.MembershipEnv {
-        @Override
-        public long monotonicNanos() {
-            return env.monotonicNanos();
-        }
-
-        @Override
-        public long wallMicros() {
-            return env.wallMicros();
-        }
-
-        @Override
-        public void send(NodeId to, MembershipMessage message) {
-            put(to, MEMBERSHIP, message, sink -> MembershipCodec.encode(message, sink));
-        }
-
-        @Override
-        public void changed(Verdict verdict) {
-            control.changed(verdict);
-        }
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.core.publish;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -48,11 +48,11 @@ final class EventSetting implements PeerService {
 
     /// @param startedNanos the time at which this process joined
     private record Joined(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, PeerChannel carriage, long startedNanos) {}
+            ShardEnv env, Supplier<? extends Collection<ShardId>> others, PeerChannel carriage, long startedNanos) {}
 
     private final Runnable changed;
     /// The value that each other node has last shown to this process.
-    private final Map<NodeId, Value> shown = new TreeMap<>();
+    private final Map<ShardId, Value> shown = new TreeMap<>();
 
     private final ArrayDeque<Wait> waits = new ArrayDeque<>();
     private Value value = new Value(0, "");
@@ -68,7 +68,7 @@ final class EventSetting implements PeerService {
     }
 
     /// Parameters as of [Exchange#shareEvents].
-    void join(ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<PeerService, PeerChannel> carry) {
+    void join(ShardEnv env, Supplier<? extends Collection<ShardId>> others, Function<PeerService, PeerChannel> carry) {
         var cluster = new Joined(env, others, carry.apply(this), env.monotonicNanos());
         joined = cluster;
         env.scheduleTick(REPEAT_NANOS, () -> tick(cluster));
@@ -117,7 +117,7 @@ final class EventSetting implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         Joined cluster = joined;
         if (cluster == null) return;
         boolean wantsAnswer = message.getByte() == 1;
@@ -142,10 +142,10 @@ final class EventSetting implements PeerService {
 
     /// A process that starts has been shown nothing. So it sends its value to all nodes, and their answers have theirs.
     private void spread(Joined cluster) {
-        for (NodeId node : lacking(cluster, value)) send(cluster, node, true);
+        for (ShardId node : lacking(cluster, value)) send(cluster, node, true);
     }
 
-    private List<NodeId> lacking(Joined cluster, Value wanted) {
+    private List<ShardId> lacking(Joined cluster, Value wanted) {
         return cluster.others().get().stream()
                 .filter(node -> {
                     Value its = shown.get(node);
@@ -154,7 +154,7 @@ final class EventSetting implements PeerService {
                 .toList();
     }
 
-    private void send(Joined cluster, NodeId to, boolean wantsAnswer) {
+    private void send(Joined cluster, ShardId to, boolean wantsAnswer) {
         cluster.carriage().send(to, sink -> {
             sink.putByte(wantsAnswer ? 1 : 0);
             sink.putVarint(value.version());

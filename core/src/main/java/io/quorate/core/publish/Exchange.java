@@ -1,8 +1,8 @@
 package io.quorate.core.publish;
 
 import io.quorate.core.command.Glob;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.env.ShardEnv;
@@ -31,15 +31,17 @@ public final class Exchange {
 
     /// Joins the exchanges of the other nodes of a cluster.
     ///
-    /// @param others the other nodes at any time
+    /// @param others all other shards of the cluster, at any time
     /// @param carriage makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.host.Replicas#carry]
     public void join(
             ProcessId self,
+            int shard,
             ShardEnv env,
-            Supplier<? extends Collection<NodeId>> others,
+            Supplier<? extends Collection<ShardId>> others,
             Function<PeerService, PeerChannel> carriage) {
-        neighbours = new Neighbours(self, env, others, carriage, subscriptions, this::publish, this::applyLetters);
+        neighbours =
+                new Neighbours(self, shard, env, others, carriage, subscriptions, this::publish, this::applyLetters);
         settingChanged();
     }
 
@@ -48,7 +50,7 @@ public final class Exchange {
     /// @param others the other nodes that can answer, at any time
     /// @param carriage as for [#join]
     public void shareEvents(
-            ShardEnv env, Supplier<? extends Collection<NodeId>> others, Function<PeerService, PeerChannel> carriage) {
+            ShardEnv env, Supplier<? extends Collection<ShardId>> others, Function<PeerService, PeerChannel> carriage) {
         setting.join(env, others, carriage);
     }
 
@@ -101,6 +103,11 @@ public final class Exchange {
 
     // ---- Messages ----
 
+    /// Tells the other shards of new and ended subscriptions now, and not only at the end of the turn.
+    public void reportNow() {
+        if (neighbours != null) neighbours.report();
+    }
+
     /// The subscriptions of this node's clients.
     public Subscriptions subscriptions() {
         return subscriptions;
@@ -117,7 +124,7 @@ public final class Exchange {
     /// As above, for a client of another node.
     ///
     /// @param origin that node; empty for this one
-    public void publish(Optional<NodeId> origin, Kind kind, byte[] channel, byte[] payload) {
+    public void publish(Optional<ShardId> origin, Kind kind, byte[] channel, byte[] payload) {
         if (origin.isEmpty() || neighbours == null) publish(kind, channel, payload);
         else neighbours.giveBack(origin.get(), kind, channel, payload);
     }

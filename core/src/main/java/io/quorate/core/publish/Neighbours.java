@@ -1,7 +1,7 @@
 package io.quorate.core.publish;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The other nodes of the cluster. Each message goes to all of them; how many subscribers they have is known from their
-/// reports, which lag behind by some milliseconds.
+/// The other shards of the cluster. Each message goes to all of them: once to each other node, whose shard passes it on
+/// to the others there. How many subscribers they have is known from their reports, which lag behind by some
+/// milliseconds.
 final class Neighbours implements PeerService {
     /// Takes a message that a client of this node has published through another node.
     interface Own {
@@ -34,8 +35,9 @@ final class Neighbours implements PeerService {
     private record Changed(Kind kind, Topic topic) {}
 
     private final ProcessId self;
+    private final ShardId shard;
     private final ShardEnv env;
-    private final Supplier<? extends Collection<NodeId>> others;
+    private final Supplier<? extends Collection<ShardId>> others;
     private final Subscriptions subscriptions;
     private final Own own;
     /// Runs when other nodes wish for other events than before.
@@ -49,21 +51,23 @@ final class Neighbours implements PeerService {
     private boolean hasReported;
 
     private final PeerChannel carriage;
-    private final Map<NodeId, Neighbour> neighbours = new TreeMap<>();
+    private final Map<ShardId, Neighbour> neighbours = new TreeMap<>();
     /// Topics whose number of subscribers has changed in this turn.
     private final Set<Changed> changes = new LinkedHashSet<>();
     /// Nodes whose messages have arrived in this turn.
-    private final Set<NodeId> toThank = new LinkedHashSet<>();
+    private final Set<ShardId> toThank = new LinkedHashSet<>();
 
     Neighbours(
             ProcessId self,
+            int shard,
             ShardEnv env,
-            Supplier<? extends Collection<NodeId>> others,
+            Supplier<? extends Collection<ShardId>> others,
             Function<PeerService, PeerChannel> carriage,
             Subscriptions subscriptions,
             Own own,
             Runnable wished) {
         this.self = self;
+        this.shard = new ShardId(self.node(), shard);
         this.env = env;
         this.others = others;
         this.subscriptions = subscriptions;
@@ -74,26 +78,33 @@ final class Neighbours implements PeerService {
         env.scheduleTick(TICK_NANOS, this::tick);
     }
 
-    private Neighbour of(NodeId node) {
+    private Neighbour of(ShardId node) {
         return neighbours.computeIfAbsent(node, _ -> new Neighbour(env.monotonicNanos()));
     }
 
-    private void say(NodeId to, PublishMessage message) {
+    private void say(ShardId to, PublishMessage message) {
         carriage.send(to, message::encode);
     }
 
     // ---- Messages ----
 
     void publish(Kind kind, byte[] channel, byte[] payload) {
-        for (NodeId node : others.get()) send(node, false, kind, channel, payload);
+        for (ShardId to : others.get()) {
+            if (to.number() == shard.number() || to.isBeside(shard)) send(to, false, kind, channel, payload);
+        }
+    }
+
+    private void passToOwnShards(PublishMessage.Published message) {
+        for (ShardId to : others.get())
+            if (to.isBeside(shard)) send(to, false, message.kind(), message.channel(), message.payload());
     }
 
     /// Sends a message to the node whose client has published it.
-    void giveBack(NodeId origin, Kind kind, byte[] channel, byte[] payload) {
+    void giveBack(ShardId origin, Kind kind, byte[] channel, byte[] payload) {
         send(origin, true, kind, channel, payload);
     }
 
-    private void send(NodeId to, boolean isOfYourClient, Kind kind, byte[] channel, byte[] payload) {
+    private void send(ShardId to, boolean isOfYourClient, Kind kind, byte[] channel, byte[] payload) {
         long position = of(to).send(PublishMessage.Published.bytes(channel, payload), env.monotonicNanos());
         if (position == 0) return;
         say(to, new PublishMessage.Published(self.start(), position, isOfYourClient, kind, channel, payload));
@@ -105,7 +116,7 @@ final class Neighbours implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource source) {
+    public void receive(ShardId from, ByteSource source) {
         PublishMessage message = PublishMessage.decode(source);
         Neighbour node = of(from);
         long now = env.monotonicNanos();
@@ -117,6 +128,7 @@ final class Neighbours implements PeerService {
                 if (published.isOfYourClient()) {
                     own.publish(published.kind(), published.channel(), published.payload());
                 } else {
+                    if (!from.isBeside(shard)) passToOwnShards(published);
                     subscriptions.deliver(published.kind(), published.channel(), published.payload());
                 }
             }
@@ -137,19 +149,19 @@ final class Neighbours implements PeerService {
     }
 
     /// Tells a node at the end of the turn that its messages have arrived.
-    private void thank(NodeId node) {
+    private void thank(ShardId node) {
         if (toThank.isEmpty()) env.schedule(0, this::thankAll);
         toThank.add(node);
     }
 
     private void thankAll() {
-        for (NodeId node : toThank) {
+        for (ShardId node : toThank) {
             say(node, new PublishMessage.Taken(self.start(), of(node).start(), of(node).received()));
         }
         toThank.clear();
     }
 
-    private void ask(NodeId node, Neighbour its, long now) {
+    private void ask(ShardId node, Neighbour its, long now) {
         if (its.mayAsk(now)) say(node, new PublishMessage.Lost(self.start()));
     }
 
@@ -161,7 +173,8 @@ final class Neighbours implements PeerService {
     }
 
     /// Reports the changes of this turn to all other nodes.
-    private void report() {
+    void report() {
+        if (changes.isEmpty()) return;
         List<PublishMessage.Count> counts = new ArrayList<>(changes.size());
         for (Changed each : changes) {
             counts.add(new PublishMessage.Count(
@@ -169,14 +182,14 @@ final class Neighbours implements PeerService {
         }
         changes.clear();
         hasReported = true;
-        for (NodeId node : others.get()) {
+        for (ShardId node : others.get()) {
             Neighbour its = of(node);
             if (its.reportSent == 0) reportAll(node, its);
             else report(node, its, counts, false);
         }
     }
 
-    private void reportAll(NodeId node, Neighbour its) {
+    private void reportAll(ShardId node, Neighbour its) {
         List<PublishMessage.Count> counts = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             for (Topic topic : subscriptions.topics(kind)) {
@@ -186,7 +199,7 @@ final class Neighbours implements PeerService {
         report(node, its, counts, true);
     }
 
-    private void report(NodeId node, Neighbour its, List<PublishMessage.Count> counts, boolean isFirst) {
+    private void report(ShardId node, Neighbour its, List<PublishMessage.Count> counts, boolean isFirst) {
         for (int from = 0; from == 0 || from < counts.size(); from += TOPICS_MAX) {
             List<PublishMessage.Count> piece = counts.subList(from, Math.min(counts.size(), from + TOPICS_MAX));
             say(node, new PublishMessage.Counted(self.start(), ++its.reportSent, isFirst && from == 0, piece));
@@ -198,12 +211,12 @@ final class Neighbours implements PeerService {
         wishes = letters;
         hasWished |= !letters.isEmpty();
         if (!hasWished) return;
-        for (NodeId node : others.get()) say(node, new PublishMessage.Wished(self.start(), letters));
+        for (ShardId node : others.get()) say(node, new PublishMessage.Wished(self.start(), letters));
     }
 
     private void tick() {
         env.scheduleTick(TICK_NANOS, this::tick);
-        Collection<NodeId> all = others.get();
+        Collection<ShardId> all = others.get();
         long now = env.monotonicNanos();
         // The position of a node that is no member stays: this node's metadata may only be behind.
         neighbours.forEach((node, its) -> {
@@ -211,7 +224,7 @@ final class Neighbours implements PeerService {
         });
         wish(wishes);
         wished.run(); // a node may have gone with its wishes
-        for (NodeId node : all) {
+        for (ShardId node : all) {
             Neighbour its = of(node);
             if (its.reportSent > 0) say(node, new PublishMessage.Reported(self.start(), its.reportSent));
             else if (hasReported) reportAll(node, its); // the node has joined since the last change

@@ -183,7 +183,7 @@ final class ClientRoute implements Route {
             pending.refusal = notWritten(router.name(leads.process().node()) + " has gone");
             return false;
         }
-        Link link = router.linkTo(leads.process());
+        Link link = router.linkTo(leads);
         if (link == null || !link.hasRoom(pending.bytes)) return false;
         Session session = null;
         boolean isAlone = underWay.getOr(pending.asked.partition(), 0) == 1;

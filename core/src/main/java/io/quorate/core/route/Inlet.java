@@ -190,6 +190,6 @@ final class Inlet {
     }
 
     private void say(long number, byte[] body) {
-        router.say(name.origin().node(), new RouteMessage.Answering(name, inflow.tell(), number, body));
+        router.say(name.from(), new RouteMessage.Answering(name, inflow.tell(), number, body));
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import java.util.Optional;
 
 /// The leaders of the partitions, as far as this node knows.
@@ -11,7 +12,17 @@ public interface Leaders {
     /// The leader of a partition in an epoch.
     ///
     /// @param process the one that leads
-    record Leadership(ProcessId process, long epoch) {}
+    /// @param shardNumber its shard that has the partition
+    record Leadership(ProcessId process, int shardNumber, long epoch) {
+        /// The leader on a node's first shard.
+        public Leadership(ProcessId process, long epoch) {
+            this(process, ShardId.FIRST, epoch);
+        }
+
+        public ShardId shard() {
+            return new ShardId(process.node(), shardNumber);
+        }
+    }
 
     /// The newest known leader of a partition; empty if none is known.
     ///

@@ -142,6 +142,6 @@ final class Link {
 
     private void say(long number, byte[] body) {
         saidNanos = router.nowNanos();
-        router.say(name.target().node(), new RouteMessage.Asking(name, inflow.tell(), number, body));
+        router.say(name.to(), new RouteMessage.Asking(name, inflow.tell(), number, body));
     }
 }

@@ -55,24 +55,33 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
         return metadata.get()
                 .placements()
                 .find(id)
-                .flatMap(state -> state.leader().map(leader -> new Leadership(leader, state.epoch())));
+                .flatMap(state -> state.leader().map(leader -> leadership(id, leader, state.epoch())));
     }
 
-    /// A node with a copy of its own asks no other: that one is no newer than its own.
+    private Leadership leadership(PartitionId id, ProcessId process, long epoch) {
+        return new Leadership(process, metadata.get().shardOf(id), epoch);
+    }
+
+    /// A node with a copy of its own asks no other node: that copy is no newer than its own, on whichever shard.
     @Override
     public Optional<Leadership> nearerCopy(int partition) {
         Distances distances = distances();
-        PartitionState state = distances.hasRegions()
-                ? metadata.get().placements().find(PartitionId.of(partition)).orElse(null)
+        PartitionId id = PartitionId.of(partition);
+        boolean isOfOtherShard = metadata.get().shardOf(id) != node.shard().number();
+        PartitionState state = distances.hasRegions() || isOfOtherShard
+                ? metadata.get().placements().find(id).orElse(null)
                 : null;
-        if (state == null || state.leader().isEmpty() || state.copies().contains(self)) return Optional.empty();
+        if (state == null || state.leader().isEmpty()) return Optional.empty();
+        if (state.copies().contains(self))
+            return isOfOtherShard ? Optional.of(leadership(id, node.process(), state.epoch())) : Optional.empty();
+        if (!distances.hasRegions()) return Optional.empty();
         NodeId leader = state.leader().get().node();
         long bound = node.isAlive(leader) ? distances.rank(leader) : Long.MAX_VALUE;
         return distances.nearestFirst(state.copies()).stream()
                 .filter(copy -> distances.rank(copy) < bound && node.isAlive(copy))
                 .findFirst()
                 .flatMap(metadata.get().members()::find)
-                .map(member -> new Leadership(member.process(), state.epoch()));
+                .map(member -> leadership(id, member.process(), state.epoch()));
     }
 
     @Override
@@ -96,7 +105,7 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
                                 replica.equals(self) == node.skewMillis().isPresent())
                         .thenComparingLong(distances()::rank))
                 .flatMap(metadata.get().members()::find)
-                .map(member -> new Leadership(member.process(), PartitionId.LEADERLESS_EPOCH));
+                .map(member -> leadership(id, member.process(), PartitionId.LEADERLESS_EPOCH));
     }
 
     @Override

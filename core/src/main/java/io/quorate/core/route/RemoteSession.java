@@ -2,7 +2,7 @@ package io.quorate.core.route;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Shard;
@@ -182,8 +182,8 @@ final class RemoteSession implements Client {
     }
 
     @Override
-    public Optional<NodeId> node() {
-        return Optional.of(inlet.name().origin().node());
+    public Optional<ShardId> origin() {
+        return Optional.of(inlet.name().from());
     }
 
     /// The user whom the client's own node names.

@@ -58,6 +58,18 @@ public record RouteConfig(
         }
     }
 
+    /// The limits of each of a node's shards.
+    public RouteConfig sharedBy(int shardCount) {
+        return new RouteConfig(
+                patience,
+                silence,
+                answerWithin,
+                reignOverAfter,
+                Math.max(bytesMax / shardCount, 2 * linkBytesMax),
+                linkBytesMax / Math.min(shardCount, 4),
+                messageBytesMax);
+    }
+
     private static void check(String name, Duration value) {
         if (value.isNegative() || value.isZero()) {
             throw new IllegalArgumentException(name + ": " + value + " (must be above 0)");

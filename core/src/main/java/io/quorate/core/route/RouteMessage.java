@@ -1,7 +1,7 @@
 package io.quorate.core.route;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -52,14 +52,19 @@ sealed interface RouteMessage {
     /// Reads a message up to the end of a source.
     ///
     /// @throws MalformedException if the bytes are no message
-    static RouteMessage decode(NodeId from, NodeId to, ByteSource source) {
+    static RouteMessage decode(ShardId from, ShardId to, ByteSource source) {
         int kind = source.getByte();
         long originStart = start(source);
         long targetStart = start(source);
         boolean isAsking = kind == ASKING;
-        var origin = new ProcessId(isAsking ? from : to, originStart);
-        var target = new ProcessId(isAsking ? to : from, targetStart);
-        var link = new LinkName(origin, target, natural(source));
+        ShardId origin = isAsking ? from : to;
+        ShardId target = isAsking ? to : from;
+        var link = new LinkName(
+                new ProcessId(origin.node(), originStart),
+                origin.number(),
+                new ProcessId(target.node(), targetStart),
+                target.number(),
+                natural(source));
         long taken = natural(source);
         long number = natural(source);
         byte[] body = source.getBytes(source.remaining());

@@ -4,6 +4,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -56,16 +57,17 @@ public final class Router implements RemoteLeaders, PeerService {
     private static final int FAILOVER_ROUND_TRIPS = 8;
 
     private final ProcessId self;
+    private final ShardId own;
     private final Env env;
     private final Leaders leaders;
     private final RouteConfig config;
     private final Rules rules;
     private final PeerChannel carriage;
     private final Reply overloaded;
-    /// Links for requests of this process, by target node.
-    private final Map<NodeId, Link> links = new TreeMap<>();
-    /// Links for requests of other processes, by their node.
-    private final Map<NodeId, Inlet> inlets = new TreeMap<>();
+    /// Links for requests of this shard, by their target.
+    private final Map<ShardId, Link> links = new TreeMap<>();
+    /// Links for requests of other shards, by their origin.
+    private final Map<ShardId, Inlet> inlets = new TreeMap<>();
     /// Routes that have had unanswered requests since the last tick.
     private final Map<Long, ClientRoute> busy = new TreeMap<>();
     /// Tasks of the routes whose clients are leaving: see [Route#beforePresence].
@@ -90,12 +92,15 @@ public final class Router implements RemoteLeaders, PeerService {
     ///     [io.quorate.core.node.host.Replicas#carry]
     public Router(
             ProcessId self,
+            int shardNumber,
             Env env,
             Leaders leaders,
             RouteConfig config,
             Rules rules,
             Function<PeerService, PeerChannel> carriage) {
         this.self = self;
+        own = new ShardId(self.node(), shardNumber);
+        if (rules.hold(Rule.ROUTE_NAMES_ITS_SHARD)) lastRouteId = own.firstSerial();
         this.env = env;
         this.leaders = leaders;
         this.config = config;
@@ -265,12 +270,13 @@ public final class Router implements RemoteLeaders, PeerService {
     /// The link to a process; null if the process has ended, or if requests to an earlier process of its node are still
     /// to be given up.
     @Nullable
-    Link linkTo(ProcessId target) {
+    Link linkTo(Leaders.Leadership leads) {
+        ProcessId target = leads.process();
         // A restarted node may believe that it still leads: its former process takes no requests.
         boolean isFormerSelf = target.node().equals(self.node()) && !target.equals(self);
         if (isFormerSelf && rules.hold(Rule.FORMER_SELF_IS_NOT_ASKED)) return null;
         if (leaders.hasEnded(target)) return null; // a request that is not sent is certainly not carried out
-        Link known = links.get(target.node());
+        Link known = links.get(leads.shard());
         if (known != null) {
             long start = known.name().target().start();
             if (start == target.start()) return known;
@@ -278,14 +284,15 @@ public final class Router implements RemoteLeaders, PeerService {
             if (start < target.start()) later(() -> lose(known, "has gone"));
             return null;
         }
-        var link = new Link(new LinkName(self, target, ++lastLinkNumber), config, this);
-        links.put(target.node(), link);
+        var link =
+                new Link(new LinkName(self, own.number(), target, leads.shardNumber(), ++lastLinkNumber), config, this);
+        links.put(leads.shard(), link);
         return link;
     }
 
-    void say(NodeId to, RouteMessage message) {
+    void say(ShardId to, RouteMessage message) {
         tickWithin(TICK_NANOS);
-        if (to.equals(self.node())) {
+        if (to.equals(own)) {
             env.schedule(0, () -> take(message));
         } else {
             carriage.send(to, message::encode);
@@ -311,8 +318,8 @@ public final class Router implements RemoteLeaders, PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
-        take(RouteMessage.decode(from, self.node(), message));
+    public void receive(ShardId from, ByteSource message) {
+        take(RouteMessage.decode(from, own, message));
     }
 
     private void take(RouteMessage message) {
@@ -320,11 +327,11 @@ public final class Router implements RemoteLeaders, PeerService {
         switch (message) {
             case RouteMessage.Asking asking -> take(asking);
             case RouteMessage.Answering answering -> {
-                Link link = links.get(answering.link().target().node());
+                Link link = links.get(answering.link().to());
                 if (link != null && link.name().equals(answering.link())) link.receive(answering);
             }
             case RouteMessage.Closed closed -> {
-                Link link = links.get(closed.link().target().node());
+                Link link = links.get(closed.link().to());
                 if (link != null && link.name().equals(closed.link())) lose(link, "has gone");
             }
         }
@@ -332,7 +339,7 @@ public final class Router implements RemoteLeaders, PeerService {
 
     private void take(RouteMessage.Asking asking) {
         LinkName name = asking.link();
-        NodeId from = name.origin().node();
+        ShardId from = name.from();
         if (!name.target().equals(self)) {
             say(from, new RouteMessage.Closed(name));
             return;
@@ -359,7 +366,7 @@ public final class Router implements RemoteLeaders, PeerService {
 
     /// Gives up a link whose target process has ended or is silent.
     private void lose(Link link, String why) {
-        if (!links.remove(link.name().target().node(), link)) return;
+        if (!links.remove(link.name().to(), link)) return;
         List<Session> sessions = link.close();
         if (!sessions.isEmpty()) happened(RouteEvent.LINK_LOST);
         String whole = name(link.name().target().node()) + " " + why;
@@ -395,7 +402,9 @@ public final class Router implements RemoteLeaders, PeerService {
         for (ClientRoute route : List.copyOf(busy.values())) route.tick(now);
         for (Link link : List.copyOf(links.values())) {
             ProcessId target = link.name().target();
-            boolean isHeardOf = link.tick(now) || leaders.isInTouch(target.node());
+            boolean isHeardOf = link.tick(now)
+                    || leaders.isInTouch(target.node())
+                    || link.name().to().isBeside(own);
             if (link.isBusy() && rules.strikes(Fault.LOST_LINK)) isHeardOf = false;
             if (leaders.hasEnded(target)) lose(link, "has gone");
             else if (!isHeardOf)

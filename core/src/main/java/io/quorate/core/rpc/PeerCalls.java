@@ -1,6 +1,6 @@
 package io.quorate.core.rpc;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// The open requests of one kind to other nodes.
+/// The open requests of one kind to other nodes, each of which is addressed by one of its shards.
 ///
 /// A call goes to any number of nodes, and ends once: when all have answered, at its time-out, or by [Call#end]. Only
 /// the first answer of each asked node counts. Answers to ended calls and to earlier processes are dropped.
@@ -48,7 +48,7 @@ public final class PeerCalls<A> {
     /// Sends a request to some nodes. No listener runs inside this method, even if there are no nodes.
     ///
     /// @param sender sends the request to one node, and never delivers an answer from inside the call
-    public Call call(Collection<NodeId> nodes, BiConsumer<NodeId, RequestId> sender) {
+    public Call call(Collection<ShardId> nodes, BiConsumer<ShardId, RequestId> sender) {
         var call = new Call(new RequestId(start, ++lastNumber), nodes, sender);
         open.put(lastNumber, call);
         call.send();
@@ -58,7 +58,7 @@ public final class PeerCalls<A> {
     }
 
     /// Takes a node's answer.
-    public void answered(NodeId from, RequestId id, A answer) {
+    public void answered(ShardId from, RequestId id, A answer) {
         Call call = id.start() == start ? open.get(id.number()) : null;
         if (call == null || !call.silent.remove(from)) return;
         call.onAnswer.accept(from, answer);
@@ -66,7 +66,7 @@ public final class PeerCalls<A> {
     }
 
     /// True if an open call lacks the answer of a node.
-    public boolean awaits(NodeId node) {
+    public boolean awaits(ShardId node) {
         return open.values().stream().anyMatch(call -> call.silent.contains(node));
     }
 
@@ -105,32 +105,32 @@ public final class PeerCalls<A> {
     /// One request, and the nodes that have not answered it.
     public final class Call {
         private final RequestId id;
-        private final SortedSet<NodeId> silent;
-        private final BiConsumer<NodeId, RequestId> sender;
-        private BiConsumer<NodeId, A> onAnswer = (_, _) -> {};
-        private Consumer<SortedSet<NodeId>> onEnd = _ -> {};
+        private final SortedSet<ShardId> silent;
+        private final BiConsumer<ShardId, RequestId> sender;
+        private BiConsumer<ShardId, A> onAnswer = (_, _) -> {};
+        private Consumer<SortedSet<ShardId>> onEnd = _ -> {};
         private long sinceNanos = timers.monotonicNanos();
 
-        private Call(RequestId id, Collection<NodeId> nodes, BiConsumer<NodeId, RequestId> sender) {
+        private Call(RequestId id, Collection<ShardId> nodes, BiConsumer<ShardId, RequestId> sender) {
             this.id = id;
             this.sender = sender;
             silent = new TreeSet<>(nodes);
         }
 
         /// Sets the listener for each answer that counts.
-        public Call onAnswer(BiConsumer<NodeId, A> listener) {
+        public Call onAnswer(BiConsumer<ShardId, A> listener) {
             onAnswer = listener;
             return this;
         }
 
         /// Sets the listener for the end of the call, which receives the silent nodes.
-        public Call onEnd(Consumer<SortedSet<NodeId>> listener) {
+        public Call onEnd(Consumer<SortedSet<ShardId>> listener) {
             onEnd = listener;
             return this;
         }
 
         /// The nodes that have not answered so far.
-        public SortedSet<NodeId> silent() {
+        public SortedSet<ShardId> silent() {
             return Collections.unmodifiableSortedSet(silent);
         }
 
@@ -150,7 +150,7 @@ public final class PeerCalls<A> {
         }
 
         private void send() {
-            for (NodeId node : silent) sender.accept(node, id);
+            for (ShardId node : silent) sender.accept(node, id);
         }
     }
 }

@@ -491,7 +491,14 @@ public enum Rule {
     /// Requests that wait for a failed node do not count against the budget.
     STALLED_REQUESTS_MAKE_ROOM(Part.OVERLOAD, "let stalled pipelines keep all others waiting"),
     /// A time in which the node stood still is no wait.
-    STANDSTILL_SHEDS_NOTHING(Part.OVERLOAD, "refuse the waiting requests after a pause");
+    STANDSTILL_SHEDS_NOTHING(Part.OVERLOAD, "refuse the waiting requests after a pause"),
+
+    /// A node has the metadata once all its shards have them.
+    REACH_COUNTS_ALL_SHARDS(Part.SHARD, "take the first shard's metadata for that of its node"),
+    /// The routes of two shards of a process have different names.
+    ROUTE_NAMES_ITS_SHARD(Part.SHARD, "let each shard count its routes from 1"),
+    /// A node with a stuck shard sends no heartbeats.
+    STUCK_SHARD_STOPS_HEARTBEATS(Part.SHARD, "go on sending heartbeats while a shard is stuck");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -538,7 +545,10 @@ public enum Rule {
         REGION,
 
         /// More requests than a node can serve.
-        OVERLOAD
+        OVERLOAD,
+
+        /// Several shards in a node.
+        SHARD
     }
 
     private final Part part;

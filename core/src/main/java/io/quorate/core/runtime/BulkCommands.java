@@ -44,28 +44,18 @@ final class BulkCommands {
             Return the newest offset of the partition at its leader, and its number of keys.\
         """;
 
-    private record Cluster(NodeId self, Node node) {
-        boolean suspects(NodeId other) {
-            return !other.equals(self)
-                    && node.membership()
-                            .verdict(other)
-                            .filter(verdict -> !verdict.isAlive())
-                            .isPresent();
-        }
-    }
-
     private final Supplier<Shard> shard;
 
     /// Null on a single node.
-    private @Nullable Cluster cluster;
+    private @Nullable Node cluster;
 
     BulkCommands(Supplier<Shard> shard) {
         this.shard = shard;
     }
 
     /// Has plans name the copies in a cluster.
-    void join(NodeId self, Node node) {
-        cluster = new Cluster(self, node);
+    void join(Node node) {
+        cluster = node;
     }
 
     Command command() {
@@ -140,11 +130,11 @@ final class BulkCommands {
     }
 
     private Planning planning(byte[][] arguments) {
-        if (cluster != null && cluster.node().metadata().members().level() < FeatureLevel.BULK_READS) {
+        if (cluster != null && cluster.metadata().members().level() < FeatureLevel.BULK_READS) {
             throw new Refusal("TRYAGAIN the cluster has no bulk reads until all its nodes run this version");
         }
         var planning = new Planning(arguments, shard.get().knownTables(), this::copies);
-        if (planning.needsCuts() && cluster != null && cluster.node().metadata().level() < FeatureLevel.TRANSACTIONS) {
+        if (planning.needsCuts() && cluster != null && cluster.metadata().level() < FeatureLevel.TRANSACTIONS) {
             throw new Refusal("ERR the cluster has no snapshots before `quorate upgrade finish`");
         }
         return planning;
@@ -152,10 +142,10 @@ final class BulkCommands {
 
     /// The nodes that have a partition and that this node hears, the leader first. Of several regions only the nearest.
     private List<Planning.Copy> copies(int partition) {
-        Cluster known = cluster;
+        Node known = cluster;
         if (known == null) return List.of();
-        Metadata metadata = known.node().metadata();
-        Distances distances = known.node().distances();
+        Metadata metadata = known.metadata();
+        Distances distances = known.distances();
         List<NodeId> heard = distances.nearestFirst(nodes(metadata, PartitionId.of(partition))
                 .filter(node -> !known.suspects(node))
                 .toList());

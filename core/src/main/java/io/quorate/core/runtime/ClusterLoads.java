@@ -9,6 +9,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.SnapshotTurns;
 import io.quorate.core.partition.KeySpan;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /// The distribution of data and load in a cluster: shows it to clients and, while this node is the controller, has the
 /// [Balancer] even it out.
@@ -49,6 +51,9 @@ public final class ClusterLoads implements Distribution {
     private final long roundNanos;
     private LongSupplier freeBytes = () -> Long.MAX_VALUE;
 
+    /// This shard's part of the node's limit for moves: that of the partitions with keys.
+    private double share = 1;
+
     /// The figures of the last round of this node as the controller.
     private Map<PartitionId, Balancer.Load> loads = new TreeMap<>();
 
@@ -62,6 +67,7 @@ public final class ClusterLoads implements Distribution {
         survey = new LoadSurvey(self, env, node, this::report, snapshots.bandwidth());
         moves = new Moves(
                 self,
+                node.shard().number(),
                 new Moves.Surroundings(
                         storage,
                         map,
@@ -73,8 +79,8 @@ public final class ClusterLoads implements Distribution {
                 node.replicas()::carry);
         balancer = new Balancer(storage.rules());
         roundNanos = storage.rules().limit(ROUND_MILLIS, 200) * 1_000_000L;
-        node.checkLearners(this::hasRoom);
-        env.scheduleTick(roundNanos, this::balance);
+        if (node.shard().isFirst()) node.checkLearners(this::hasRoom);
+        if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);
     }
 
     /// Sets the sources of two figures that may change at any time.
@@ -82,7 +88,7 @@ public final class ClusterLoads implements Distribution {
     /// @param bytesASecond the limit for all moves that this node sends; 0 for none
     /// @param room the bytes that are free on its disk
     public void follow(LongSupplier bytesASecond, LongSupplier room) {
-        snapshots.bandwidth().follow(bytesASecond);
+        snapshots.bandwidth().follow(() -> (long) Math.ceil(share * (double) bytesASecond.getAsLong()));
         freeBytes = room;
         snapshots.fills().follow(room);
     }
@@ -90,6 +96,18 @@ public final class ClusterLoads implements Distribution {
     /// Learns of newer metadata.
     void changed() {
         moves.changed();
+        if (node.metadata().shards().count() > 1) share = shareOfPartitions(node.metadata());
+    }
+
+    /// A shard without partitions counts as one, because it may be given one at any time.
+    private double shareOfPartitions(Metadata metadata) {
+        int[] counts = new int[metadata.shards().count()];
+        metadata.placements().forEach((id, _) -> {
+            if (metadata.placements().spanOf(id).isPresent()) counts[metadata.shardOf(id)]++;
+        });
+        metadata.leaderless().forEach((id, _) -> counts[metadata.shardOf(id)]++);
+        int own = node.isInUse() ? counts[node.shard().number()] : 0;
+        return (double) Math.max(1, own) / Math.max(1, IntStream.of(counts).sum());
     }
 
     private LoadReport report(String table) {
@@ -131,9 +149,13 @@ public final class ClusterLoads implements Distribution {
                             loads.put(PartitionId.of(partition), new Balancer.Load(led.bytes(), led.rate())));
             Metadata metadata = node.metadata();
             if (!metadata.members().takingPart().stream()
-                    .allMatch(member -> member.isDead() || reports.containsKey(member.id()))) return;
+                    .allMatch(member -> member.isDead() || hasReported(member.id(), reports))) return;
             balancer.next(metadata, loads).forEach(node::propose);
         });
+    }
+
+    private boolean hasReported(NodeId member, Map<ShardId, LoadReport> reports) {
+        return reports.keySet().containsAll(node.metadata().shards().of(List.of(member)));
     }
 
     private boolean hasRoom(Change.LearnerAdded added) {
@@ -153,13 +175,13 @@ public final class ClusterLoads implements Distribution {
             List<Moving> moving = new ArrayList<>();
             reports.forEach((from, report) -> report.transfers()
                     .forEach(its -> moving.add(
-                            new Moving(PartitionId.of(its.partition()).toString(), members.nameOf(from), its))));
+                            new Moving(PartitionId.of(its.partition()).toString(), members.nameOf(from.node()), its))));
             then.accept(new View(
                     parts(table, byPartition(reports.values())),
                     reports.values().stream().map(LoadReport::hot).reduce(LoadReport.Hot.NONE, LoadReport.Hot::plus),
                     moving,
                     members.present().stream()
-                            .filter(each -> !reports.containsKey(each))
+                            .filter(each -> !hasReported(each, reports))
                             .map(members::nameOf)
                             .toList()));
         });

@@ -3,6 +3,7 @@ package io.quorate.core.runtime;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.Bandwidth;
 import io.quorate.core.rpc.MessageKind;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Gathers the [LoadReport]s of all nodes.
+/// Gathers the [LoadReport]s of all shards.
 ///
 /// ```
 /// question:  | 1 u8 | request id | table | mean rate | count | node | free bytes | ... |
@@ -28,7 +29,7 @@ import java.util.function.Function;
 /// ```
 ///
 /// A question names the nodes with little room on their disks, so that no leader sends them a span. It also has
-/// the requests a second that a node leads on average.
+/// the requests a second that a shard leads on average.
 final class LoadSurvey implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
@@ -66,26 +67,28 @@ final class LoadSurvey implements PeerService {
 
     /// Asks the nodes that are up and know the question.
     ///
-    /// @param then receives the reports by their nodes, never from inside the call
-    void begin(String table, Consumer<Map<NodeId, LoadReport>> then) {
-        List<NodeId> others = node.metadata().members().present().stream()
-                .filter(other -> !other.equals(self)
-                        && node.isAlive(other)
-                        && node.replicas().level(other) >= FeatureLevel.MOVES)
+    /// @param then receives the reports by their shards, never from inside the call
+    void begin(String table, Consumer<Map<ShardId, LoadReport>> then) {
+        List<NodeId> nodes = node.metadata().members().present().stream()
+                .filter(other -> other.equals(self)
+                        || node.isAlive(other) && node.replicas().level(other) >= FeatureLevel.MOVES)
                 .toList();
-        Map<NodeId, LoadReport> reports = new TreeMap<>();
+        List<ShardId> others = node.metadata().shards().of(nodes).stream()
+                .filter(other -> !other.equals(node.shard()))
+                .toList();
+        Map<ShardId, LoadReport> reports = new TreeMap<>();
         calls.call(others, (to, request) -> channel.send(to, sink -> putQuestion(request, table, sink)))
                 .onAnswer(reports::put)
                 .onEnd(_ -> {
-                    reports.put(self, own.apply(table));
+                    reports.put(node.shard(), own.apply(table));
                     long largest = reports.values().stream()
                             .flatMap(report -> report.led().stream())
                             .mapToLong(LoadReport.Led::bytes)
                             .max()
                             .orElse(0);
                     long roomy = ROOMY_BYTES + COPIES * largest;
-                    reports.forEach((from, report) ->
-                            freeBytes.compute(from, (_, _) -> report.freeBytes() < roomy ? report.freeBytes() : null));
+                    reports.forEach((from, report) -> freeBytes.compute(
+                            from.node(), (_, _) -> report.freeBytes() < roomy ? report.freeBytes() : null));
                     meanRate = reports.values().stream()
                                     .flatMap(report -> report.led().stream())
                                     .mapToLong(LoadReport.Led::rate)
@@ -124,7 +127,7 @@ final class LoadSurvey implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         int kind = message.getByte();
         RequestId request = RequestId.decode(message);
         if (kind == ANSWER) {
@@ -133,7 +136,7 @@ final class LoadSurvey implements PeerService {
         }
         LoadReport report = own.apply(message.getText());
         // The controller asks all the time, and so knows best.
-        if (node.controller().filter(from::equals).isPresent()) {
+        if (from.isFirst() && node.controller().filter(from.node()::equals).isPresent()) {
             bandwidth.othersLead(message.getVarint());
             freeBytes.clear();
             for (int left = message.getCount(NodeId.BYTES); left > 0; left--)

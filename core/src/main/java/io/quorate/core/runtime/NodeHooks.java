@@ -1,6 +1,6 @@
 package io.quorate.core.runtime;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Replica;
@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 public interface NodeHooks {
     /// A node's knowledge of where keys and nodes are.
     ///
-    /// @param peers the other nodes at any time
-    record Routing(SlotMap map, Leaders leaders, Supplier<List<NodeId>> peers) {}
+    /// @param peers all other shards at any time
+    record Routing(SlotMap map, Leaders leaders, Supplier<List<ShardId>> peers) {}
 
     /// This node serves as the leader of a partition from now on.
     void serving(int partition, Assignment assignment);

@@ -1,26 +1,29 @@
 package io.quorate.core.runtime;
 
 import io.quorate.core.backup.ClusterBackup;
+import io.quorate.core.clients.ClientIds;
 import io.quorate.core.clocks.ClockSurvey;
 import io.quorate.core.command.Command;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.membership.PeerClocks;
+import io.quorate.core.node.LocalShards;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.LeaderlessCopy;
 import io.quorate.core.node.host.LeaderlessPorts;
 import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.node.transport.NodeEnv;
+import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.route.Leaders;
 import io.quorate.core.route.MetadataLeaders;
@@ -42,12 +45,14 @@ import io.quorate.core.users.ClusterUsers;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A whole node of a cluster: control plane, replicas, router, shard and services.
+/// One shard of a cluster's node, whole: control plane, replicas, router, request path and services. A process has one
+/// for each of its shards. They share nothing, and reach each other as they reach the shards of other nodes.
 ///
 /// All methods are called on one thread, and none blocks.
 public final class NodeRuntime {
@@ -76,11 +81,15 @@ public final class NodeRuntime {
     private final ClusterBackup backup;
     private final ClusterUsers users;
     private final WholeCluster wholeCluster;
-    private final ClockSurvey clocks;
+    private final LocalShards shards;
+
+    /// Null on all shards but the first.
+    private final @Nullable ClockSurvey clocks;
+
     private final ClusterLoads loads;
 
-    /// The other members of the cluster.
-    private List<NodeId> peers = List.of();
+    /// All other shards of the cluster.
+    private List<ShardId> peers = List.of();
 
     /// A node that has yet to read its commit log: see [#start].
     public NodeRuntime(Settings settings, NodePorts ports, NodeServices services, NodeHooks hooks) {
@@ -89,6 +98,7 @@ public final class NodeRuntime {
         this.hooks = hooks;
         self = settings.setup().newcomer().process();
         env = ports.shardEnv();
+        shards = ports.shards();
         Rules rules = settings.rules();
 
         // Control plane and replicas.
@@ -96,6 +106,7 @@ public final class NodeRuntime {
         node = new Node(
                 settings.setup(),
                 new ProtocolEnv(ports.nodeEnv()),
+                shards,
                 this::host,
                 listener -> {
                     log.add(ports.log().apply(listener));
@@ -108,12 +119,13 @@ public final class NodeRuntime {
 
         // The request path.
         NodeHooks.Routing routing = hooks.routing(new NodeHooks.Routing(
-                new TableMap(node::metadata, node::propose),
+                new TableMap(node::metadata, node::propose, node.shard()),
                 new MetadataLeaders(node::metadata, self.node(), node),
                 () -> peers));
         map = routing.map();
         var callbacks = new Callbacks();
-        var router = new Router(self, callbacks, routing.leaders(), settings.route(), rules, node.replicas()::carry);
+        var router = new Router(
+                self, shards.own(), callbacks, routing.leaders(), settings.route(), rules, node.replicas()::carry);
         List<Command> commands = new ArrayList<>(settings.commands());
         commands.addAll(services.commands());
         shard = new ClusterShard(
@@ -133,7 +145,7 @@ public final class NodeRuntime {
         shard.shard()
                 .transactions()
                 .network()
-                .join(self, partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
+                .join(self, node.shard(), partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
         node.tables()
                 .probeWith((table, then) -> PrefixScan.begin(
                         router.open().orElseThrow(), map, node.metadata().level(), table, then));
@@ -148,9 +160,20 @@ public final class NodeRuntime {
                 new KnownMetadata(self.node(), node, map, shard.shard().transactions()));
         users = new ClusterUsers(node, env, ports.users());
         services.join(self, env, node, routing.peers());
-        wholeCluster = new OneServer(self, env, node, shard, map, services.exchange());
-        clocks = new ClockSurvey(self, callbacks, node.membership(), node.replicas()::carry);
-        node.tables().locateWith(new RegionSurvey(node, clocks)::locate);
+        wholeCluster = new OneServer(env, node, shard, map, services.exchange());
+        shard.numberConnections(_ -> ClientIds.of(
+                self,
+                ports.connectionCount().getAsLong(),
+                node.metadata().members().byId().keySet()));
+        clocks = node.shard().isFirst()
+                ? new ClockSurvey(self, callbacks, node.membership(), node.replicas()::carry)
+                : null;
+        node.tables()
+                .locateWith(
+                        clocks != null
+                                ? new RegionSurvey(node, clocks)::locate
+                                : (table, then) -> node.askFirst(
+                                        (first, answer) -> first.tables().locate(table, answer), then));
         loads = new ClusterLoads(self, node, shard, map);
         node.tables().distributeWith(loads);
         services.serve(shard.shard());
@@ -163,6 +186,13 @@ public final class NodeRuntime {
         node.recover(records);
         shard.start();
         follow(node.metadata());
+    }
+
+    /// Hands the other shards what this one has for them. Called before replies leave, so that a client finds on every
+    /// shard what it has been told of, such as its subscription.
+    public void beforeReplies() {
+        services.exchange().reportNow();
+        node.replicas().outbox().flushLocal();
     }
 
     // ---- The parts ----
@@ -193,13 +223,14 @@ public final class NodeRuntime {
         return loads;
     }
 
+    /// On the first shard.
     public ClockSurvey clocks() {
-        return clocks;
+        return Objects.requireNonNull(clocks, "only the first shard measures clocks");
     }
 
     /// The clocks with which this node compares its own.
     public PeerClocks peerClocks() {
-        PeerClocks clocks = node.membership().peerClocks();
+        PeerClocks clocks = node.peerClocks();
         // The only voter serves without the others, which are spares. So it must not wait for their clocks.
         boolean isAlone = clocks.nodeCount() > 0
                 && clocks.heard().isEmpty()
@@ -226,7 +257,7 @@ public final class NodeRuntime {
     private static TxnNetwork.@Nullable Leader leaderOf(Leaders leaders, int partition) {
         Leaders.Leadership leads = leaders.of(partition).orElse(null);
         if (leads == null || leaders.seemsEnded(leads.process()) || leaders.hasEnded(leads.process())) return null;
-        return new TxnNetwork.Leader(leads.process().node(), leads.epoch());
+        return new TxnNetwork.Leader(leads.shard(), leads.epoch());
     }
 
     private HostedReplica host(ReplicaPorts ports) {
@@ -259,18 +290,17 @@ public final class NodeRuntime {
         if (metadata.index() == 0) return;
         users.follow(metadata.users());
         loads.changed();
-        peers = metadata.members().byId().values().stream()
-                .filter(member ->
-                        !member.is(Member.State.REMOVED) && !member.id().equals(self.node()))
-                .map(Member::id)
+        peers = metadata.shards().of(metadata.members().present()).stream()
+                .filter(other -> !other.equals(node.shard()))
                 .toList();
         services.tracking().ledBy(leaders(metadata));
     }
 
-    private static Set<NodeId> leaders(Metadata metadata) {
-        Set<NodeId> leaders = new TreeSet<>();
+    private static Set<ShardId> leaders(Metadata metadata) {
+        Set<ShardId> leaders = new TreeSet<>();
         metadata.placements()
-                .forEach((_, partition) -> partition.leader().ifPresent(leader -> leaders.add(leader.node())));
+                .forEach((id, partition) ->
+                        partition.leader().ifPresent(leader -> leaders.add(metadata.shardOf(id, leader.node()))));
         return leaders;
     }
 
@@ -317,7 +347,9 @@ public final class NodeRuntime {
 
         @Override
         public void send(NodeId to, byte[] frame, boolean isUrgent) {
-            outer.send(to, frame, isUrgent);
+            if (!node.isInUse()) return;
+            if (to.equals(self.node())) shards.post(ShardNumber.receiverOf(frame), other -> other.receive(to, frame));
+            else if (!node.isSilenced()) outer.send(to, frame, isUrgent);
         }
 
         @Override

@@ -4,8 +4,8 @@ import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Execution;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.script.FunctionCommands;
@@ -90,13 +90,13 @@ public final class NodeServices {
         exchange.announce(served.keyEvents());
     }
 
-    /// Extends the services to the other nodes of a cluster.
-    void join(ProcessId self, ShardEnv env, Node node, Supplier<List<NodeId>> peers) {
-        exchange.join(self, env, peers, node.replicas()::carry);
+    /// Extends the services to all other shards of a cluster.
+    void join(ProcessId self, ShardEnv env, Node node, Supplier<List<ShardId>> peers) {
+        exchange.join(self, node.shard().number(), env, peers, node.replicas()::carry);
         tracking.join(self, env, peers, node.replicas()::carry);
         spread.join(env, peers, node.replicas()::carry);
         spread.commitLibraries(node.libraries());
-        bulk.join(self.node(), node);
+        bulk.join(node);
     }
 
     /// Writes the newest libraries that any node in reach has to this node's disk.

@@ -10,6 +10,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.shard.ClusterShard;
@@ -31,20 +32,19 @@ final class OneServer implements WholeCluster {
     private final KeyCensus census;
     private final RemoteClients clients;
 
-    OneServer(ProcessId process, ShardEnv env, Node node, ClusterShard shard, SlotMap map, Exchange exchange) {
+    OneServer(ShardEnv env, Node node, ClusterShard shard, SlotMap map, Exchange exchange) {
+        ProcessId process = node.process();
         self = process.node();
         this.node = node;
         this.map = map;
         census = new KeyCensus(env, new Counted(shard.counts()), node.replicas()::carry);
-        exchange.shareEvents(env, this::listeners, node.replicas()::carry);
+        exchange.shareEvents(env, this::allListeners, node.replicas()::carry);
         clients = new RemoteClients(
                 process,
                 env,
-                map::nameOf,
+                other -> map.nameOf(other.node()),
                 (request, then) -> Errand.run(shard.shard(), env, request, then),
                 node.replicas()::carry);
-        shard.numberConnections(count ->
-                ClientIds.of(process, count, node.metadata().members().byId().keySet()));
     }
 
     @Override
@@ -59,11 +59,22 @@ final class OneServer implements WholeCluster {
 
     @Override
     public void askNodeOf(long client, byte[][] request, Consumer<Reply> then) {
-        clients.ask(nodesOf(client), request, then);
+        clients.ask(nodesOf(client).stream().map(ShardId::first).toList(), request, then);
     }
 
     private List<NodeId> nodesOf(long client) {
         return others().filter(other -> ClientIds.mayBeOf(other, client)).toList();
+    }
+
+    /// The shards of the [#listeners], and the other shards of this node.
+    private List<ShardId> allListeners() {
+        return node
+                .metadata()
+                .shards()
+                .of(Stream.concat(listeners().stream(), Stream.of(self)).toList())
+                .stream()
+                .filter(other -> !other.equals(node.shard()))
+                .toList();
     }
 
     /// The other nodes that read the messages, and are not known to be down.
@@ -93,12 +104,14 @@ final class OneServer implements WholeCluster {
             return map.partitions().stream()
                     .map(Layout.Area::partition)
                     .filter(partition -> !PartitionId.of(partition).isLeaderless())
+                    .filter(partition -> node.metadata().shardOf(PartitionId.of(partition))
+                            == node.shard().number())
                     .toList();
         }
 
         @Override
-        public Collection<NodeId> others() {
-            return listeners();
+        public Collection<ShardId> others() {
+            return listeners().stream().map(node.shard()::on).toList();
         }
 
         @Override

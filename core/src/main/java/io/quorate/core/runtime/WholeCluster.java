@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /// A cluster as the one server that clients of the plain port see. Called on the shard's thread only.
 public interface WholeCluster {
-    /// The numbers of keys in all tables with leaders.
+    /// The numbers of keys in the partitions with leaders that this shard's number has, on whichever nodes.
     KeyCounts keys();
 
     /// The name of the other node that has given out a client's id; empty if there is none. The client may have left.

@@ -2,7 +2,7 @@ package io.quorate.core.script;
 
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
@@ -66,12 +66,12 @@ public final class ScriptSpread implements PeerService {
     private final Supplier<LongScript> longScript;
 
     /// Nodes that did not take the last order in time. Clients do not wait for them.
-    private final Set<NodeId> silent = new TreeSet<>();
+    private final Set<ShardId> silent = new TreeSet<>();
 
     private @Nullable PeerChannel channel;
     private @Nullable ShardEnv env;
     private @Nullable ClusterLibraries clusterLibraries;
-    private Supplier<? extends Collection<NodeId>> others = List::of;
+    private Supplier<? extends Collection<ShardId>> others = List::of;
     private @Nullable PeerCalls<Reply> orders;
     /// Kills are sent once: a repetition might end the next script as well.
     private @Nullable PeerCalls<Reply> kills;
@@ -97,7 +97,7 @@ public final class ScriptSpread implements PeerService {
     ///     [io.quorate.core.node.host.Replicas#carry]
     public void join(
             ShardEnv surroundings,
-            Supplier<? extends Collection<NodeId>> nodes,
+            Supplier<? extends Collection<ShardId>> nodes,
             Function<PeerService, PeerChannel> carry) {
         env = surroundings;
         others = nodes;
@@ -170,7 +170,7 @@ public final class ScriptSpread implements PeerService {
         order(orders, body, kind, _ -> {}, missing -> then.accept(isMinority(missing)));
     }
 
-    private boolean isMinority(Set<NodeId> nodes) {
+    private boolean isMinority(Set<ShardId> nodes) {
         return 2 * nodes.size() <= others.get().size();
     }
 
@@ -218,7 +218,7 @@ public final class ScriptSpread implements PeerService {
             Consumer<ByteSink> body,
             int kind,
             Consumer<Reply> each,
-            Consumer<Set<NodeId>> then) {
+            Consumer<Set<ShardId>> then) {
         if (calls == null) {
             then.accept(new TreeSet<>());
             return;
@@ -238,7 +238,7 @@ public final class ScriptSpread implements PeerService {
     }
 
     /// @param number of the order; 0 for a message that wants no answer
-    private void send(NodeId to, int kind, long number, Consumer<ByteSink> body) {
+    private void send(ShardId to, int kind, long number, Consumer<ByteSink> body) {
         send(to, sink -> {
             sink.putByte(kind);
             sink.putVarint(number);
@@ -246,7 +246,7 @@ public final class ScriptSpread implements PeerService {
         });
     }
 
-    private void send(NodeId to, Consumer<ByteSink> message) {
+    private void send(ShardId to, Consumer<ByteSink> message) {
         if (channel != null) channel.send(to, message);
     }
 
@@ -254,7 +254,7 @@ public final class ScriptSpread implements PeerService {
     void ask() {
         if (env == null || env.monotonicNanos() - askedNanos < ASK_NANOS) return;
         askedNanos = env.monotonicNanos();
-        for (NodeId node : others.get()) send(node, sink -> sink.putByte(WANTED));
+        for (ShardId node : others.get()) send(node, sink -> sink.putByte(WANTED));
     }
 
     /// Starts the timer that names the version, and that saves libraries which the disk has refused.
@@ -270,11 +270,11 @@ public final class ScriptSpread implements PeerService {
         if (!libraries.get().areInLog()) others.get().forEach(this::sendVersion);
     }
 
-    private void sendVersion(NodeId to) {
+    private void sendVersion(ShardId to) {
         send(to, VERSION, 0, sink -> sink.putVarint(libraries.get().version()));
     }
 
-    private void sendLibraries(NodeId to) {
+    private void sendLibraries(ShardId to) {
         Libraries mine = libraries.get();
         if (mine.areInLog()) return;
         send(to, LIBRARIES, 0, sink -> putLibraries(sink, mine.version(), mine.dump()));
@@ -288,7 +288,7 @@ public final class ScriptSpread implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         silent.remove(from);
         switch (message.getByte()) {
             case SCRIPT -> {
@@ -333,7 +333,7 @@ public final class ScriptSpread implements PeerService {
         }
     }
 
-    private static void answered(@Nullable PeerCalls<Reply> calls, NodeId from, long number, String refusal) {
+    private static void answered(@Nullable PeerCalls<Reply> calls, ShardId from, long number, String refusal) {
         Reply outcome = refusal.isEmpty() ? Reply.OK : Reply.error(refusal);
         if (calls != null) calls.answered(from, new RequestId(NO_START, number), outcome);
     }
@@ -347,7 +347,7 @@ public final class ScriptSpread implements PeerService {
         }
     }
 
-    private void take(NodeId from, long number) {
+    private void take(ShardId from, long number) {
         if (number != 0) send(from, TAKEN, number, _ -> {});
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.core.tracking;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -51,11 +51,11 @@ final class ChangeStreams implements PeerService {
 
     private final ProcessId self;
     private final ShardEnv env;
-    private final Supplier<? extends Collection<NodeId>> others;
+    private final Supplier<? extends Collection<ShardId>> others;
     private final TrackedKeys keys;
     private final Rules rules;
     private final PeerChannel carriage;
-    private final Map<NodeId, Neighbour> neighbours = new TreeMap<>();
+    private final Map<ShardId, Neighbour> neighbours = new TreeMap<>();
     /// Number of this node's wish; 0 if its clients track nothing.
     private long wish;
 
@@ -67,13 +67,13 @@ final class ChangeStreams implements PeerService {
 
     private long changedBytes;
     private boolean isToldSoon;
-    private Set<NodeId> leaders = new TreeSet<>();
+    private Set<ShardId> leaders = new TreeSet<>();
     private long tickCount;
 
     ChangeStreams(
             ProcessId self,
             ShardEnv env,
-            Supplier<? extends Collection<NodeId>> others,
+            Supplier<? extends Collection<ShardId>> others,
             Function<PeerService, PeerChannel> carriage,
             TrackedKeys keys,
             Rules rules) {
@@ -86,11 +86,11 @@ final class ChangeStreams implements PeerService {
         env.scheduleTick(TICK_NANOS, this::tick);
     }
 
-    private void say(NodeId to, ChangeMessage message) {
+    private void say(ShardId to, ChangeMessage message) {
         carriage.send(to, message::encode);
     }
 
-    private Neighbour of(NodeId node) {
+    private Neighbour of(ShardId node) {
         return neighbours.computeIfAbsent(node, _ -> new Neighbour());
     }
 
@@ -100,14 +100,14 @@ final class ChangeStreams implements PeerService {
     void want(boolean isWanted) {
         if (isWanted == wish > 0) return;
         wish = isWanted ? ++lastWish : 0;
-        for (NodeId node : others.get()) say(node, new ChangeMessage.Wish(self.start(), wish));
+        for (ShardId node : others.get()) say(node, new ChangeMessage.Wish(self.start(), wish));
     }
 
     /// Learns which nodes lead partitions, whenever that changes.
-    void ledBy(Collection<NodeId> now) {
+    void ledBy(Collection<ShardId> now) {
         leaders = new TreeSet<>(now);
-        leaders.remove(self.node());
-        for (NodeId node : leaders) of(node).hasLed = true;
+
+        for (ShardId node : leaders) of(node).hasLed = true;
     }
 
     @Override
@@ -116,7 +116,7 @@ final class ChangeStreams implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource source) {
+    public void receive(ShardId from, ByteSource source) {
         switch (ChangeMessage.decode(source)) {
             case ChangeMessage.Wish(long start, long wanted) -> wished(from, start, wanted);
             case ChangeMessage.Changed(ChangeMessage.Name stream, long number, List<byte[]> its) -> {
@@ -134,7 +134,7 @@ final class ChangeStreams implements PeerService {
     ///
     /// @param needed number of the message that must have come before
     /// @return false if the message concerns no current stream, or if any key may have changed anyway
-    private boolean heard(NodeId from, ChangeMessage.Name stream, long number, long needed) {
+    private boolean heard(ShardId from, ChangeMessage.Name stream, long number, long needed) {
         if (stream.to() != self.start() || stream.wish() != wish) return false;
         Neighbour its = of(from);
         ChangeMessage.Name known = its.received;
@@ -152,7 +152,7 @@ final class ChangeStreams implements PeerService {
 
     // ---- What others want to know ----
 
-    private void wished(NodeId from, long start, long wanted) {
+    private void wished(ShardId from, long start, long wanted) {
         Neighbour its = of(from);
         if (its.sent != null && start < its.sent.to()) return;
         if (wanted == 0) {
@@ -207,11 +207,11 @@ final class ChangeStreams implements PeerService {
     private void tick() {
         env.scheduleTick(TICK_NANOS, this::tick);
         if (++tickCount % TICKS_PER_BEAT == 0) keys.beat();
-        Collection<NodeId> all = others.get();
+        Collection<ShardId> all = others.get();
         neighbours.keySet().retainAll(all);
         long now = env.monotonicNanos();
         boolean mayHaveChanged = false;
-        for (NodeId node : all) {
+        for (ShardId node : all) {
             Neighbour its = of(node);
             if (its.sent != null && now - its.wishedNanos > SILENCE_NANOS) its.sent = null;
             if (its.sent != null) say(node, new ChangeMessage.Newest(its.sent, its.sentNumber));

@@ -1,7 +1,7 @@
 package io.quorate.core.tracking;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
@@ -45,14 +45,14 @@ public final class Tracking {
     public void join(
             ProcessId self,
             ShardEnv env,
-            Supplier<? extends Collection<NodeId>> others,
+            Supplier<? extends Collection<ShardId>> others,
             Function<PeerService, PeerChannel> carriage) {
         streams = new ChangeStreams(self, env, others, carriage, keys, rules);
         if (rules.hold(Rule.EARLY_DROP_IS_REPEATED)) keys.repeatEarly();
     }
 
     /// Learns which nodes lead partitions, whenever that changes.
-    public void ledBy(Collection<NodeId> leaders) {
+    public void ledBy(Collection<ShardId> leaders) {
         if (streams != null) streams.ledBy(leaders);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.core.txn;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 
@@ -8,8 +9,12 @@ import io.quorate.core.wire.ByteSource;
 ///
 /// @param node the coordinator's node
 /// @param start start number of its process
-/// @param number counts the attempts of that process
+/// @param number counts the attempts of the coordinator's shard, from its [ShardId#firstSerial]
 public record TxnId(NodeId node, long start, long number) {
+    public ShardId coordinator() {
+        return ShardId.ofSerial(node, number);
+    }
+
     public void encode(ByteSink sink) {
         node.encode(sink);
         sink.putVarint(start);

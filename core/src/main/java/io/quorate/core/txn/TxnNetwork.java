@@ -1,7 +1,7 @@
 package io.quorate.core.txn;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Carries the messages of transactions between the nodes of a cluster, and within this one.
 public final class TxnNetwork implements PeerService {
     /// The leader of a partition in an epoch.
-    public record Leader(NodeId node, long epoch) {}
+    public record Leader(ShardId shard, long epoch) {}
 
     /// This node's knowledge of leaders.
     @FunctionalInterface
@@ -27,13 +27,13 @@ public final class TxnNetwork implements PeerService {
         Leader leaderOf(int partition);
     }
 
-    private record Joined(ProcessId self, Directory directory, PeerChannel channel) {}
+    private record Joined(ProcessId self, ShardId shard, Directory directory, PeerChannel channel) {}
 
     private final Timers timers;
-    /// Messages to this node itself, which are delivered at the end of the turn.
+    /// Messages to this shard itself, which are delivered at the end of the turn.
     private final ArrayDeque<TxnMessage> own = new ArrayDeque<>();
 
-    private BiConsumer<NodeId, TxnMessage> receiver = (_, _) -> {};
+    private BiConsumer<ShardId, TxnMessage> receiver = (_, _) -> {};
     /// Null on a single node.
     private @Nullable Joined joined;
 
@@ -42,17 +42,21 @@ public final class TxnNetwork implements PeerService {
     }
 
     /// Sets the receiver of all messages.
-    public void deliverTo(BiConsumer<NodeId, TxnMessage> its) {
+    public void deliverTo(BiConsumer<ShardId, TxnMessage> its) {
         receiver = its;
     }
 
     /// Connects this node to the others.
-    public void join(ProcessId self, Directory directory, Function<PeerService, PeerChannel> carriage) {
-        joined = new Joined(self, directory, carriage.apply(this));
+    public void join(ProcessId self, ShardId shard, Directory directory, Function<PeerService, PeerChannel> carriage) {
+        joined = new Joined(self, shard, directory, carriage.apply(this));
     }
 
     public ProcessId self() {
         return Objects.requireNonNull(joined).self();
+    }
+
+    public ShardId shard() {
+        return Objects.requireNonNull(joined).shard();
     }
 
     /// See [Directory#leaderOf].
@@ -61,8 +65,8 @@ public final class TxnNetwork implements PeerService {
     }
 
     /// Sends a message, which never arrives inside the call.
-    public void send(NodeId to, TxnMessage message) {
-        if (!to.equals(self().node())) {
+    public void send(ShardId to, TxnMessage message) {
+        if (!to.equals(shard())) {
             Objects.requireNonNull(joined).channel().send(to, sink -> TxnCodec.encode(message, sink));
             return;
         }
@@ -73,13 +77,13 @@ public final class TxnNetwork implements PeerService {
     /// Sends a message to the leader of its partition, if one is known.
     public void send(TxnMessage.ToLeader message) {
         Leader leader = leaderOf(message.header().partition());
-        if (leader != null) send(leader.node(), message);
+        if (leader != null) send(leader.shard(), message);
     }
 
     private void deliverOwn() {
         List<TxnMessage> due = List.copyOf(own);
         own.clear();
-        for (TxnMessage message : due) receiver.accept(self().node(), message);
+        for (TxnMessage message : due) receiver.accept(shard(), message);
     }
 
     @Override
@@ -88,7 +92,7 @@ public final class TxnNetwork implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         TxnMessage decoded = TxnCodec.decode(message);
         receiver.accept(from, decoded);
     }

@@ -3,6 +3,7 @@ package io.quorate.core.census;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.HandNetwork;
 import io.quorate.core.shard.partition.KeyCounts;
 import io.quorate.core.shard.replicated.CopyCounts;
@@ -50,7 +51,7 @@ class KeyCensusTest {
         }
 
         @Override
-        public Collection<NodeId> others() {
+        public Collection<ShardId> others() {
             return network.others(id);
         }
 

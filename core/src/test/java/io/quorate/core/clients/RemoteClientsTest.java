@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.HandNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RemoteClientsTest {
@@ -25,7 +27,7 @@ class RemoteClientsTest {
         return new RemoteClients(
                 new ProcessId(node, start),
                 network,
-                NodeId::toString,
+                ShardId::toString,
                 (request, then) -> {
                     assertThat(request).isDeepEqualTo(REQUEST);
                     carriedOut.add(node);
@@ -35,7 +37,7 @@ class RemoteClientsTest {
     }
 
     private void ask(RemoteClients through, NodeId... nodes) {
-        through.ask(List.of(nodes), REQUEST, replies::add);
+        through.ask(Stream.of(nodes).map(ShardId::first).toList(), REQUEST, replies::add);
         network.run(Duration.ofSeconds(5));
     }
 

@@ -3,6 +3,7 @@ package io.quorate.core.clocks;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.MembershipConfig;
 import io.quorate.core.membership.MembershipEnv;
@@ -83,10 +84,11 @@ final class ClockedNodes {
         @Override
         public void changed(Verdict verdict) {}
 
-        private void carry(NodeId to, Consumer<ByteSink> message) {
+        private void carry(ShardId to, Consumer<ByteSink> message) {
             var sink = new ByteSink(16);
             message.accept(sink);
-            if (lossCount-- <= 0) deliver(to, other -> other.survey.receive(id, new ByteSource(sink.toByteArray())));
+            if (lossCount-- > 0) return;
+            deliver(to.node(), other -> other.survey.receive(ShardId.first(id), new ByteSource(sink.toByteArray())));
         }
 
         private void deliver(NodeId to, Consumer<Node> arrival) {

@@ -93,6 +93,7 @@ class ChangeCodecTest {
                 new Change.Reborn(newcomer(4), node(1)),
                 new Change.RepairTimeSet(600_000),
                 new Change.HandedOver(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, node(1)),
+                new Change.ShardsRaised(4),
                 new Change.Raised(3));
     }
 
@@ -144,10 +145,10 @@ class ChangeCodecTest {
         Samples.cluster(3, 4).encode(sink);
         byte[] bytes = sink.toByteArray();
         assertThat(Metadata.decode(new ByteSource(bytes))).isEqualTo(Samples.cluster(3, 4));
-        bytes[0] = 4;
+        bytes[0] = 5;
         assertThatThrownBy(() -> Metadata.decode(new ByteSource(bytes)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("version 4");
+                .hasMessageContaining("version 5");
     }
 
     @Test

@@ -104,6 +104,7 @@ final class MetadataJudge {
                     Change.FollowersSet _,
                     Change.UsersChanged _,
                     Change.TimeRewound _,
+                    Change.ShardsRaised _,
                     Change.Raised _ -> {}
         }
         epochs.forEach((partition, given) -> {

@@ -67,6 +67,7 @@ final class MetadataStorm {
         uploadLibraries();
         moveSpans();
         repair();
+        raiseShards();
         return judge.verdict();
     }
 
@@ -135,6 +136,16 @@ final class MetadataStorm {
             if (!all.equals(Optional.of(KeySpan.ALL)))
                 judge.broken("the spans have a gap, or overlap: " + placement.spans());
         }
+    }
+
+    /// Restarts the nodes with more shards, and asks for numbers that not all of them may run.
+    private void raiseShards() {
+        for (NodeId node : metadata.members().byId().keySet()) {
+            Newcomer again = newcomer(new ProcessId(node, FeatureLevel.SHARDS + 1));
+            apply(new Change.Started(again.running(2 + random.nextInt(3))));
+        }
+        apply(new Change.Raised(FeatureLevel.SHARDS));
+        for (int step = 0; step < 3; step++) apply(new Change.ShardsRaised(random.nextInt(5)));
     }
 
     private void rewindTime() {

@@ -36,20 +36,20 @@ class RecordLimitsTest {
 
     @Test
     void aDescriptionHasBoundedFields() {
-        List<String> eight = Collections.nCopies(8, "a".repeat(255));
-        Description largest = description("N".repeat(64), eight, "z".repeat(64), 16);
-        assertThat(largest.addresses()).hasSize(8);
+        List<String> nine = Collections.nCopies(9, "a".repeat(255));
+        Description largest = description("N".repeat(64), nine, "z".repeat(64), 16);
+        assertThat(largest.addresses()).hasSize(9);
         assertThat(description("n", List.of("a"), "", 1).weight()).isEqualTo(1);
 
-        assertRefused(() -> description("", eight, "", 1), "node name ''");
-        assertRefused(() -> description("n".repeat(65), eight, "", 1), "must be 1 to 64 letters");
+        assertRefused(() -> description("", nine, "", 1), "node name ''");
+        assertRefused(() -> description("n".repeat(65), nine, "", 1), "must be 1 to 64 letters");
         assertRefused(() -> description("n", List.of(), "", 1), "0 addresses");
-        assertRefused(() -> description("n", Collections.nCopies(9, "a"), "", 1), "9 addresses");
+        assertRefused(() -> description("n", Collections.nCopies(10, "a"), "", 1), "10 addresses");
         assertRefused(() -> description("n", List.of(""), "", 1), "an address of 0 characters");
         assertRefused(() -> description("n", List.of("a".repeat(256)), "", 1), "an address of 256 characters");
-        assertRefused(() -> description("n", eight, "z".repeat(65), 1), "a zone of 65 characters");
-        assertRefused(() -> description("n", eight, "", 0), "weight 0");
-        assertRefused(() -> description("n", eight, "", 17), "weight 17");
+        assertRefused(() -> description("n", nine, "z".repeat(65), 1), "a zone of 65 characters");
+        assertRefused(() -> description("n", nine, "", 0), "weight 0");
+        assertRefused(() -> description("n", nine, "", 17), "weight 17");
     }
 
     @Test

@@ -45,7 +45,8 @@ class TableTimesTest {
                 plain.leaderless(),
                 FeatureLevel.WATERMARKS,
                 plain.users(),
-                plain.libraries());
+                plain.libraries(),
+                plain.shards());
         var sink = new ByteSink(256);
         timed.encode(sink);
         assertThat(Metadata.decode(new ByteSource(sink.toByteArray()))).isEqualTo(timed);

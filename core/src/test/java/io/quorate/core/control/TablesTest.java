@@ -147,7 +147,8 @@ class TablesTest {
                 cluster.leaderless(),
                 cluster.level(),
                 cluster.users(),
-                cluster.libraries());
+                cluster.libraries(),
+                cluster.shards());
         Metadata full = apply(almost, new Change.TableCreated(STRONG, almost.index(), 0));
         assertThat(refusal(full, new Change.TableCreated(Preset.STRONG.table("u"), full.index(), 0)))
                 .isEqualTo("there are 4096 tables, which is as many as there can be");

@@ -1,6 +1,7 @@
 package io.quorate.core.node;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.env.Event;
@@ -37,22 +38,27 @@ public final class HandNetwork implements ShardEnv {
         return passenger -> {
             passengers.put(self, passenger);
             return (to, message) -> {
-                if (passengers.get(self) != passenger || isolated.contains(self) || isolated.contains(to)) return;
+                if (!to.isFirst()) throw new AssertionError("no shard " + to);
+                NodeId node = to.node();
+                if (passengers.get(self) != passenger || isolated.contains(self) || isolated.contains(node)) return;
                 var sink = new ByteSink(64);
                 message.accept(sink);
-                for (int i = 0; i < copies; i++) schedule(delayNanos, () -> deliver(self, to, sink.toByteArray()));
+                for (int i = 0; i < copies; i++) schedule(delayNanos, () -> deliver(self, node, sink.toByteArray()));
             };
         };
     }
 
     private void deliver(NodeId from, NodeId to, byte[] message) {
         PeerService receiver = passengers.get(to);
-        if (receiver != null) receiver.receive(from, new ByteSource(message));
+        if (receiver != null) receiver.receive(ShardId.first(from), new ByteSource(message));
     }
 
     /// All nodes but one.
-    public List<NodeId> others(NodeId self) {
-        return passengers.keySet().stream().filter(node -> !node.equals(self)).toList();
+    public List<ShardId> others(NodeId self) {
+        return passengers.keySet().stream()
+                .filter(node -> !node.equals(self))
+                .map(ShardId::first)
+                .toList();
     }
 
     /// Loses all messages from and to a node.

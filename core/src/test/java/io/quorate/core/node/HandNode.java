@@ -16,6 +16,7 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LeaseTerms;
@@ -78,6 +79,7 @@ public final class HandNode implements NodeEnv {
         Recovered recovered = recovered();
         replicas = new Replicas(
                 self,
+                ShardId.FIRST,
                 this,
                 LeaseTerms.NONE,
                 Rules.ALL,
@@ -139,10 +141,11 @@ public final class HandNode implements NodeEnv {
     // ---- Steps of a test ----
 
     /// Sends a message, after encoding and decoding it.
-    public void say(NodeId to, ControlMessage message) {
+    public void say(ShardId to, ControlMessage message) {
+        assertThat(to.number()).isEqualTo(ShardId.FIRST);
         var sink = new ByteSink(64);
         ControlCodec.encode(message, sink);
-        said.add(new Said(to, ControlCodec.decode(new ByteSource(sink.toByteArray()))));
+        said.add(new Said(to.node(), ControlCodec.decode(new ByteSource(sink.toByteArray()))));
     }
 
     public BarePartition hosted(PartitionId partition) {

@@ -6,6 +6,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Reign;
@@ -71,13 +72,13 @@ class MarksTest {
     @Test
     void aFollowerThatHasAllIsToldSoWithoutAList() {
         long askedAt = follower.monotonicNanos();
-        answering.asked(TWO.node(), ask());
+        answering.asked(ShardId.first(TWO.node()), ask());
         assertThat(leader.said).as("nobody has confirmed that it leads").isEmpty();
         HandNode.settle(leader, follower);
         assertThat(answer().isAsAsked()).isTrue();
         assertThat(answer().ends()).isEmpty();
         follower.advance(Duration.ofMillis(10));
-        asking.told(ONE.node(), answer());
+        asking.told(ShardId.first(ONE.node()), answer());
         assertThat(marks()).containsExactly("1 at " + askedAt);
     }
 
@@ -85,29 +86,29 @@ class MarksTest {
     void aFollowerThatIsBehindIsToldWhereTheLogEndedWhenItAsked() {
         ControlMessage.MarksAsked question = ask();
         reign().append(new byte[1], false, true);
-        answering.asked(TWO.node(), question);
+        answering.asked(ShardId.first(TWO.node()), question);
         reign().append(new byte[1], false, true);
         HandNode.settle(leader, follower);
         assertThat(answer().isAsAsked()).isFalse();
         assertThat(answer().ends()).isEqualTo(Map.of(partition.code(), 2L));
-        asking.told(ONE.node(), answer());
+        asking.told(ShardId.first(ONE.node()), answer());
         assertThat(marks()).singleElement().asString().startsWith("2 at ");
     }
 
     @Test
     void aLeaderThatNobodyConfirmsTellsNothing() {
-        answering.asked(TWO.node(), ask());
+        answering.asked(ShardId.first(TWO.node()), ask());
         leader.advance(INTERVAL.minusMillis(50));
         assertThat(leader.said).isEmpty();
         leader.advance(Duration.ofMillis(100));
         assertThat(answer().isAsAsked()).isFalse();
-        asking.told(ONE.node(), answer());
+        asking.told(ShardId.first(ONE.node()), answer());
         assertThat(marks()).isEmpty();
     }
 
     @Test
     void aReignThatEndedSinceProvesNothing() {
-        answering.asked(TWO.node(), ask());
+        answering.asked(ShardId.first(TWO.node()), ask());
         leader.replica(partition).receive(TWO.node(), new Message.Refused(1, 2));
         leader.advance(INTERVAL);
         assertThat(answer().ends()).isEmpty();
@@ -116,7 +117,7 @@ class MarksTest {
 
     @Test
     void whoHasNoCopyIsToldNothing() {
-        answering.asked(new NodeId(9), ask());
+        answering.asked(ShardId.first(new NodeId(9)), ask());
         HandNode.settle(leader, follower);
         advance(INTERVAL.multipliedBy(2));
         assertThat(leader.said).isEmpty();
@@ -136,10 +137,10 @@ class MarksTest {
         ControlMessage.MarksAsked second = ask();
         assertThat(follower.said).hasSize(2);
 
-        asking.told(ONE.node(), new ControlMessage.MarksTold(1, first.number(), true, new TreeMap<>()));
-        asking.told(ONE.node(), new ControlMessage.MarksTold(2, second.number(), true, new TreeMap<>()));
+        asking.told(ShardId.first(ONE.node()), new ControlMessage.MarksTold(1, first.number(), true, new TreeMap<>()));
+        asking.told(ShardId.first(ONE.node()), new ControlMessage.MarksTold(2, second.number(), true, new TreeMap<>()));
         assertThat(marks()).as("late, or for another process").isEmpty();
-        asking.told(ONE.node(), new ControlMessage.MarksTold(1, second.number(), true, new TreeMap<>()));
+        asking.told(ShardId.first(ONE.node()), new ControlMessage.MarksTold(1, second.number(), true, new TreeMap<>()));
         assertThat(marks()).hasSize(1);
         advance(INTERVAL);
         asking.tick();

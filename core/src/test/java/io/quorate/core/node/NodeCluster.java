@@ -231,6 +231,7 @@ final class NodeCluster {
             node = new Node(
                     setup,
                     this,
+                    LocalShards.NONE,
                     ports -> new Partition(this, ports),
                     listener -> new CommitLog(disk, LOG, recovered, Rules.ALL, listener),
                     store,

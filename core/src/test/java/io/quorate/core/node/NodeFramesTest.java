@@ -14,6 +14,7 @@ import io.quorate.core.control.Founding;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Reception;
 import io.quorate.core.membership.Incarnation;
 import io.quorate.core.membership.MembershipMessage.Heartbeat;
@@ -104,6 +105,7 @@ class NodeFramesTest {
         return new Node(
                 new NodeSetup(founders.getFirst(), Optional.of(formed), List.of(), NodeConfig.DEFAULT),
                 env,
+                LocalShards.NONE,
                 ports -> {
                     throw new AssertionError("no test is about partition " + ports.partition());
                 },
@@ -198,18 +200,18 @@ class NodeFramesTest {
         assertThat(node.hasEnded(former)).isFalse();
         assertThat(world.sent).isEmpty();
         assertThat(node.replicas().ignored()).isEqualTo(Map.of(Reception.NO_SUCH_SHARD, 2L));
-        node.receive(SENDER, forShard(ShardNumber.ONLY, heartbeat()));
+        node.receive(SENDER, forShard(ShardId.FIRST, heartbeat()));
         assertThat(node.hasEnded(former)).isTrue();
         assertThatThrownBy(() -> node.receive(SENDER, forShard(-1, heartbeat())))
                 .isInstanceOf(MalformedException.class);
     }
 
-    /// Newer versions may add fields after the number.
+    /// Newer versions may add fields after the numbers.
     @Test
     void furtherFieldsOfAShardNumberAreSkipped() {
-        byte[] number = message(ShardNumber.KIND, body -> body.putBytes(new byte[] {0, 7, 7}));
+        byte[] number = message(ShardNumber.KIND, body -> body.putBytes(new byte[] {0, 0, 7, 7}));
         var source = new ByteSource(number);
-        assertThat(ShardNumber.take(source)).isEqualTo(ShardNumber.ONLY);
+        assertThat(ShardNumber.take(source)).isEqualTo(ShardNumber.FIRST);
         assertThat(source.remaining()).isZero();
     }
 
@@ -220,7 +222,7 @@ class NodeFramesTest {
         assertThat(world.sent).singleElement().satisfies(answer -> {
             assertThat(answer.to()).isEqualTo(SENDER);
             var source = new ByteSource(answer.frame());
-            assertThat(ShardNumber.take(source)).isEqualTo(ShardNumber.ONLY);
+            assertThat(ShardNumber.take(source)).isEqualTo(ShardNumber.FIRST);
             assertThat(source.getByte()).isEqualTo(CONTROL);
             assertThat(ControlCodec.decode(source.slice(source.getInt())))
                     .isEqualTo(new ControlMessage.MetadataKnown(0));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.env.Event;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.Key;
@@ -84,15 +85,17 @@ class NeighboursTest {
     }
 
     private Exchange join(Exchange exchange, NodeId self, NodeId other, long start) {
-        exchange.join(new ProcessId(self, start), time, () -> areMembers ? List.of(other) : List.of(), passenger -> {
+        List<ShardId> others = List.of(ShardId.first(other));
+        exchange.join(new ProcessId(self, start), 0, time, () -> areMembers ? others : List.of(), passenger -> {
             passengers.add(passenger);
             return (to, message) -> {
                 var sink = new ByteSink(64);
                 message.accept(sink);
                 byte[] bytes = sink.toByteArray();
+                int target = (int) to.node().value() - 1;
                 for (int i = 0; i < copies && !isCut; i++) {
                     time.schedule(
-                            1_000, () -> passengers.get((int) to.value() - 1).receive(self, new ByteSource(bytes)));
+                            1_000, () -> passengers.get(target).receive(ShardId.first(self), new ByteSource(bytes)));
                 }
             };
         });
@@ -162,7 +165,7 @@ class NeighboursTest {
         for (long position : List.of(200L, 100L)) {
             var sink = new ByteSink(64);
             new PublishMessage.Published(1, position, false, Kind.CHANNEL, CHANNEL, bytes("m")).encode(sink);
-            passengers.getFirst().receive(B, new ByteSource(sink.toByteArray()));
+            passengers.getFirst().receive(ShardId.first(B), new ByteSource(sink.toByteArray()));
             time.run(2);
         }
         assertThat(inbox).hasSize(1);

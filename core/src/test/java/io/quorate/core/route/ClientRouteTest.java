@@ -293,7 +293,7 @@ class ClientRouteTest {
     void aProcessThatKnowsTheLinkNoMoreHasLostItsRequests() {
         hand.ask(A, "SET a 1").ask(B, "GET b");
         LinkName link = hand.sent.getFirst().link();
-        hand.receive(new RouteMessage.Closed(new LinkName(link.origin(), link.target(), link.number() + 1)));
+        hand.receive(new RouteMessage.Closed(new LinkName(link.origin(), 0, link.target(), 0, link.number() + 1)));
         assertThat(hand.heard).as("of another link").isEmpty();
         hand.receive(new RouteMessage.Closed(link));
         assertThat(hand.heard)

@@ -11,6 +11,7 @@ import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Shard;
@@ -52,7 +53,7 @@ final class HandInlet implements ShardEnv {
     /// True if node 2 acknowledges messages.
     boolean isTelling = true;
 
-    LinkName link = new LinkName(OTHER, SELF, 1);
+    LinkName link = new LinkName(OTHER, 0, SELF, 0, 1);
 
     private final HandDisk disk = new HandDisk();
     final HandStore store = new HandStore();
@@ -73,10 +74,10 @@ final class HandInlet implements ShardEnv {
                 usual.reignOverAfter(),
                 usual.bytesMax(),
                 linkBytesMax);
-        router = new Router(SELF, new Surroundings(), new Nobody(), config, Rules.ALL, _ -> (to, message) -> {
+        router = new Router(SELF, 0, new Surroundings(), new Nobody(), config, Rules.ALL, _ -> (to, message) -> {
             var sink = new ByteSink(64);
             message.accept(sink);
-            left(RouteMessage.decode(SELF.node(), to, new ByteSource(sink.toByteArray())));
+            left(RouteMessage.decode(ShardId.first(SELF.node()), to, new ByteSource(sink.toByteArray())));
         });
         Recovered recovered = recovered();
         var shard = new Shard(
@@ -129,7 +130,7 @@ final class HandInlet implements ShardEnv {
     private void receive(long number, byte[] body) {
         var sink = new ByteSink(64);
         new RouteMessage.Asking(link, isTelling ? taken.getOrDefault(link, 0L) : 0, number, body).encode(sink);
-        router.receive(link.origin().node(), new ByteSource(sink.toByteArray()));
+        router.receive(link.from(), new ByteSource(sink.toByteArray()));
     }
 
     /// Sends a sign of life with an acknowledgement.

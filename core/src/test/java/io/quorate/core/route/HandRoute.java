@@ -3,6 +3,7 @@ package io.quorate.core.route;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.forwarding.Route;
@@ -83,10 +84,10 @@ final class HandRoute implements Router.Env, Leaders {
     private int told;
 
     HandRoute(RouteConfig config, Rules rules) {
-        router = new Router(new ProcessId(SELF, 1), this, this, config, rules, _ -> (to, message) -> {
+        router = new Router(new ProcessId(SELF, 1), ShardId.FIRST, this, this, config, rules, _ -> (to, message) -> {
             var sink = new ByteSink(64);
             message.accept(sink);
-            left(RouteMessage.decode(SELF, to, new ByteSource(sink.toByteArray())));
+            left(RouteMessage.decode(ShardId.first(SELF), to, new ByteSource(sink.toByteArray())));
         });
         route = router.open().orElseThrow();
     }
@@ -166,7 +167,7 @@ final class HandRoute implements Router.Env, Leaders {
     void receive(RouteMessage message) {
         var sink = new ByteSink(64);
         message.encode(sink);
-        router.receive(message.link().target().node(), new ByteSource(sink.toByteArray()));
+        router.receive(message.link().to(), new ByteSource(sink.toByteArray()));
         advance(Duration.ZERO);
     }
 

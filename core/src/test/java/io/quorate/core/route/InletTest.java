@@ -143,7 +143,7 @@ class InletTest {
     void aNewLinkOfANodeEndsTheOneBefore() {
         LinkName first = hand.link;
         hand.ask(1, 1, "SET a 1");
-        hand.link = new LinkName(HandInlet.OTHER, HandInlet.SELF, 2);
+        hand.link = new LinkName(HandInlet.OTHER, 0, HandInlet.SELF, 0, 2);
         hand.ask(1, 1, "GET a");
         assertThat(hand.events).containsExactly(RouteEvent.PROCESS_FORGOTTEN);
         hand.link = first;
@@ -154,7 +154,7 @@ class InletTest {
 
     @Test
     void whatWasMeantForAnotherProcessOfThisNodeIsNotCarriedOut() {
-        hand.link = new LinkName(HandInlet.OTHER, new ProcessId(HandInlet.SELF.node(), 2), 1);
+        hand.link = new LinkName(HandInlet.OTHER, 0, new ProcessId(HandInlet.SELF.node(), 2), 0, 1);
         hand.ask(1, 1, "SET a 1");
         assertThat(hand.closed).containsExactly(hand.link);
         assertThat(hand.heard).isEmpty();

@@ -7,6 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class RouteCodecTest {
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
-    private static final LinkName LINK = new LinkName(new ProcessId(ONE, 3), new ProcessId(TWO, 4), 5);
+    private static final LinkName LINK = new LinkName(new ProcessId(ONE, 3), 0, new ProcessId(TWO, 4), 0, 5);
 
     private static final User ALICE = new User("alice");
 
@@ -170,7 +171,7 @@ class RouteCodecTest {
     private static RouteMessage travelled(RouteMessage message, NodeId from, NodeId to) {
         ByteSink sink = new ByteSink(64);
         message.encode(sink);
-        return RouteMessage.decode(from, to, new ByteSource(sink.toByteArray()));
+        return RouteMessage.decode(ShardId.first(from), ShardId.first(to), new ByteSource(sink.toByteArray()));
     }
 
     @Test
@@ -188,16 +189,17 @@ class RouteCodecTest {
     @Test
     void whatIsNoMessageIsRefused() {
         for (byte[] wrong : List.of(new byte[] {1, 0, 1, 1, 0, 0}, new byte[] {9, 1, 1, 1, 0, 0}, new byte[] {1, 1})) {
-            assertThatThrownBy(() -> RouteMessage.decode(ONE, TWO, new ByteSource(wrong)))
+            assertThatThrownBy(() -> RouteMessage.decode(ShardId.first(ONE), ShardId.first(TWO), new ByteSource(wrong)))
                     .isInstanceOf(MalformedException.class);
         }
     }
 
     @Test
     void aLaterLinkOfANodeTakesThePlaceOfAnEarlierOne() {
-        assertThat(LINK.isBefore(new LinkName(LINK.origin(), LINK.target(), 6))).isTrue();
+        assertThat(LINK.isBefore(new LinkName(LINK.origin(), 0, LINK.target(), 0, 6)))
+                .isTrue();
         assertThat(LINK.isBefore(LINK)).isFalse();
-        LinkName restarted = new LinkName(new ProcessId(ONE, 4), LINK.target(), 1);
+        LinkName restarted = new LinkName(new ProcessId(ONE, 4), 0, LINK.target(), 0, 1);
         assertThat(LINK.isBefore(restarted)).isTrue();
         assertThat(restarted.isBefore(LINK)).isFalse();
     }

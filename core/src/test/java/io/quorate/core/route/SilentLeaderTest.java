@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.forwarding.Route;
@@ -41,11 +42,12 @@ class SilentLeaderTest {
         private long taskCount;
         private final Route route = new Router(
                         new ProcessId(SELF, 1),
+                        ShardId.FIRST,
                         this,
                         this,
                         RouteConfig.DEFAULT,
                         Rules.ALL,
-                        _ -> (to, _) -> asked.add(to))
+                        _ -> (to, _) -> asked.add(to.node()))
                 .open()
                 .orElseThrow();
 

@@ -3,6 +3,7 @@ package io.quorate.core.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.HandNetwork;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -12,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PeerCallsTest {
-    private static final NodeId A = new NodeId(1);
-    private static final NodeId B = new NodeId(2);
+    private static final ShardId A = ShardId.first(new NodeId(1));
+    private static final ShardId B = ShardId.first(new NodeId(2));
     private static final long START = 7;
     private static final long SECOND = 1_000_000_000;
 
@@ -22,13 +23,13 @@ class PeerCallsTest {
     private final List<String> heard = new ArrayList<>();
     private PeerCalls<String> calls = new PeerCalls<>(START, timers, SECOND);
 
-    private PeerCalls<String>.Call call(NodeId... nodes) {
+    private PeerCalls<String>.Call call(ShardId... nodes) {
         return calls.call(List.of(nodes), (node, id) -> sent.add(id.number() + " to " + node))
                 .onAnswer((node, answer) -> heard.add(node + " " + answer))
                 .onEnd(silent -> heard.add("silent " + silent));
     }
 
-    private void answer(NodeId from, long number, String text) {
+    private void answer(ShardId from, long number, String text) {
         calls.answered(from, new RequestId(START, number), text);
     }
 

@@ -19,6 +19,7 @@ import io.quorate.core.control.Seat;
 import io.quorate.core.control.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;
@@ -150,12 +151,12 @@ final class ClusterNode {
         this.network = network;
         Recovered recovered = recovered();
         var log = new ArrayList<CommitLog>(1);
-        replicas = new Replicas(self, new NodeEnv(), LeaseTerms.NONE, rules, this::host, listener -> {
+        replicas = new Replicas(self, ShardId.FIRST, new NodeEnv(), LeaseTerms.NONE, rules, this::host, listener -> {
             log.add(new CommitLog(disk, LOG, recovered, Rules.ALL, listener));
             return log.getFirst();
         });
         replicas.onLeaderless(this::hostLeaderless);
-        var router = new Router(self, new RouteEnv(), new Heard(), ROUTE, rules, replicas::carry);
+        var router = new Router(self, ShardId.FIRST, new RouteEnv(), new Heard(), ROUTE, rules, replicas::carry);
         clusterShard = new ClusterShard(
                 env,
                 commands(),
@@ -168,7 +169,7 @@ final class ClusterNode {
                 new Around(),
                 router);
         router.serve(clusterShard.shard());
-        clusterShard.shard().transactions().network().join(self, this::leaderOf, replicas::carry);
+        clusterShard.shard().transactions().network().join(self, replicas.shard(), this::leaderOf, replicas::carry);
         backup = new ClusterBackup(self, env, replicas, store, LIMITS.chunkBytesMax(), new Known());
         shard = clusterShard.shard();
         for (int i = 1; i <= ShardCluster.PARTITIONS; i++) replicas.host(i);
@@ -438,6 +439,6 @@ final class ClusterNode {
 
     private TxnNetwork.@Nullable Leader leaderOf(int partition) {
         Leaders.Leadership known = leaders.get(partition);
-        return known == null ? null : new TxnNetwork.Leader(known.process().node(), known.epoch());
+        return known == null ? null : new TxnNetwork.Leader(known.shard(), known.epoch());
     }
 }

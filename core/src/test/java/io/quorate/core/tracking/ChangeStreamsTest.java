@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -64,7 +65,7 @@ class ChangeStreamsTest {
                 return (to, message) -> {
                     var sink = new ByteSink(64);
                     message.accept(sink);
-                    send(id, to, sink.toByteArray());
+                    send(id, to.node(), sink.toByteArray());
                 };
             });
         }
@@ -183,9 +184,9 @@ class ChangeStreamsTest {
         now = end;
     }
 
-    private static List<NodeId> others(NodeId id) {
-        List<NodeId> others = new ArrayList<>();
-        for (long node = 1; node <= NODES; node++) if (node != id.value()) others.add(new NodeId(node));
+    private static List<ShardId> others(NodeId id) {
+        List<ShardId> others = new ArrayList<>();
+        for (long node = 1; node <= NODES; node++) if (node != id.value()) others.add(ShardId.first(new NodeId(node)));
         return others;
     }
 
@@ -197,7 +198,8 @@ class ChangeStreamsTest {
             long delay = random.nextInt(10) == 0 ? random.nextLong(200_000_000) : random.nextLong(2_000_000);
             after(delay, () -> {
                 Node receiver = nodes.get(target);
-                if (!receiver.isDown) receiver.passengers.getFirst().receive(from, new ByteSource(message));
+                if (!receiver.isDown)
+                    receiver.passengers.getFirst().receive(ShardId.first(from), new ByteSource(message));
             });
         }
     }
@@ -228,8 +230,9 @@ class ChangeStreamsTest {
     /// Gives a key to a leader, which all nodes learn.
     private void lead(int key, int leader) {
         leaders[key] = leader;
-        List<NodeId> all =
-                Arrays.stream(leaders).mapToObj(node -> nodes.get(node).id).toList();
+        List<ShardId> all = Arrays.stream(leaders)
+                .mapToObj(node -> ShardId.first(nodes.get(node).id))
+                .toList();
         nodes.forEach(node -> node.tracking.ledBy(all));
     }
 

@@ -7,37 +7,47 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.log.Reception;
 import io.quorate.core.membership.ClockReading;
+import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.server.cluster.ClusterFigures;
 import io.quorate.server.cluster.ClusterFigures.MemberFigures;
+import io.quorate.server.command.Totals;
+import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.Traffic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/// A node's metrics for Prometheus. Built on the shard's thread, from counters that exist anyway.
+/// A node's metrics for Prometheus. Built while the shards stand still, from counters that exist anyway.
 public final class Exposition {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MICROS_PER_SECOND = 1e6;
 
     private final MetricSnapshots.Builder all = MetricSnapshots.builder();
     private final Figures node;
+    private final List<? extends Figures> shards;
+    private final Totals totals;
 
-    private Exposition(Figures node) {
-        this.node = node;
+    private Exposition(List<? extends Figures> shards) {
+        this.shards = shards;
+        node = shards.getFirst();
+        totals = new Totals(shards);
     }
 
     /// All metrics of a node, as they are now.
     ///
     /// @param cluster figures of the node's cluster; empty for a single node
-    public static MetricSnapshots of(Figures node, Optional<ClusterFigures> cluster) {
-        var exposition = new Exposition(node);
+    public static MetricSnapshots of(List<? extends Figures> shards, Optional<ClusterFigures> cluster) {
+        var exposition = new Exposition(shards);
         exposition.process();
         exposition.commands();
         exposition.connections();
@@ -84,7 +94,9 @@ public final class Exposition {
                 "Processor time of the process.",
                 facts.processorNanos() / NANOS_PER_SECOND);
         var events = CounterSnapshot.builder().name("quorate_events").help("Events, by kind.");
-        node.events().forEach((kind, count) -> events.dataPoint(point(count, Labels.of("kind", kind))));
+        Map<String, Long> counts = new TreeMap<>();
+        for (Figures shard : shards) shard.events().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
+        counts.forEach((kind, count) -> events.dataPoint(point(count, Labels.of("kind", kind))));
         all.metricSnapshot(events.build());
     }
 
@@ -93,7 +105,7 @@ public final class Exposition {
         var durations = HistogramSnapshot.builder()
                 .name("quorate_command_duration_seconds")
                 .help("Time that commands ran on the shard's thread, without the wait for the sync.");
-        for (CommandStats.Runs each : node.commandStats().all()) {
+        for (CommandStats.Runs each : totals.commands().all()) {
             String name = each.command().name();
             runs.dataPoint(
                     point(each.latency().count() - each.failures(), Labels.of("command", name, "outcome", "ok")));
@@ -103,8 +115,7 @@ public final class Exposition {
         all.metricSnapshot(runs.build());
         all.metricSnapshot(durations.build());
         var errors = CounterSnapshot.builder().name("quorate_error_replies").help("Error replies to clients, by code.");
-        node.clients()
-                .traffic()
+        totals.traffic()
                 .errorsByCode()
                 .forEach((code, count) -> errors.dataPoint(point(count, Labels.of("code", code))));
         all.metricSnapshot(errors.build());
@@ -115,10 +126,12 @@ public final class Exposition {
     }
 
     private void connections() {
-        var clients = node.clients();
-        Traffic traffic = clients.traffic();
-        gauge("quorate_connections", "Connected clients.", clients.count());
-        gauge("quorate_client_memory_bytes", "Memory for unfinished requests and unread replies.", clients.heldBytes());
+        Traffic traffic = totals.traffic();
+        gauge("quorate_connections", "Connected clients.", totals.ofClients(Clients::count));
+        gauge(
+                "quorate_client_memory_bytes",
+                "Memory for unfinished requests and unread replies.",
+                totals.ofClients(Clients::heldBytes));
         counter(
                 "quorate_connections_received",
                 "Clients that have connected since the start.",
@@ -146,14 +159,13 @@ public final class Exposition {
         var limited = CounterSnapshot.builder().name("quorate_limited").help("Refusals and waits, by their limit.");
         for (Traffic.Limited by : Traffic.Limited.values()) {
             limited.dataPoint(point(
-                    node.clients().traffic().limitedCount(by),
-                    Labels.of("by", by.name().toLowerCase(Locale.ROOT))));
+                    totals.traffic().limitedCount(by), Labels.of("by", by.name().toLowerCase(Locale.ROOT))));
         }
         all.metricSnapshot(limited.build());
         gauge(
                 "quorate_connections_without_login",
                 "Clients that have not logged in.",
-                node.clients().strangerCount());
+                totals.ofClients(Clients::strangerCount));
         counter(
                 "quorate_audit_lines",
                 "Lines written to the audit log.",
@@ -165,23 +177,30 @@ public final class Exposition {
     }
 
     private void commitLog() {
-        var log = node.shard().log();
-        counter("quorate_commit_log_appended_lsn", "LSN of the newest record.", log.appendedLsn());
-        counter("quorate_commit_log_written_lsn", "LSN up to which the log is written.", log.writtenLsn());
-        counter("quorate_commit_log_synced_lsn", "LSN up to which the log is synced.", log.syncedLsn());
+        var syncs = new LatencyBuckets();
+        for (Figures shard : shards) syncs.add(shard.syncs());
+        counter("quorate_commit_log_appended_lsn", "LSN of the newest record.", totals.ofLogs(CommitLog::appendedLsn));
+        counter(
+                "quorate_commit_log_written_lsn",
+                "LSN up to which the log is written.",
+                totals.ofLogs(CommitLog::writtenLsn));
+        counter(
+                "quorate_commit_log_synced_lsn",
+                "LSN up to which the log is synced.",
+                totals.ofLogs(CommitLog::syncedLsn));
         counter(
                 "quorate_commit_log_flushed_lsn",
                 "LSN up to which the log is no longer needed.",
-                node.checkpoints().flushedLsn());
+                totals.sum(its -> its.checkpoints().flushedLsn()));
         all.metricSnapshot(HistogramSnapshot.builder()
                 .name("quorate_commit_log_sync_duration_seconds")
                 .help("Duration of syncs, from the request to the completion.")
-                .dataPoint(histogram(node.syncs(), Labels.EMPTY))
+                .dataPoint(histogram(syncs, Labels.EMPTY))
                 .build());
     }
 
     private void rows() {
-        var rows = node.shard().rows();
+        var rows = totals.rows();
         gauge(
                 "quorate_keys",
                 "Keys of which this node has a replica, including expired ones that are not yet deleted.",
@@ -190,10 +209,16 @@ public final class Exposition {
                 "quorate_expiring_keys",
                 "Keys with a deadline, including those that have expired.",
                 rows.expiringCount());
-        var keyspace = node.shard().keyspaceCounts();
-        counter("quorate_keyspace_hits", "Lookups of keys that exist.", keyspace.hits());
-        counter("quorate_keyspace_misses", "Lookups of keys that do not exist.", keyspace.misses());
-        counter("quorate_expired_keys", "Keys deleted because they expired.", keyspace.expired());
+
+        counter("quorate_keyspace_hits", "Lookups of keys that exist.", totals.ofKeyspace(KeyspaceCounts::hits));
+        counter(
+                "quorate_keyspace_misses",
+                "Lookups of keys that do not exist.",
+                totals.ofKeyspace(KeyspaceCounts::misses));
+        counter(
+                "quorate_expired_keys",
+                "Keys deleted because they expired.",
+                totals.ofKeyspace(KeyspaceCounts::expired));
         gauge("quorate_overlay_bytes", "Size of the rows that are not yet applied to the store.", rows.overlayBytes());
         gauge("quorate_row_cache_bytes", "Size of the hot rows in memory.", rows.cacheBytes());
         gauge("quorate_row_cache_rows", "Number of hot rows in memory.", rows.cachedRowCount());
@@ -230,32 +255,50 @@ public final class Exposition {
     }
 
     private void transactions() {
-        var counts = node.shard().transactions().counts();
+
         all.metricSnapshot(CounterSnapshot.builder()
                 .name("quorate_transactions")
                 .help("Requests over several partitions that this node has coordinated, by outcome.")
-                .dataPoint(point(counts.writeCount(), Labels.of("outcome", "written")))
-                .dataPoint(point(counts.readCount(), Labels.of("outcome", "read")))
-                .dataPoint(point(counts.refusedCount(), Labels.of("outcome", "refused")))
-                .dataPoint(point(counts.uncertainCount(), Labels.of("outcome", "uncertain")))
+                .dataPoint(point(
+                        totals.sum(its -> its.shard().transactions().counts().writeCount()),
+                        Labels.of("outcome", "written")))
+                .dataPoint(point(
+                        totals.sum(its -> its.shard().transactions().counts().readCount()),
+                        Labels.of("outcome", "read")))
+                .dataPoint(point(
+                        totals.sum(its -> its.shard().transactions().counts().refusedCount()),
+                        Labels.of("outcome", "refused")))
+                .dataPoint(point(
+                        totals.sum(its -> its.shard().transactions().counts().uncertainCount()),
+                        Labels.of("outcome", "uncertain")))
                 .build());
         all.metricSnapshot(CounterSnapshot.builder()
                 .name("quorate_transaction_retries")
                 .help("Attempts that were repeated, by reason.")
-                .dataPoint(point(counts.conflictCount(), Labels.of("reason", "conflict")))
-                .dataPoint(point(counts.retryCount(), Labels.of("reason", "fault")))
+                .dataPoint(point(
+                        totals.sum(its -> its.shard().transactions().counts().conflictCount()),
+                        Labels.of("reason", "conflict")))
+                .dataPoint(point(
+                        totals.sum(its -> its.shard().transactions().counts().retryCount()),
+                        Labels.of("reason", "fault")))
                 .build());
-        var waits = node.shard().transactions().waits();
-        gauge("quorate_transactions_prepared", "Intents in the partitions that this node leads.", waits.intentCount());
-        gauge("quorate_transactions_in_doubt", "Intents that an operator has to settle.", waits.inDoubtCount());
+
+        gauge(
+                "quorate_transactions_prepared",
+                "Intents in the partitions that this node leads.",
+                totals.sum(its -> its.shard().transactions().waits().intentCount()));
+        gauge(
+                "quorate_transactions_in_doubt",
+                "Intents that an operator has to settle.",
+                totals.sum(its -> its.shard().transactions().waits().inDoubtCount()));
         gauge(
                 "quorate_transactions_waiting",
                 "Requests and transactions that wait for held keys.",
-                waits.waitingCount());
+                totals.sum(its -> its.shard().transactions().waits().waitingCount()));
         gauge(
                 "quorate_transactions_oldest_seconds",
                 "Age of the oldest intent.",
-                waits.oldestNanos() / NANOS_PER_SECOND);
+                totals.max(its -> its.shard().transactions().waits().oldestNanos()) / NANOS_PER_SECOND);
     }
 
     private void cluster(ClusterFigures cluster) {

@@ -13,9 +13,11 @@ import io.quorate.core.log.Reception;
 import io.quorate.core.log.Reign;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.node.Node;
+import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.table.LeaderlessFigures;
 import io.quorate.core.table.TableFigures;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +98,7 @@ public record ClusterFigures(
 
     /// Collects the figures. On the shard's thread.
     public static ClusterFigures of(ClusterNode cluster) {
-        return new Count(cluster).all();
+        return cluster.halted(() -> new Count(cluster.first()).all());
     }
 
     /// Counts in one pass over the partitions, then one over the members.
@@ -139,16 +141,26 @@ public record ClusterFigures(
                     shortOfCopies,
                     epochs,
                     servedHere,
-                    Map.copyOf(node.replicas().ignored()),
+                    ignored(),
                     leaderlessTables(),
                     metadata.members().byId().values().stream()
                             .collect(Collectors.toMap(
                                     Member::id, member -> member.description().name())));
         }
 
+        private Map<Reception, Long> ignored() {
+            Map<Reception, Long> all = new EnumMap<>(Reception.class);
+            for (ClusterNode shard : cluster.shards())
+                shard.node().replicas().ignored().forEach((why, count) -> all.merge(why, count, Long::sum));
+            return all;
+        }
+
         private SortedMap<String, LeaderlessFigures> leaderlessTables() {
             SortedMap<String, LeaderlessFigures> all = new TreeMap<>();
-            node.replicas().partitions().forEach((code, copy) -> {
+            SortedMap<Integer, Hosted> copies = new TreeMap<>();
+            for (ClusterNode shard : cluster.shards())
+                copies.putAll(shard.node().replicas().partitions());
+            copies.forEach((code, copy) -> {
                 LeaderlessPlacement placement =
                         metadata.leaderless().byId().get(PartitionId.of(code).placement());
                 if (placement == null) return;
@@ -166,13 +178,13 @@ public record ClusterFigures(
             epochs += state.epoch();
             Optional<NodeId> leader = state.leader().map(ProcessId::node);
             leader.ifPresent(its -> leads.merge(its, 1, Integer::sum));
-            if (leader.isEmpty() || isSuspected(leader.get())) leaderless++;
+            if (leader.isEmpty() || node.suspects(leader.get())) leaderless++;
             if (state.isChanging()) changing++;
             long copies = state.established().nodes().stream()
                     .filter(each -> !metadata.members().conditionOf(each).isDead())
                     .count();
             if (copies < wantedCopies(id)) shortOfCopies++;
-            HostedReplica hosted = node.replicas().replica(id.code());
+            HostedReplica hosted = cluster.replicaOf(id);
             Reign reign = hosted == null ? null : hosted.replica().reign();
             if (reign == null || reign.epoch() != state.epoch()) return;
             if (reign.isServing()) servedHere++;
@@ -186,20 +198,13 @@ public record ClusterFigures(
             return placement == null ? 0 : placement.of().n();
         }
 
-        private boolean isSuspected(NodeId other) {
-            return node.membership()
-                    .verdict(other)
-                    .filter(verdict -> !verdict.isAlive())
-                    .isPresent();
-        }
-
         private MemberFigures figures(Member member) {
             return new MemberFigures(
                     member.description().name(),
                     member.description().region(),
                     member.description().zone(),
                     member.state().name().toLowerCase(Locale.ROOT),
-                    isSuspected(member.id()),
+                    node.suspects(member.id()),
                     leads.getOrDefault(member.id(), 0),
                     lag.getOrDefault(member.id(), 0L),
                     cluster.clockOf(member.id()),

@@ -19,11 +19,13 @@ import io.quorate.core.control.Standing;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.partition.Partitioning;
@@ -58,10 +60,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A node of a cluster: the [NodeRuntime] on real connections to the other nodes, on one thread.
+/// One shard of a cluster's node: the [NodeRuntime] on real connections to the other nodes, on one thread. The first
+/// shard also looks after those connections, and watches clocks and members.
 public final class ClusterNode implements PeerListener, Membership {
     /// The resources of a cluster's node.
     ///
@@ -73,6 +77,8 @@ public final class ClusterNode implements PeerListener, Membership {
     /// @param records records in the commit log that must be replayed
     /// @param users keeps the node's copy of the users
     /// @param failed called once, with the reason, when the node cannot continue
+    /// @param shard the number of this one among the `shards`
+    /// @param needsShards notes on the disk that the cluster has so many; gives the reason if it cannot
     public record Parts(
             Standing standing,
             Newcomer newcomer,
@@ -81,7 +87,10 @@ public final class ClusterNode implements PeerListener, Membership {
             Function<CommitLog.Listener, CommitLog> log,
             Iterator<LogRecord> records,
             ClusterUsers.Host users,
-            Consumer<String> failed) {}
+            Consumer<String> failed,
+            ClusterShards shards,
+            int shard,
+            IntFunction<Optional<String>> needsShards) {}
 
     /// The settings of the node's shard.
     public record ShardTerms(
@@ -110,6 +119,10 @@ public final class ClusterNode implements PeerListener, Membership {
     private @Nullable Runnable whenServing;
     private final CommandObserver observer;
     private boolean isRemoved;
+
+    /// The number of shards that the cluster has.
+    private volatile int usedCount = 1;
+
     private final Readiness readiness = new Readiness();
 
     public ClusterNode(Parts parts, ShardTerms terms) {
@@ -117,30 +130,70 @@ public final class ClusterNode implements PeerListener, Membership {
         observer = terms.observer();
         belonging = parts.standing().cluster().orElseThrow();
         env = terms.env();
-        var setup = new NodeSetup(parts.newcomer(), belonging.founding(), belonging.contacts(), config(terms));
+        var setup = new NodeSetup(
+                parts.newcomer(),
+                belonging.founding(),
+                belonging.contacts(),
+                config(terms, parts.shards().count()));
         runtime = new NodeRuntime(
                 new NodeRuntime.Settings(
                         setup,
                         Partitioning.DEFAULT,
-                        RouteConfig.DEFAULT,
+                        RouteConfig.DEFAULT.sharedBy(parts.shards().count()),
                         terms.config(),
                         terms.commands(),
                         terms.observer(),
                         Rules.ALL),
-                new NodePorts(new NodeEnv(), env, parts.store(), parts.log(), parts.users()),
+                new NodePorts(
+                        new NodeEnv(),
+                        env,
+                        parts.store(),
+                        parts.log(),
+                        parts.users(),
+                        parts.shards().seenBy(parts.shard()),
+                        parts.shards()::countConnection),
                 terms.services(),
                 new PartitionEvents());
         node = runtime.node();
         clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax());
         healthWatch = new HealthWatch(self(), node, env.monotonicNanos());
+        parts.shards().add(parts.shard(), this);
+    }
+
+    private boolean isFirst() {
+        return parts.shard() == ShardId.FIRST;
+    }
+
+    /// The node's first shard. Its state may be read during a [halt][#halted].
+    ClusterNode first() {
+        return parts.shards().get(ShardId.FIRST);
+    }
+
+    /// All shards of the node, for use during a halt.
+    List<ClusterNode> shards() {
+        return parts.shards().all();
+    }
+
+    /// See [io.quorate.server.net.ShardThreads#halted].
+    <T> T halted(Supplier<T> work) {
+        return parts.shards().halted(parts.shard(), work);
+    }
+
+    /// This node's replica of a partition, on whichever shard; null if it has none. During a halt.
+    public @Nullable HostedReplica replicaOf(PartitionId id) {
+        for (ClusterNode shard : shards()) {
+            HostedReplica hosted = shard.node.replicas().replica(id.code());
+            if (hosted != null) return hosted;
+        }
+        return null;
     }
 
     /// The default configuration, but with the operator's limit for the commit log, as far as the heap allows.
-    private static NodeConfig config(ShardTerms terms) {
+    private static NodeConfig config(ShardTerms terms, int shardCount) {
         NodeConfig usual = NodeConfig.DEFAULT;
         long wanted = terms.config().flushEveryBytes();
-        long bytesMax = Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_LOG;
-        if (wanted > bytesMax) {
+        long bytesMax = Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_LOG / shardCount;
+        if (wanted > bytesMax && shardCount == 1) {
             String why = "the log entries are in memory until the flush: a larger heap allows more";
             NodeLog.info("commitlog.flushed-earlier", "wanted-bytes", wanted, "bytes", bytesMax, "why", why);
         }
@@ -171,23 +224,28 @@ public final class ClusterNode implements PeerListener, Membership {
     /// @param whenServing runs once this node knows its cluster, so that it can answer clients
     public void start(Runnable whenServing) {
         this.whenServing = whenServing;
-        belonging.founding().ifPresent(formed -> connect(formed.founders()));
+        if (isFirst()) belonging.founding().ifPresent(formed -> connect(formed.founders()));
         runtime.start(parts.records());
         beat();
         known(node.metadata());
     }
 
     private void beat() {
-        parts.network().beat(node.pulse());
-        clockWatch.look();
-        healthWatch.look(env.monotonicNanos());
+        if (isFirst()) {
+            if (!node.isSilenced()) parts.network().beat(node.pulse());
+            clockWatch.look();
+            healthWatch.look(env.monotonicNanos());
+        }
         if (whenServing == null) readiness.look(node, links(), env.isClockChecked());
-        env.scheduleTick(BEAT_NANOS, this::beat);
+        if (isFirst() || readiness.whyNotReady().isPresent()) env.scheduleTick(BEAT_NANOS, this::beat);
     }
 
     /// The reason why no other node should stop yet after this node's start. Any thread may call.
     public Optional<String> whyNotCaughtUp() {
-        return readiness.whyNotReady();
+        return shards().stream()
+                .limit(usedCount)
+                .flatMap(shard -> shard.readiness.whyNotReady().stream())
+                .findFirst();
     }
 
     /// The alarms about clocks; empty if they agree. Any thread may call.
@@ -202,7 +260,10 @@ public final class ClusterNode implements PeerListener, Membership {
 
     @Override
     public Duration repairAfter() {
-        return node.health().repairAfter();
+        return node.metadata().members().repairAfterMillis().stream()
+                .mapToObj(Duration::ofMillis)
+                .findFirst()
+                .orElseGet(() -> first().node.health().ownRepairAfter());
     }
 
     /// This node's newest measurement of another node's clock; empty if there is none.
@@ -222,7 +283,8 @@ public final class ClusterNode implements PeerListener, Membership {
 
     @Override
     public void compareClocks(Consumer<ClockTable> then) {
-        runtime.clocks().ask(then);
+        if (isFirst()) runtime.clocks().ask(then);
+        else node.askFirst((_, answer) -> first().compareClocks(answer), then);
     }
 
     @Override
@@ -289,6 +351,15 @@ public final class ClusterNode implements PeerListener, Membership {
     /// Applies changed metadata: addresses, members, and whether clients can be served.
     private void known(Metadata metadata) {
         if (metadata.index() == 0) return;
+        if (isFirst()) follow(metadata);
+        if (!isLed(metadata) || !node.isInUse() || usedCount > parts.shards().count()) return;
+        Runnable waiting = whenServing;
+        whenServing = null;
+        if (waiting != null) waiting.run();
+    }
+
+    private void follow(Metadata metadata) {
+        followShards(metadata.shards().count());
         SortedMap<NodeId, Endpoint> addresses = new TreeMap<>();
         SortedSet<NodeId> removed = new TreeSet<>();
         for (Member member : metadata.members().byId().values()) {
@@ -302,10 +373,18 @@ public final class ClusterNode implements PeerListener, Membership {
         parts.network().removed(removed);
         parts.network().require(metadata.level());
         if (removed.contains(self())) removed();
-        if (!isLed(metadata)) return;
-        Runnable waiting = whenServing;
-        whenServing = null;
-        if (waiting != null) waiting.run();
+    }
+
+    /// Called before the other shards learn that they are in use.
+    private void followShards(int count) {
+        if (count <= usedCount) return;
+        usedCount = count;
+        NodeLog.info("cluster.shards", "count", count);
+        Optional<String> failure = parts.needsShards().apply(count);
+        if (failure.isEmpty() && count > parts.shards().count())
+            failure = Optional.of("the cluster has gained shards, and this process runs only "
+                    + parts.shards().count() + " of " + count + ": start it again");
+        failure.ifPresent(parts.failed());
     }
 
     /// True if every partition of `default` has been given a leader. A new cluster serves no clients before.

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 public final class ClusterView {
     private static final String ITSELF = "itself";
 
+    private final ClusterNode cluster;
     private final NodeId self;
     private final Node node;
     private final Metadata metadata;
@@ -38,17 +39,22 @@ public final class ClusterView {
     /// The intended placement of replicas.
     private final Ring ring;
 
-    private ClusterView(NodeId self, Node node, long nowNanos) {
-        this.self = self;
-        this.node = node;
-        this.nowNanos = nowNanos;
+    private ClusterView(ClusterNode cluster) {
+        this.cluster = cluster;
+        self = cluster.self();
+        node = cluster.node();
+        nowNanos = cluster.monotonicNanos();
         metadata = node.metadata();
         ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
     }
 
     /// The view as JSON. On the shard's thread.
-    public static String of(ClusterNode node) {
-        var view = new ClusterView(node.self(), node.node(), node.monotonicNanos());
+    public static String of(ClusterNode shard) {
+        return shard.halted(() -> ofFirst(shard.first()));
+    }
+
+    private static String ofFirst(ClusterNode node) {
+        var view = new ClusterView(node);
         Map<String, Object> all = view.all();
         all.put("clock-alarms", node.clockAlarm());
         all.put("member-alarms", node.memberAlarms());
@@ -61,6 +67,7 @@ public final class ClusterView {
         all.put("asked", name(self));
         all.put("index", metadata.index());
         all.put("level", metadata.level());
+        all.put("shards", metadata.shards().count());
         node.controller().ifPresent(controller -> all.put("controller", name(controller)));
         all.put("hears-majority", node.hearsMajority());
         List<Map<String, Object>> members = new ArrayList<>();
@@ -90,6 +97,7 @@ public final class ClusterView {
         its.put("zone", member.description().zone());
         its.put("region", member.description().region());
         its.put("level", member.description().level());
+        its.put("shards", member.description().shardCount());
         member.description().commit().ifPresent(commit -> its.put("commit", commit));
         its.put("state", member.state().name().toLowerCase(Locale.ROOT));
         its.put("condition", member.condition().name().toLowerCase(Locale.ROOT));
@@ -122,6 +130,7 @@ public final class ClusterView {
         Optional<KeySpan> span = metadata.placements().spanOf(id);
         its.put("first-slot", span.map(KeySpan::firstSlot).orElse(0));
         its.put("slot-count", span.map(KeySpan::slotCount).orElse(0));
+        its.put("shard", metadata.shardOf(id));
         its.put("epoch", state.epoch());
         state.leader().ifPresent(leader -> its.put("leader", name(leader.node())));
         its.put("replicas", names(state.current().nodes()));
@@ -144,7 +153,7 @@ public final class ClusterView {
     }
 
     private Optional<Reign> ledHere(PartitionId id, PartitionState state) {
-        HostedReplica hosted = node.replicas().replica(id.code());
+        HostedReplica hosted = cluster.replicaOf(id);
         return Optional.ofNullable(hosted)
                 .flatMap(partition -> Optional.ofNullable(partition.replica().reign()))
                 .filter(reign -> reign.epoch() == state.epoch());

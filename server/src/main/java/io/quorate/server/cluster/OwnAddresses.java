@@ -117,6 +117,11 @@ public record OwnAddresses(Addresses own, List<Endpoint> list, boolean isPool) {
         }
     }
 
+    /// An address at which a node reaches itself, given the one on which it listens.
+    public static String reachable(String listening) {
+        return isWildcard(listening) ? InetAddress.getLoopbackAddress().getHostAddress() : listening;
+    }
+
     private static boolean isWildcard(String host) {
         try {
             return InetAddress.getByName(host).isAnyLocalAddress();

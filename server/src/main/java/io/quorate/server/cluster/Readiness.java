@@ -29,7 +29,7 @@ final class Readiness {
         whyNotReady = isClusterStopped(node.voters(), links)
                 ? Optional.empty()
                 : node.whyNotCaughtUp().or(() -> isClockChecked ? Optional.empty() : UNCHECKED);
-        if (whyNotReady.isEmpty()) NodeLog.info("node.caught-up");
+        if (whyNotReady.isEmpty() && node.shard().isFirst()) NodeLog.info("node.caught-up");
     }
 
     /// True if so many voters are certainly stopped that the rest are no majority. Then there is nothing to catch up

@@ -86,12 +86,9 @@ final class ClientCommands {
         """;
 
     private final Host host;
-    private final Waits waits;
 
-    /// @param waits clients that wait in a command
-    ClientCommands(Host host, Waits waits) {
+    ClientCommands(Host host) {
         this.host = host;
-        this.waits = waits;
     }
 
     Command command() {
@@ -132,11 +129,11 @@ final class ClientCommands {
                         .tips("nondeterministic_output")
                         .complexity("O(N) where N is the number of client connections")
                         .syntax("[TYPE <NORMAL | MASTER | REPLICA | PUBSUB>] [ID client-id [client-id ...]]")
-                        .does(this::list))
+                        .does(execution -> host.inHalt(_ -> list(execution))))
                 .subcommand(administrative("kill", -3, "2.4.0", "Terminates open connections.")
                         .complexity("O(N) where N is the number of client connections")
                         .syntax("<ip:port | filter value [filter value ...]>")
-                        .does(this::kill))
+                        .does(execution -> host.inHalt(_ -> kill(execution))))
                 .subcommand(administrative("pause", -3, "3.0.0", "Suspends commands processing.")
                         .syntax("timeout [WRITE | ALL]")
                         .does(this::pause))
@@ -145,7 +142,7 @@ final class ClientCommands {
                         .does(this::unpause))
                 .subcommand(administrative("unblock", -3, "5.0.0", "Unblocks a client that waits in a command.")
                         .syntax("client-id [TIMEOUT | ERROR]")
-                        .does(this::unblock))
+                        .does(execution -> host.inHalt(all -> unblock(execution, all))))
                 .subcommand(HelpText.of("CLIENT", "connection", HELP, Command.Category.CONNECTION))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("client", execution.argument(1))));
     }
@@ -244,26 +241,25 @@ final class ClientCommands {
         List<ClientConnection> found = new ArrayList<>();
         if (execution.count() == 4 && Arguments.is(execution, 2, "TYPE")) {
             Predicate<ClientConnection> isWanted = ofType(execution, 3);
-            host.clients().all().stream().filter(isWanted).forEach(found::add);
+            host.clients().node().list().stream().filter(isWanted).forEach(found::add);
         } else if (execution.count() > 3 && Arguments.is(execution, 2, "ID")) {
             for (int i = 3; i < execution.count(); i++) {
-                ClientConnection client = host.clients().find(Arguments.integer(execution, i, "ERR Invalid client ID"));
+                ClientConnection client =
+                        host.clients().node().find(Arguments.integer(execution, i, "ERR Invalid client ID"));
                 if (client != null) found.add(client);
             }
         } else if (execution.count() == 2) {
-            found.addAll(host.clients().all());
+            found.addAll(host.clients().node().list());
         } else {
             throw new Refusal(Errors.SYNTAX);
         }
         return report(found);
     }
 
-    private Reply report(List<ClientConnection> clients) {
+    private static Reply report(List<ClientConnection> clients) {
         return new Reply.Verbatim(
                 "txt",
-                clients.stream()
-                        .map(client -> ClientLine.of(host, client) + "\n")
-                        .collect(Collectors.joining()));
+                clients.stream().map(client -> ClientLine.of(client) + "\n").collect(Collectors.joining()));
     }
 
     /// Finds the clients of a type. Those with subscriptions are of type `pubsub`, all others `normal`.
@@ -280,7 +276,7 @@ final class ClientCommands {
         ClientConnection self = ClientNodes.own(execution.caller()).orElse(null);
         if (execution.count() == 3) {
             String address = Arguments.text(execution, 2);
-            ClientConnection found = host.clients().all().stream()
+            ClientConnection found = host.clients().node().list().stream()
                     .filter(client -> client.state().address().equals(address))
                     .findFirst()
                     .orElseThrow(() -> new Refusal("ERR No such client"));
@@ -290,7 +286,7 @@ final class ClientCommands {
                 execution, 2, ClientCommands::ofType, host.users().accounts());
         Optional<Reply> elsewhere = filter.id().flatMap(id -> ClientNodes.passOn(host, execution, id));
         if (elsewhere.isPresent()) return elsewhere.get();
-        List<ClientConnection> found = host.clients().all().stream()
+        List<ClientConnection> found = host.clients().node().list().stream()
                 .filter(client -> filter.fits(client, self))
                 .toList();
         Reply count = Reply.integer(found.size());
@@ -299,8 +295,10 @@ final class ClientCommands {
 
     /// @param self the calling client; null if it belongs to another node
     /// @return whether the calling client is among them: it gets its reply before its connection closes
-    private static boolean kill(Execution execution, @Nullable ClientConnection self, List<ClientConnection> found) {
-        execution.effect(() -> found.stream().filter(client -> client != self).forEach(ClientConnection::close));
+    private boolean kill(Execution execution, @Nullable ClientConnection self, List<ClientConnection> found) {
+        execution.effect(() -> found.stream()
+                .filter(client -> client != self)
+                .forEach(client -> client.onItsShard(host.clients(), client::close)));
         return self != null && found.contains(self);
     }
 
@@ -317,16 +315,16 @@ final class ClientCommands {
             }
         }
         Pause.Scope wanted = scope;
-        execution.effect(() -> host.clients().pause().begin(wanted, millis));
+        execution.effect(() -> host.onAll(its -> its.clients().pause().begin(wanted, millis)));
         return Reply.OK;
     }
 
     private Reply unpause(Execution execution) {
-        execution.effect(() -> host.clients().pause().end());
+        execution.effect(() -> host.onAll(its -> its.clients().pause().end()));
         return Reply.OK;
     }
 
-    private Reply unblock(Execution execution) {
+    private Reply unblock(Execution execution, Totals all) {
         long id = Arguments.integer(execution, 2, Errors.NOT_AN_INTEGER);
         boolean asError = execution.count() == 4 && Arguments.is(execution, 3, "ERROR");
         boolean asTimeout = execution.count() == 3 || Arguments.is(execution, 3, "TIMEOUT");
@@ -335,13 +333,17 @@ final class ClientCommands {
         }
         Optional<Reply> elsewhere = ClientNodes.passOn(host, execution, id);
         if (elsewhere.isPresent()) return elsewhere.get();
-        ClientConnection client = host.clients().find(id);
-        if (client != null && BlockingRequests.isBlocked(client.connection())) {
-            execution.effect(() -> host.shard().unblock(client.connection(), asError));
+        for (Host its : all.shards()) {
+            ClientConnection client = its.clients().find(id);
+            if (client == null) continue;
+            boolean isBlocked = BlockingRequests.isBlocked(client.connection());
+            if (!isBlocked && !its.waits().isWaiting(id)) break;
+            execution.effect(() -> client.onItsShard(host.clients(), () -> {
+                if (isBlocked) its.shard().unblock(client.connection(), asError);
+                else its.waits().end(id, asError);
+            }));
             return Reply.ONE;
         }
-        if (!waits.isWaiting(id)) return Reply.ZERO;
-        execution.effect(() -> waits.end(id, asError));
-        return Reply.ONE;
+        return Reply.ZERO;
     }
 }

@@ -13,7 +13,7 @@ import io.quorate.server.net.ClientState;
 final class ClientLine {
     private ClientLine() {}
 
-    static String of(Host host, ClientConnection client) {
+    static String of(ClientConnection client) {
         ClientState state = client.state();
         Command last = state.lastCommand();
         long total = client.requestBytes() + client.replyBytes();
@@ -23,7 +23,7 @@ final class ClientLine {
                 + " fd=-1 name=" + state.name()
                 + " age=" + state.ageSeconds()
                 + " idle=" + state.idleSeconds()
-                + " flags=" + flags(host, client)
+                + " flags=" + flags(client)
                 + " db=" + client.connection().database()
                 + " sub=" + client.subscriber().count(Kind.CHANNEL)
                 + " psub=" + client.subscriber().count(Kind.PATTERN)
@@ -45,9 +45,9 @@ final class ClientLine {
         return mode == null ? -1 : mode.redirection();
     }
 
-    private static String flags(Host host, ClientConnection client) {
+    private static String flags(ClientConnection client) {
         var flags = new StringBuilder();
-        if (host.clients().monitors().has(client)) flags.append('O');
+        if (client.isMonitor()) flags.append('O');
         if (client.subscriber().isSubscribed()) flags.append('P');
         if (MultiState.isOpen(client.connection())) flags.append('x');
         if (client.connection().lacksData()) flags.append('b');

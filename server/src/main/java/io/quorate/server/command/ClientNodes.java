@@ -22,7 +22,7 @@ final class ClientNodes {
 
     /// The name of the other node that a client belongs to; empty if it belongs to this node, or to none.
     static Optional<String> otherNodeOf(Host host, long client) {
-        if (host.clients().find(client) != null) return Optional.empty();
+        if (host.clients().node().find(client) != null) return Optional.empty();
         return host.wholeCluster().flatMap(cluster -> cluster.otherNodeOf(client));
     }
 

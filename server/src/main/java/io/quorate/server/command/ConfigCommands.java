@@ -28,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,8 +50,6 @@ final class ConfigCommands {
         """;
 
     private final Host host;
-    /// Keys that `CONFIG SET` has changed since the node started.
-    private final Set<Key<?>> changedKeys = new LinkedHashSet<>();
 
     ConfigCommands(Host host) {
         this.host = host;
@@ -136,7 +133,8 @@ final class ConfigCommands {
             boolean isTwice = values.put(name, Arguments.text(execution, i + 1)) != null;
             if (isTwice) throw failed(name, "duplicate parameter");
         }
-        Configuration changed = host.configuration();
+        Configuration before = host.configuration();
+        Configuration changed = before;
         for (Map.Entry<String, String> each : values.entrySet()) {
             Parameter parameter = Objects.requireNonNull(Parameter.find(each.getKey()));
             try {
@@ -162,10 +160,11 @@ final class ConfigCommands {
         }
         execution.effect(() -> {
             useTls.run();
-            Configuration before = host.configuration();
-            for (Key<?> key : Keys.all()) if (!before.get(key).equals(result.get(key))) changedKeys.add(key);
-            host.configure(result);
-            if (setsPassword) host.users().requirePassword(UserFile.password(result));
+            host.configure(before, result);
+            if (setsPassword) {
+                byte[] password = UserFile.password(result);
+                host.onAll(its -> its.users().requirePassword(password));
+            }
             NodeLog.info(
                     "config.set",
                     "keys",
@@ -232,8 +231,8 @@ final class ConfigCommands {
         if (!execution.isAlone()) {
             throw new Refusal("ERR CONFIG REWRITE waits for the disk, and so is not allowed inside a transaction");
         }
-        if (host.clients().exchange().areEventsSet()) changedKeys.add(Keys.KEYSPACE_EVENTS);
-        List<Key<?>> keys = List.copyOf(changedKeys);
+        if (host.clients().exchange().areEventsSet()) host.changedKeys().add(Keys.KEYSPACE_EVENTS);
+        List<Key<?>> keys = List.copyOf(host.changedKeys());
         var reply = new Reply.Later();
         boolean hasOwnUsers = configuration.get(UserKeys.ACLFILE).isEmpty()
                 && (host.users().areShared() || !host.users().areInCluster());
@@ -263,10 +262,12 @@ final class ConfigCommands {
 
     private Reply resetStatistics(Execution execution) {
         execution.effect(() -> {
-            host.commandStats().reset();
-            host.clients().traffic().reset();
             host.denials().log().resetCounts();
-            host.shard().keyspaceCounts().reset();
+            host.onAll(its -> {
+                its.commandStats().reset();
+                its.clients().traffic().reset();
+                its.shard().keyspaceCounts().reset();
+            });
         });
         return Reply.OK;
     }

@@ -14,9 +14,10 @@ import java.nio.charset.StandardCharsets;
 /// Records the commands and logins that this node refuses.
 public final class Denials implements Authorizer.Listener {
     private final Host host;
-    private final DenialLog log = new DenialLog();
+    private final DenialLog log;
 
-    public Denials(Host host) {
+    public Denials(Host host, DenialLog log) {
+        this.log = log;
         this.host = host;
     }
 
@@ -45,7 +46,7 @@ public final class Denials implements Authorizer.Listener {
         Denial.Context context =
                 MultiState.isOpen(client.connection()) ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
         byte[] object = command.getBytes(StandardCharsets.UTF_8);
-        add(new DenialLog.Event("auth", context.printed(), object, user), ClientLine.of(host, client));
+        add(new DenialLog.Event("auth", context.printed(), object, user), ClientLine.of(client));
     }
 
     private void add(DenialLog.Event event, String client) {
@@ -54,7 +55,7 @@ public final class Denials implements Authorizer.Listener {
 
     /// A client as in `CLIENT LIST`. Of another node's client only that node is known.
     private String describe(Connection connection, String user) {
-        if (connection.client() instanceof ClientConnection client) return ClientLine.of(host, client);
+        if (connection.client() instanceof ClientConnection client) return ClientLine.of(client);
         return "id=" + connection.id() + " addr=" + nodeAddress(connection) + " laddr= fd=-1 name=(forwarded) user="
                 + user;
     }
@@ -62,8 +63,8 @@ public final class Denials implements Authorizer.Listener {
     private String nodeAddress(Connection connection) {
         return connection
                 .client()
-                .node()
-                .flatMap(node -> host.topology().flatMap(topology -> topology.place(node)))
+                .origin()
+                .flatMap(from -> host.topology().flatMap(topology -> topology.place(from.node())))
                 .map(place -> place.addresses().plain().toString())
                 .orElse("");
     }

@@ -5,6 +5,7 @@ import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.Key;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
@@ -13,13 +14,30 @@ import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
 import io.quorate.server.users.Users;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The node as seen by its own commands. Called on the shard's thread only.
+/// One shard of a node, as the node's own commands see it. Called on that shard's thread, or during a halt.
 public interface Host {
     Shard shard();
+
+    /// Reads from all shards of the node, which stand still meanwhile.
+    ///
+    /// @throws io.quorate.core.command.Refusal if one does not stop in time
+    <T> T inHalt(Function<Totals, T> reader);
+
+    /// Runs a task for each shard of the node: for this one now, for the others before they take another request.
+    void onAll(Consumer<Host> task);
+
+    /// The keepers of time of all shards.
+    List<Timekeeper> timekeepers();
+
+    /// This shard's clients that wait for replicas.
+    Waits waits();
 
     Clients clients();
 
@@ -43,8 +61,11 @@ public interface Host {
     /// The current configuration, with the changes by `CONFIG SET`.
     Configuration configuration();
 
-    /// Applies a configuration changed by `CONFIG SET`.
-    void configure(Configuration changed);
+    /// Applies what `CONFIG SET` has changed, on all shards.
+    void configure(Configuration before, Configuration after);
+
+    /// The keys that `CONFIG SET` has changed since the node started. Any thread may use the set.
+    Set<Key<?>> changedKeys();
 
     /// Number of scripts that clients may name by their hash.
     int scriptCount();
@@ -75,6 +96,11 @@ public interface Host {
 
     /// The store's checkpoints.
     StoreCheckpoints checkpoints();
+
+    /// Makes a checkpoint of the stores of all shards.
+    ///
+    /// @param then receives the worst outcome, on this shard's thread
+    void save(Consumer<OrderedStore.Outcome> then);
 
     /// Backs up all data of the node, or of its whole cluster, to a folder that does not exist yet.
     ///

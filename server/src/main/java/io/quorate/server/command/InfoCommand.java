@@ -15,11 +15,9 @@ import java.util.Set;
 /// `INFO`: facts about the node, in sections of `name:value` lines, for clients, exporters and people.
 final class InfoCommand {
     private final Host host;
-    private final InfoSections sections;
 
-    InfoCommand(Host host, Waits waits) {
+    InfoCommand(Host host) {
         this.host = host;
-        sections = new InfoSections(host, waits);
     }
 
     Command command() {
@@ -50,6 +48,10 @@ final class InfoCommand {
             }
         }
         Mode mode = Mode.of(host, execution.caller());
+        return host.inHalt(all -> text(new InfoSections(host, all), wanted, mode));
+    }
+
+    private static Reply text(InfoSections sections, Set<InfoSections.Section> wanted, Mode mode) {
         List<String> texts = new ArrayList<>();
         for (InfoSections.Section section : InfoSections.Section.values()) {
             if (wanted.contains(section)) texts.add(sections.text(section, mode));

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.publish.Kind;
 import io.quorate.core.runtime.WholeCluster;
@@ -9,6 +10,7 @@ import io.quorate.core.store.RowKey;
 import io.quorate.server.config.Build;
 import io.quorate.server.config.Keys;
 import io.quorate.server.guard.Guard;
+import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.DenialLog;
 import io.quorate.server.stats.Rates;
@@ -44,11 +46,11 @@ final class InfoSections {
     private static final double[] PERCENTILES = {50, 99, 99.9};
 
     private final Host host;
-    private final Waits waits;
+    private final Totals all;
 
-    InfoSections(Host host, Waits waits) {
+    InfoSections(Host host, Totals all) {
         this.host = host;
-        this.waits = waits;
+        this.all = all;
     }
 
     /// A section with its heading; every line has a line end.
@@ -99,19 +101,21 @@ final class InfoSections {
         lines.add("configured_hz", 1);
         lines.add("executable", ProcessHandle.current().info().command().orElse(""));
         lines.add("config_file", "");
-        lines.add("io_threads_active", 0);
+        lines.add("io_threads_active", host.configuration().get(Keys.IO_THREADS) > 1 ? 1 : 0);
     }
 
     private void clients(Lines lines) {
-        lines.add("connected_clients", host.clients().count());
+        lines.add("connected_clients", host.clients().node().count());
         lines.add("cluster_connections", 0);
         lines.add("maxclients", host.configuration().get(Keys.MAXCLIENTS));
         lines.add(
                 "blocked_clients",
-                waits.count() + host.shard().blockedCount() + host.clients().pausedCount());
-        lines.add("tracking_clients", host.clients().tracking().keys().trackerCount());
+                all.sum(its -> its.waits().count()
+                        + its.shard().blockedCount()
+                        + its.clients().pausedCount()));
+        lines.add("tracking_clients", all.ofClients(its -> its.tracking().keys().trackerCount()));
         lines.add("clients_in_timeout_table", 0);
-        lines.add("peak_connected_clients", host.clients().peak());
+        lines.add("peak_connected_clients", host.clients().node().peak());
     }
 
     private void memory(Lines lines) {
@@ -122,14 +126,14 @@ final class InfoSections {
         lines.addBytes("used_memory_rss", resident);
         lines.addBytes("used_memory_peak", Math.max(used, facts.heapBytesMax()));
         lines.addBytes("total_system_memory", facts.machineBytes());
-        lines.add("used_memory_dataset", host.shard().rows().overlayBytes());
-        lines.add("number_of_cached_scripts", host.scriptCount());
+        lines.add("used_memory_dataset", all.rows().overlayBytes());
+        lines.add("number_of_cached_scripts", all.max(Host::scriptCount));
         lines.add("number_of_functions", host.functionCount());
         lines.add("number_of_libraries", host.libraryCount());
         lines.addBytes("maxmemory", 0);
         lines.add("maxmemory_policy", "noeviction");
         lines.add("mem_fragmentation_ratio", decimal(used == 0 ? 0 : (double) resident / used));
-        lines.add("mem_clients_normal", host.clients().heldBytes());
+        lines.add("mem_clients_normal", all.ofClients(Clients::heldBytes));
         lines.add("mem_clients_slaves", 0);
         lines.add("mem_allocator", "jvm-" + Runtime.version().feature());
         lines.add("active_defrag_running", 0);
@@ -141,8 +145,11 @@ final class InfoSections {
         long durationSeconds = checkpoints.lastDurationMillis() < 0 ? -1 : checkpoints.lastDurationMillis() / 1000;
         lines.add("loading", 0);
         lines.add("async_loading", 0);
-        lines.add("rdb_changes_since_last_save", host.shard().log().appendedLsn() - checkpoints.flushedLsn());
-        lines.add("rdb_bgsave_in_progress", checkpoints.isRunning() ? 1 : 0);
+        lines.add(
+                "rdb_changes_since_last_save",
+                all.sum(its ->
+                        its.shard().log().appendedLsn() - its.checkpoints().flushedLsn()));
+        lines.add("rdb_bgsave_in_progress", all.max(its -> its.checkpoints().isRunning() ? 1 : 0));
         lines.add("rdb_last_save_time", checkpoints.lastDoneMillis() / 1000);
         lines.add("rdb_last_bgsave_status", checkpoints.lastResult().name().toLowerCase(Locale.ROOT));
         lines.add("rdb_last_bgsave_time_sec", durationSeconds);
@@ -155,43 +162,46 @@ final class InfoSections {
         lines.add("aof_last_rewrite_time_sec", -1);
         lines.add("aof_current_rewrite_time_sec", -1);
         lines.add("aof_last_bgrewrite_status", "ok");
-        lines.add("aof_last_write_status", host.isDiskFull() ? "err" : "ok");
+        lines.add("aof_last_write_status", all.shards().stream().anyMatch(Host::isDiskFull) ? "err" : "ok");
         lines.add("aof_last_cow_size", 0);
-        lines.add("aof_current_size", host.shard().log().bytesAbove(0));
+        lines.add("aof_current_size", all.ofLogs(log -> log.bytesAbove(0)));
     }
 
     private void statistics(Lines lines) {
-        Traffic traffic = host.clients().traffic();
-        CommandStats commands = host.commandStats();
-        Rates rates = host.rates();
-        KeyspaceCounts keyspace = host.shard().keyspaceCounts();
+        Traffic traffic = all.traffic();
         lines.add("total_connections_received", traffic.connectionsReceived());
-        lines.add("total_commands_processed", commands.total());
-        lines.add("instantaneous_ops_per_sec", Math.round(rates.commands().perSecond()));
+        lines.add("total_commands_processed", all.sum(its -> its.commandStats().total()));
+        lines.add("instantaneous_ops_per_sec", Math.round(all.rate(Rates::commands)));
         lines.add("total_net_input_bytes", traffic.inputBytes());
         lines.add("total_net_output_bytes", traffic.outputBytes());
-        lines.add("instantaneous_input_kbps", decimal(rates.input().perSecond() / 1024));
-        lines.add("instantaneous_output_kbps", decimal(rates.output().perSecond() / 1024));
+        lines.add("instantaneous_input_kbps", decimal(all.rate(Rates::input) / 1024));
+        lines.add("instantaneous_output_kbps", decimal(all.rate(Rates::output) / 1024));
         lines.add("rejected_connections", traffic.connectionsRejected());
         defences(lines, traffic);
         lines.add("sync_full", 0);
         lines.add("sync_partial_ok", 0);
         lines.add("sync_partial_err", 0);
-        lines.add("expired_subkeys", keyspace.expiredFields());
-        lines.add("expired_keys", keyspace.expired());
+        lines.add("expired_subkeys", all.ofKeyspace(KeyspaceCounts::expiredFields));
+        lines.add("expired_keys", all.ofKeyspace(KeyspaceCounts::expired));
         lines.add("evicted_keys", 0);
         lines.add("evicted_clients", traffic.connectionsClosed(Traffic.Closed.OVER_LIMIT));
-        lines.add("keyspace_hits", keyspace.hits());
-        lines.add("keyspace_misses", keyspace.misses());
+        lines.add("keyspace_hits", all.ofKeyspace(KeyspaceCounts::hits));
+        lines.add("keyspace_misses", all.ofKeyspace(KeyspaceCounts::misses));
         lines.add("pubsub_channels", host.clients().exchange().channelCount(Kind.CHANNEL));
         lines.add("pubsub_patterns", host.clients().exchange().patternCount());
         lines.add("pubsubshard_channels", host.clients().exchange().channelCount(Kind.SHARD_CHANNEL));
         lines.add("latest_fork_usec", 0);
         lines.add("total_forks", 0);
         lines.add("migrate_cached_sockets", 0);
-        lines.add("tracking_total_keys", host.clients().tracking().keys().keyCount());
-        lines.add("tracking_total_items", host.clients().tracking().keys().readerCount());
-        lines.add("tracking_total_prefixes", host.clients().tracking().keys().prefixCount());
+        lines.add(
+                "tracking_total_keys",
+                all.ofClients(its -> its.tracking().keys().keyCount()));
+        lines.add(
+                "tracking_total_items",
+                all.ofClients(its -> its.tracking().keys().readerCount()));
+        lines.add(
+                "tracking_total_prefixes",
+                all.ofClients(its -> its.tracking().keys().prefixCount()));
         lines.add("unexpected_error_replies", 0);
         lines.add("total_error_replies", traffic.errorReplies());
         DenialLog denials = host.denials().log();
@@ -207,14 +217,14 @@ final class InfoSections {
         for (Traffic.Limited by : Traffic.Limited.values()) {
             lines.add("limited_" + by.name().toLowerCase(Locale.ROOT), traffic.limitedCount(by));
         }
-        lines.add("clients_without_login", host.clients().strangerCount());
+        lines.add("clients_without_login", all.ofClients(Clients::strangerCount));
         lines.add("closed_without_login", traffic.connectionsClosed(Traffic.Closed.NO_LOGIN));
         lines.add("audit_lines", guard.audit().writtenCount());
         lines.add("audit_dropped_lines", guard.audit().droppedCount());
     }
 
     private void replication(Lines lines) {
-        long offset = host.shard().log().appendedLsn();
+        long offset = all.ofLogs(CommitLog::appendedLsn);
         lines.add("role", "master");
         lines.add("connected_slaves", 0);
         lines.add("master_failover_state", "no-failover");
@@ -238,7 +248,7 @@ final class InfoSections {
     }
 
     private void commands(Lines lines) {
-        for (CommandStats.Runs runs : host.commandStats().all()) {
+        for (CommandStats.Runs runs : all.commands().all()) {
             long calls = runs.latency().count();
             long micros = TimeUnit.NANOSECONDS.toMicros(runs.latency().sumNanos());
             lines.add(
@@ -250,14 +260,11 @@ final class InfoSections {
     }
 
     private void errors(Lines lines) {
-        host.clients()
-                .traffic()
-                .errorsByCode()
-                .forEach((code, count) -> lines.add("errorstat_" + code, "count=" + count));
+        all.traffic().errorsByCode().forEach((code, count) -> lines.add("errorstat_" + code, "count=" + count));
     }
 
     private void latencies(Lines lines) {
-        for (CommandStats.Runs runs : host.commandStats().all()) {
+        for (CommandStats.Runs runs : all.commands().all()) {
             var text = new StringBuilder();
             for (double percentile : PERCENTILES) {
                 if (!text.isEmpty()) text.append(',');
@@ -275,8 +282,11 @@ final class InfoSections {
     private void keyspace(Lines lines, Mode mode) {
         KeyCounts counts = host.wholeCluster()
                 .filter(_ -> mode == Mode.STANDALONE)
-                .map(WholeCluster::keys)
-                .orElseGet(() -> host.shard().rows().led());
+                .map(_ -> all.shards().stream()
+                        .flatMap(its -> its.wholeCluster().stream())
+                        .map(WholeCluster::keys)
+                        .reduce(KeyCounts.NONE, KeyCounts::plus))
+                .orElseGet(() -> all.rows().led());
         for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
             long keys = counts.keysIn(database);
             if (keys == 0) continue;
@@ -289,7 +299,7 @@ final class InfoSections {
     }
 
     private void quorate(Lines lines) {
-        var log = host.shard().log();
+
         List<String> alarms = host.facts().alarms();
         lines.add("quorate_version", host.facts().version());
         lines.add("quorate_commit", Build.commit());
@@ -297,13 +307,15 @@ final class InfoSections {
         host.topology().map(Topology::metadata).ifPresent(metadata -> {
             lines.add("quorate_cluster_id", Long.toHexString(metadata.clusterId()));
             lines.add("quorate_cluster_feature_level", metadata.level());
+            lines.add("quorate_cluster_shards", metadata.shards().count());
         });
+        lines.add("shards", host.clients().node().threads().count());
         lines.add("durability", host.configuration().print(Keys.DURABILITY));
-        lines.add("commit_log_appended_lsn", log.appendedLsn());
-        lines.add("commit_log_written_lsn", log.writtenLsn());
-        lines.add("commit_log_synced_lsn", log.syncedLsn());
-        lines.add("overlay_bytes", host.shard().rows().overlayBytes());
-        lines.add("clients_awaiting_memory", host.clients().awaitingMemoryCount());
+        lines.add("commit_log_appended_lsn", all.ofLogs(CommitLog::appendedLsn));
+        lines.add("commit_log_written_lsn", all.ofLogs(CommitLog::writtenLsn));
+        lines.add("commit_log_synced_lsn", all.ofLogs(CommitLog::syncedLsn));
+        lines.add("overlay_bytes", all.rows().overlayBytes());
+        lines.add("clients_awaiting_memory", all.ofClients(Clients::awaitingMemoryCount));
         lines.add("disk_free_bytes", host.facts().diskFreeBytes());
         host.facts().credentials().expiry().ifPresent(expiry -> {
             lines.add("tls_certificate_expiry_time", expiry.getEpochSecond());

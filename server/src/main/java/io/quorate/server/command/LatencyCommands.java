@@ -137,7 +137,7 @@ final class LatencyCommands {
             wanted.add(Arguments.text(execution, i).toLowerCase(Locale.ROOT));
         }
         List<Reply> all = new ArrayList<>();
-        for (CommandStats.Runs runs : host.commandStats().all()) {
+        for (CommandStats.Runs runs : host.inHalt(Totals::commands).all()) {
             String name = runs.command().name();
             boolean isWanted = wanted.isEmpty()
                     || wanted.contains(name)

@@ -10,12 +10,12 @@ public final class NodeCommands {
 
     /// @param host the node
     public static List<Command> all(Host host) {
-        var waits = new Waits(host);
+
         List<Command> all = new ArrayList<>();
         all.addAll(new ConnectionCommands(host).commands());
-        all.add(new ClientCommands(host, waits).command());
-        all.addAll(new ServerCommands(host, waits).commands());
-        all.add(new InfoCommand(host, waits).command());
+        all.add(new ClientCommands(host).command());
+        all.addAll(new ServerCommands(host).commands());
+        all.add(new InfoCommand(host).command());
         all.add(new ConfigCommands(host).command());
         all.add(new AclCommands(host).command());
         all.addAll(new PublishCommands(host).commands());

@@ -45,7 +45,6 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
             fact("stop-writes-on-bgsave-error", "yes", "a write that fails is never acknowledged"),
             fixed("cluster-enabled", _ -> "no"),
             fixed("daemonize", _ -> "no"),
-            fixed("io-threads", _ -> "1"),
             fact("maxmemory-policy", "noeviction", ON_DISK),
             fact("maxmemory-samples", "5", ON_DISK),
             fact("maxmemory-clients", "0", "limits.clients-bytes limits all clients together"),

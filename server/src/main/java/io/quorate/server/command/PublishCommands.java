@@ -197,7 +197,7 @@ final class PublishCommands {
         Reply count = Reply.integer(exchange().receivers(kind, channel));
         execution.effect(() -> {
             execution.caller().awaitReply();
-            exchange().publish(ClientConnection.node(execution.caller()), kind, channel, payload);
+            exchange().publish(ClientConnection.origin(execution.caller()), kind, channel, payload);
         });
         return count;
     }

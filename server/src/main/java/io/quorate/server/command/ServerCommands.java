@@ -16,6 +16,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.session.SessionState;
@@ -33,11 +34,9 @@ import java.util.function.Consumer;
 /// `TIME ROLE LASTSAVE SAVE BGSAVE BACKUP WAIT SHUTDOWN`.
 final class ServerCommands {
     private final Host host;
-    private final Waits waits;
 
-    ServerCommands(Host host, Waits waits) {
+    ServerCommands(Host host) {
         this.host = host;
-        this.waits = waits;
     }
 
     List<Command> commands() {
@@ -117,13 +116,13 @@ final class ServerCommands {
     }
 
     private Reply role() {
-        long offset = host.shard().log().appendedLsn();
+        long offset = host.inHalt(all -> all.ofLogs(CommitLog::appendedLsn));
         return Reply.array(List.of(Reply.bulk("master"), Reply.integer(offset), Reply.EMPTY_ARRAY));
     }
 
     private Reply save(Execution execution) {
         var reply = new Reply.Later();
-        execution.effect(() -> host.checkpoints().save(host.shard(), outcome -> reply.complete(() -> answer(outcome))));
+        execution.effect(() -> host.save(outcome -> reply.complete(() -> answer(outcome))));
         return reply;
     }
 
@@ -133,7 +132,7 @@ final class ServerCommands {
         if (host.checkpoints().isRunning() && !isScheduled) {
             throw new Refusal("ERR Background save already in progress");
         }
-        execution.effect(() -> host.checkpoints().save(host.shard(), _ -> {}));
+        execution.effect(() -> host.save(_ -> {}));
         return new Reply.Simple("Background saving started");
     }
 
@@ -196,7 +195,7 @@ final class ServerCommands {
         // A transaction does not wait, as in Redis.
         if (MultiState.isOpen(connection))
             return Reply.integer(SessionState.of(connection).writes().copyCount());
-        return waits.begin(connection, wanted, millis);
+        return host.waits().begin(connection, wanted, millis);
     }
 
     /// Stops the node. There is no reply: as in Redis, the client sees its connection close.

@@ -37,6 +37,12 @@ public final class Timekeeper {
     private boolean isTellingEra;
     private volatile List<String> alarms = List.of();
 
+    /// The findings of the last look at this shard's partitions, for the other shards.
+    private volatile PartitionTimes.Lead seenLead = NO_LEAD;
+
+    private volatile int seenEra;
+    private boolean isFirst;
+
     /// @param marksFolder keeps programs that know no eras from opening the data folder; false if that has failed
     public Timekeeper(Host host, ShardEnv env, SteadyClock clock, BooleanSupplier marksFolder) {
         this.host = host;
@@ -46,8 +52,11 @@ public final class Timekeeper {
     }
 
     /// Begins to look at the clocks. Called once, before the log is replayed.
-    public void start() {
-        host.membership().ifPresent(cluster -> cluster.reportAlso(this::alarms));
+    ///
+    /// @param isFirstShard whether this keeper raises the alarms, for all shards
+    public void start(boolean isFirstShard) {
+        isFirst = isFirstShard;
+        if (isFirst) host.membership().ifPresent(cluster -> cluster.reportAlso(this::alarms));
         look();
     }
 
@@ -60,10 +69,14 @@ public final class Timekeeper {
         env.scheduleTick(SteadyClock.LOOK_NANOS, this::look);
         clock.look(host.membership().map(Membership::peerClocks).orElse(PeerClocks.NONE));
         List<String> now = new ArrayList<>();
-        clockAlarm().ifPresent(now::add);
-        leadAlarm().ifPresent(now::add);
+        seenLead = ownLead();
+        seenEra = times().era();
+        if (isFirst) {
+            clockAlarm().ifPresent(now::add);
+            leadAlarm().ifPresent(now::add);
+        }
         alarms = List.copyOf(now);
-        if (times().era() > 0) markFolder();
+        if (seenEra > 0) markFolder();
         if (times().isEraUnknown()) host.membership().ifPresent(this::tellEra);
     }
 
@@ -95,7 +108,21 @@ public final class Timekeeper {
                 + " wrong time: if the clock is right, send NODE REWIND to this node (docs/operate/clocks.md)");
     }
 
+    /// The partitions of all shards that are ahead.
     private PartitionTimes.Lead lead() {
+        List<PartitionTimes.Lead> all =
+                host.timekeepers().stream().map(its -> its.seenLead).toList();
+        return new PartitionTimes.Lead(
+                all.stream().mapToInt(PartitionTimes.Lead::count).sum(),
+                all.stream().mapToLong(PartitionTimes.Lead::millis).max().orElse(0));
+    }
+
+    /// The newest era on any shard.
+    private int era() {
+        return host.timekeepers().stream().mapToInt(its -> its.seenEra).reduce(times().era(), Math::max);
+    }
+
+    private PartitionTimes.Lead ownLead() {
         if (!clock.isChecked()) return NO_LEAD;
         long skewMillis = host.configuration().get(Keys.MAX_CLOCK_SKEW).toMillis();
         return times().lead(clock.millis(), 2 * skewMillis + LEAD_MILLIS_MAX);
@@ -127,7 +154,8 @@ public final class Timekeeper {
             host.membership()
                     .ifPresentOrElse(
                             cluster -> cluster.rearrange(
-                                    new Rearrangement.Rewind(HybridTime.eraMillis(times().rewound())),
+                                    new Rearrangement.Rewind(
+                                            HybridTime.eraMillis(HybridTime.inEra(era() + 1, env.wallMillis()))),
                                     outcome -> rewound(outcome, then)),
                             () -> rewindAlone(outcome -> rewound(outcome, then)));
         });
@@ -138,11 +166,12 @@ public final class Timekeeper {
             return Optional.of("nothing was done: a clock has just jumped, or no majority of the clocks agrees. Check"
                     + " them with CLOCKS, and try again in " + SteadyClock.HOLD.toSeconds() + " s");
         }
+        seenLead = ownLead();
         if (lead().count() == 0) {
             return Optional.of("nothing was done: no partition on this node is ahead of the clock. Set the clocks right"
                     + " first, then ask a node that shows the alarm");
         }
-        if (times().era() == HybridTime.ERA_MAX) {
+        if (era() == HybridTime.ERA_MAX) {
             return Optional.of(
                     "nothing was done: the time of these data was rewound " + HybridTime.ERA_MAX
                             + " times, which is the limit. Wait until the clock has caught up, or copy the keys to a new store");

@@ -145,7 +145,7 @@ final class TrackingCommands {
 
     /// An invalidation must not be lost unnoticed, as it could be on its way to another node.
     private void refuseUnlessHere(long receiver) {
-        if (host.clients().find(receiver) != null) return;
+        if (host.clients().node().find(receiver) != null) return;
         throw new Refusal(ClientNodes.otherNodeOf(host, receiver)
                 .map(node -> "ERR The client ID you want redirect to belongs to node " + node
                         + ": open both connections to the same node, or use RESP3 without REDIRECT")

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// The clients that wait for replicas, each with at most one `WAIT`.
-final class Waits {
+public final class Waits {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final Host host;
@@ -15,7 +15,7 @@ final class Waits {
 
     private record Wait(Reply.Later reply, ReplicaWait replicas) {}
 
-    Waits(Host host) {
+    public Waits(Host host) {
         this.host = host;
     }
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ public final class Configuration {
     }
 
     /// True if the key was set, even to its default.
-    boolean has(Key<?> key) {
+    public boolean has(Key<?> key) {
         return changed.containsKey(key);
     }
 
@@ -90,6 +91,20 @@ public final class Configuration {
         String path = key.kind().print(value);
         if (path.isEmpty()) secrets.remove(form.secret());
         else secrets.put(form.secret(), SecretFiles.read(key.name(), path));
+        return new Configuration(values, secrets, userLines, file);
+    }
+
+    /// A copy with the values in which a later configuration differs from an earlier one.
+    @SuppressWarnings("ReferenceEquality") // as a rule nothing else has changed since
+    public Configuration withChanges(Configuration before, Configuration after) {
+        if (this == before) return after;
+        var values = new IdentityHashMap<>(changed);
+        var secrets = new IdentityHashMap<>(fromFiles);
+        for (Key<?> key : Keys.all()) {
+            if (!before.given(key).equals(after.given(key))) values.put(key, after.given(key));
+            if (!Objects.equals(before.fromFiles.get(key), after.fromFiles.get(key)))
+                secrets.compute(key, (_, _) -> after.fromFiles.get(key));
+        }
         return new Configuration(values, secrets, userLines, file);
     }
 

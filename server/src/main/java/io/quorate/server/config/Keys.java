@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.node.Health;
 import io.quorate.core.store.RowKey;
@@ -64,6 +65,15 @@ public final class Keys {
         Where the keys of the table `default` lie in a cluster that this node forms. `hash`: in many partitions, \
         which the nodes share. `one`: in one partition, so that no request pays for a transaction over several; one \
         node then carries out all writes. `range` is for other tables only. The same on all nodes of `join`.\
+        """);
+    public static final Key<Long> SHARDS = fixed("shards", new Count(0, ShardId.COUNT_MAX), 0L, """
+        Least number of [shards](../operate/cores.md), each with a thread of its own. 0: as many as the node's cluster has; \
+        in a new cluster one for every two cores; on a single node one. More than 1 makes a single node a cluster of one, \
+        for good. A cluster gains shards once all its nodes run them, and never loses any.\
+        """);
+    public static final Key<Long> IO_THREADS = fixed("io-threads", new Count(1, 128), 1L, """
+        As in Redis: above 1, one less than this number of [threads](../operate/cores.md#a-single-node) serve clients' \
+        sockets, TLS and parsing. Unless it is set, a single node takes half its cores, at most 8.\
         """);
     public static final Key<Long> INITIAL_PARTITIONS = fixed("initial-partitions", new Count(1, 16_384), 64L, """
         Number of partitions with which tables by hash begin in a cluster that this node forms: a power of two, \

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.store.RowMemory;
 import io.quorate.server.config.Kind.Bytes;
 import io.quorate.server.log.NodeLog;
@@ -40,6 +41,14 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
 
     /// Most memory of one Lua interpreter, with enough memory.
     private static final long SCRIPT_BYTES_MAX = 256 * MIB;
+
+    /// The parts of the old generation for the backlog, and of the memory for a write buffer.
+    private static final int BACKLOG_SHARE = 12;
+
+    private static final int WRITE_BUFFER_SHARE = 48;
+
+    /// Heap that a shard needs at least: that of the smallest node.
+    private static final long SHARD_HEAP_BYTES_MIN = 128 * MIB;
 
     /// The plan of this process. Without a start script the heap is assumed to be two fifths of the memory.
     ///
@@ -152,6 +161,21 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         return new SpareMemory(Path.of("/proc"), memoryBytes - Math.max(burst, MARGIN_BYTES_MIN), certain);
     }
 
+    /// One shard's part of a size. A planned size that has reached its cap is divided only as far as memory is short.
+    public long share(Configuration fitted, Key<Long> key, int shardCount) {
+        long whole = fitted.get(key);
+        boolean isPlanned = whole == key.kind().nearest(values().getOrDefault(key, 0L));
+        long uncapped = key.equals(Keys.ROWS_BACKLOG_BYTES)
+                ? oldBytes() / BACKLOG_SHARE
+                : key.equals(Keys.STORE_WRITE_BUFFER_BYTES) ? memoryBytes / WRITE_BUFFER_SHARE : whole;
+        return key.kind().nearest(Math.min(whole, (isPlanned ? Math.max(whole, uncapped) : whole) / shardCount));
+    }
+
+    /// The number of shards of a new cluster: one for every two processors, as far as the heap has room.
+    public int shardCount(int processorCount) {
+        return Math.clamp(Math.min(processorCount / 2, heapBytes / SHARD_HEAP_BYTES_MIN), 1, ShardId.COUNT_MAX);
+    }
+
     /// True if the size of the row cache is not the plan's. Such a cache does not shrink.
     private boolean isCacheSet(Configuration fitted) {
         return !fitted.get(Keys.ROWS_CACHE_BYTES)
@@ -198,7 +222,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         long clients = old / 4;
         Map<Key<Long>, Long> values = new LinkedHashMap<>();
         values.put(Keys.ROWS_CACHE_BYTES, cacheBytesMax());
-        values.put(Keys.ROWS_BACKLOG_BYTES, Math.min(old / 12, 64 * MIB));
+        values.put(Keys.ROWS_BACKLOG_BYTES, Math.min(old / BACKLOG_SHARE, 64 * MIB));
         values.put(Keys.CLIENTS_BYTES_MAX, clients);
         values.put(Keys.OUTPUT_PAUSE_BYTES, Math.min(clients / 8, 16 * MIB));
         values.put(Keys.UNANSWERED_BYTES_MAX, Math.min(clients / 16, 8 * MIB));
@@ -208,7 +232,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         // A block holds one wanted row and many others, so a small node does better with the row cache.
         long blocks = Math.max(memoryBytes / 64, (memoryBytes - 1024 * MIB) / 6);
         values.put(Keys.STORE_BLOCK_CACHE_BYTES, Math.min(blocks, (memoryBytes - heapBytes - FIXED_BYTES) / 3));
-        values.put(Keys.STORE_WRITE_BUFFER_BYTES, Math.min(memoryBytes / 48, 64 * MIB));
+        values.put(Keys.STORE_WRITE_BUFFER_BYTES, Math.min(memoryBytes / WRITE_BUFFER_SHARE, 64 * MIB));
         values.put(Keys.SCRIPTS_MEMORY_BYTES, scriptBytes());
         return values;
     }

@@ -1,5 +1,6 @@
 package io.quorate.server.console;
 
+import io.quorate.core.command.Refusal;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.host.HostedReplica;
@@ -8,6 +9,7 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Facts;
 import io.quorate.server.command.Host;
+import io.quorate.server.command.Totals;
 import io.quorate.server.config.Ports;
 import io.quorate.server.stats.RequestHistory;
 import io.quorate.server.stats.SlowLog;
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// What a node says about itself.
 ///
@@ -57,6 +60,15 @@ record NodeReport(
     ///
     /// @param knownStep the last step that the asking node has
     static NodeReport of(ConsoleApi.Parts parts, long knownStep, boolean withSlow) {
+        try {
+            return parts.host().inHalt(all -> of(parts, all, knownStep, withSlow));
+        } catch (Refusal _) {
+            return of(parts, null, knownStep, withSlow); // a shard is stuck
+        }
+    }
+
+    /// @param all null if the other shards cannot be looked at
+    private static NodeReport of(ConsoleApi.Parts parts, @Nullable Totals all, long knownStep, boolean withSlow) {
         Host host = parts.host();
         Facts facts = host.facts();
         long now = System.currentTimeMillis();
@@ -65,7 +77,7 @@ record NodeReport(
                 facts.diskFreeBytes(),
                 parts.store().get().map(StoreEstimates::fileBytes).orElse(0L),
                 facts.residentBytes(),
-                host.clients().count());
+                host.clients().node().count());
         Ports ports = facts.ports();
         boolean isTls = ports.tlsAdmin() != Ports.NONE;
         int port = isTls ? ports.tlsAdmin() : ports.admin();
@@ -76,18 +88,24 @@ record NodeReport(
                 usage,
                 parts.cluster().flatMap(ClusterNode::whyNotCaughtUp).orElse(""),
                 facts.alarms(),
-                parts.cluster().map(NodeReport::lags).orElse(List.of()),
+                parts.cluster().filter(_ -> all != null).map(NodeReport::lags).orElse(List.of()),
                 host.slowLog().newest(withSlow ? SLOW_MAX : 0).stream()
                         .map(NodeReport::slow)
                         .toList(),
                 now,
-                host.clients().traffic().history().after(knownStep));
+                all == null
+                        ? Collections.emptySortedMap()
+                        : RequestHistory.after(
+                                knownStep,
+                                all.shards().stream()
+                                        .map(its -> its.clients().traffic().history())
+                                        .toList()));
     }
 
     private static List<Lag> lags(ClusterNode cluster) {
         List<Lag> lags = new ArrayList<>();
         cluster.node().metadata().placements().forEach((id, state) -> {
-            HostedReplica hosted = cluster.node().replicas().replica(id.code());
+            HostedReplica hosted = cluster.replicaOf(id);
             Reign reign = hosted == null ? null : hosted.replica().reign();
             if (reign == null || reign.epoch() != state.epoch()) return;
             for (NodeId follower : state.copies()) {

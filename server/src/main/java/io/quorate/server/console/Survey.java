@@ -1,6 +1,7 @@
 package io.quorate.server.console;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
@@ -85,13 +86,14 @@ final class Survey implements PeerService {
         long beganMillis = System.currentTimeMillis();
         boolean withSlow = slowUntilNanos - parts.env().monotonicNanos() > 0;
         take(self(), NodeReport.of(parts, lastStepOf(self()), withSlow));
-        List<NodeId> others = new ArrayList<>();
+        List<ShardId> others = new ArrayList<>();
         parts.cluster().map(ClusterNode::node).ifPresent(node -> {
             heard.keySet()
                     .removeIf(id ->
                             !id.equals(self()) && !node.metadata().members().isPresent(id));
             node.metadata().members().present().stream()
                     .filter(id -> !id.equals(self()) && node.isAlive(id))
+                    .map(ShardId::first)
                     .forEach(others::add);
         });
         calls.call(
@@ -99,10 +101,10 @@ final class Survey implements PeerService {
                         (to, request) -> channel.send(to, sink -> {
                             sink.putByte(QUESTION);
                             request.encode(sink);
-                            sink.putVarint(lastStepOf(to));
+                            sink.putVarint(lastStepOf(to.node()));
                             sink.putByte(withSlow ? 1 : 0);
                         }))
-                .onAnswer(this::take)
+                .onAnswer((from, report) -> take(from.node(), report))
                 .onEnd(_ -> {
                     openStep = (beganMillis - CLOSING_MILLIS) / RequestHistory.STEP_MILLIS;
                     then.run();
@@ -157,7 +159,7 @@ final class Survey implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         int kind = message.getByte();
         RequestId request = RequestId.decode(message);
         if (kind == ANSWER) calls.answered(from, request, NodeReport.decode(message));

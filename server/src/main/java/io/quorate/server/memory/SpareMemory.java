@@ -3,6 +3,7 @@ package io.quorate.server.memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongBinaryOperator;
 
 /// The memory that the row cache may still take: what neither the rest of the node nor other programs use now.
 ///
@@ -23,6 +24,11 @@ public record SpareMemory(Path proc, long residentBytesMax, long cacheBytesMin) 
     /// True if there is too little memory for the cache to grow.
     public boolean isShort() {
         return bytes(cacheBytesMin, 0) < SHORT_BYTES;
+    }
+
+    /// [#bytes] for each of the equal caches of so many shards.
+    public LongBinaryOperator sharedBy(int shardCount) {
+        return (cacheBytes, expectedBytes) -> bytes(cacheBytes * shardCount, expectedBytes * shardCount) / shardCount;
     }
 
     /// @param cacheBytes memory that the cache has

@@ -3,8 +3,12 @@ package io.quorate.server.net;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Quota;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -39,10 +43,20 @@ final class Allowances {
         }
     }
 
+    /// The allowances by address and by user, of all shards of a node.
+    static final class Tables {
+        private final Map<String, Allowance> addresses = new ConcurrentHashMap<>();
+        private final Map<String, Allowance> users = new ConcurrentHashMap<>();
+    }
+
     private final LongSupplier clock;
     private final BiConsumer<Long, Runnable> afterMillis;
-    private final Map<String, Allowance> addresses = new HashMap<>();
-    private final Map<String, Allowance> users = new HashMap<>();
+    private final Map<String, Allowance> addresses;
+    private final Map<String, Allowance> users;
+
+    /// This shard's connections that wait for an allowance, in the order of their turns. A timer runs for each line.
+    private final Map<Allowance, SequencedSet<Throttle>> lines = new HashMap<>();
+
     private Quota ofAddress;
     private Quota ofUser;
     private Map<String, Quota> ofNamedUsers;
@@ -50,7 +64,9 @@ final class Allowances {
 
     /// @param clock monotonic, in nanoseconds
     /// @param afterMillis runs a task after a delay
-    Allowances(Configuration configuration, LongSupplier clock, BiConsumer<Long, Runnable> afterMillis) {
+    Allowances(Tables tables, Configuration configuration, LongSupplier clock, BiConsumer<Long, Runnable> afterMillis) {
+        addresses = tables.addresses;
+        users = tables.users;
         this.clock = clock;
         this.afterMillis = afterMillis;
         configure(configuration);
@@ -95,21 +111,25 @@ final class Allowances {
     }
 
     private Allowance join(Map<String, Allowance> table, String key, Quota quota) {
-        Allowance allowance = table.computeIfAbsent(key, _ -> new Allowance(quota, clock.getAsLong()));
-        allowance.connectionCount++;
-        return allowance;
+        return table.compute(key, (_, known) -> {
+            Allowance allowance = known == null ? new Allowance(quota, clock.getAsLong()) : known;
+            allowance.count(1);
+            return allowance;
+        });
     }
 
     /// Takes a connection from its address. Users need no such bound: strangers cannot make more of them.
     void leaveAddress(String network, Allowance allowance) {
-        allowance.connectionCount--;
-        if (allowance.connectionCount == 0 && addresses.size() > KEPT_MAX) addresses.remove(network);
+        if (allowance.count(-1) == 0 && addresses.size() > KEPT_MAX)
+            addresses.computeIfPresent(network, (_, its) -> its.count(0) == 0 ? null : its);
     }
 
     /// Forgets the allowances that nobody uses. Called once a second.
     void sweep() {
         long now = clock.getAsLong();
-        for (var table : List.of(addresses, users)) table.values().removeIf(each -> each.isUnused(now));
+        for (var table : List.of(addresses, users)) {
+            for (String key : table.keySet()) table.computeIfPresent(key, (_, its) -> its.isUnused(now) ? null : its);
+        }
     }
 
     int entryCount() {
@@ -123,26 +143,33 @@ final class Allowances {
     /// @param hasTurn whether it may pass the connections that wait
     boolean lets(Allowance allowance, Throttle throttle, boolean hasTurn) {
         if (!allowance.quota().hasRate()) return true;
-        if ((hasTurn || allowance.waiting.isEmpty()) && allowance.waitNanos(clock.getAsLong()) == 0) return true;
-        allowance.waiting.add(throttle);
-        time(allowance);
+
+        SequencedSet<Throttle> line = lines.get(allowance);
+        if ((hasTurn || line == null || line.isEmpty()) && allowance.waitNanos(clock.getAsLong()) == 0) return true;
+        lines.computeIfAbsent(allowance, _ -> new LinkedHashSet<>()).add(throttle);
+        if (line == null) time(allowance);
         return false;
     }
 
+    /// Takes a connection that has ended out of a line.
+    void forget(Allowance allowance, Throttle throttle) {
+        SequencedSet<Throttle> line = lines.get(allowance);
+        if (line != null) line.remove(throttle);
+    }
+
     private void time(Allowance allowance) {
-        if (allowance.isTimed || allowance.waiting.isEmpty()) return;
-        allowance.isTimed = true;
         long millis = TimeUnit.NANOSECONDS.toMillis(allowance.waitNanos(clock.getAsLong())) + 1;
         afterMillis.accept(Math.clamp(millis, WAIT_MILLIS_MIN, WAIT_MILLIS_MAX), () -> giveTurns(allowance));
     }
 
     /// A connection that uses up the allowance goes to the end of the line, so a long pipeline starves nobody.
     private void giveTurns(Allowance allowance) {
-        for (int left = allowance.waiting.size(); left > 0 && !allowance.waiting.isEmpty(); left--) {
+        SequencedSet<Throttle> line = Objects.requireNonNull(lines.get(allowance));
+        for (int left = line.size(); left > 0 && !line.isEmpty(); left--) {
             if (allowance.waitNanos(clock.getAsLong()) > 0) break;
-            allowance.waiting.removeFirst().takeTurn();
+            line.removeFirst().takeTurn();
         }
-        allowance.isTimed = false;
-        time(allowance);
+        if (line.isEmpty()) lines.remove(allowance);
+        else time(allowance);
     }
 }

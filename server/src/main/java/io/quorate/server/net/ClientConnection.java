@@ -9,7 +9,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.publish.Subscriber;
 import io.quorate.core.shard.Shard;
@@ -18,6 +18,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Keys;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.resp.ParsedAhead;
 import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.stats.Traffic;
 import java.util.Optional;
@@ -60,6 +61,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final Subscriber subscriber = new Subscriber(this::push);
     private final NearCache nearCache;
 
+    /// Null if the socket is on the shard's thread.
+    private final @Nullable Relay relay;
+
     private @Nullable ChannelHandlerContext context;
     /// True if the socket is read.
     private boolean isReading = true;
@@ -79,7 +83,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private long promptSecond;
 
     /// @param kind how requests for partitions of other nodes are handled
-    ClientConnection(Clients clients, Shard shard, Connection.Kind kind) {
+    ClientConnection(Clients clients, Shard shard, Connection.Kind kind, @Nullable Relay relay) {
+        this.relay = relay;
         this.clients = clients;
         this.shard = shard;
         connection = shard.connect(this, kind);
@@ -105,7 +110,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
         state.connected(ctx.channel());
-        if (state.isTls()) outlet.writeThroughPipeline();
+        if (state.isTls() || relay != null) outlet.writeThroughPipeline();
         clients.added(this);
         throttle.connected(state.origin().network());
         throttle.queueAt(clients.place(this::resume, intake::unreadBytes));
@@ -134,30 +139,37 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        ByteBuf bytes = (ByteBuf) message;
+        read((ByteBuf) message, null);
+    }
+
+    /// @param parsed the first requests in the bytes, if a thread for sockets has parsed them
+    void read(ByteBuf bytes, @Nullable ParsedAhead parsed) {
         clients.traffic().read(bytes.readableBytes());
         state.lastReadSecond = clients.second();
         if (intake.isStopped()) {
             bytes.release();
             return;
         }
-        boolean mayWait = intake.isEmpty() && bytes.capacity() <= WAITING_INPUT_BYTES_MAX;
+        boolean isFirst = intake.isEmpty();
+        boolean mayWait = isFirst && relay == null && bytes.capacity() <= WAITING_INPUT_BYTES_MAX;
         intake.add(bytes);
         isInputWaiting = mayWait && clients.takeAfterReading(this);
-        if (!isInputWaiting) readOn();
+        if (isInputWaiting) return;
+        clients.takeMail();
+        readOn(isFirst ? parsed : null);
     }
 
     /// Takes the input that waits for the reading of other sockets, if there is any.
     void takeInput() {
         if (!isInputWaiting) return;
         isInputWaiting = false;
-        readOn();
+        readOn(null);
     }
 
     /// Passes requests on until all input is used or too much is in progress.
-    private void readOn() {
+    private void readOn(@Nullable ParsedAhead parsed) {
         try {
-            intake.readOn();
+            intake.readOn(parsed);
         } catch (ProtocolException wrong) {
             refuse(wrong);
         } catch (RuntimeException bug) {
@@ -191,12 +203,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         ChannelHandlerContext ctx = context;
         if (ctx == null || isReading == isWanted) return;
         isReading = isWanted;
-        ctx.channel().config().setAutoRead(isWanted);
+        if (relay == null) ctx.channel().config().setAutoRead(isWanted);
+        else relay.read(isWanted);
     }
 
     /// Continues with input that was held back, if that is allowed now.
     void resume() {
-        if (intake.resume() || memory.isWaiting()) readOn();
+        if (intake.resume() || memory.isWaiting()) readOn(null);
     }
 
     // ---- From the shard to the socket ----
@@ -291,9 +304,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         inbox.awaitReply();
     }
 
-    /// The node that forwards a caller's requests; empty for a client of this node.
-    public static Optional<NodeId> node(Caller caller) {
-        return ((Connection) caller).client().node();
+    /// The shard that forwards a caller's requests; empty for a client of this shard.
+    public static Optional<ShardId> origin(Caller caller) {
+        return ((Connection) caller).client().origin();
     }
 
     /// The values that the client keeps, as far as this node knows.
@@ -470,6 +483,17 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// The client's ID in `CLIENT` commands.
     public long id() {
         return connection.id();
+    }
+
+    /// Runs a task on this client's shard: at once if that is the caller's, else before the shard takes another
+    /// request.
+    public void onItsShard(Clients caller, Runnable task) {
+        clients.runFor(caller, task);
+    }
+
+    /// True if the client is in `MONITOR`.
+    public boolean isMonitor() {
+        return clients.monitors().has(this);
     }
 
     /// The client's name, library and other details.

@@ -12,7 +12,7 @@ import io.quorate.server.resp.RequestLimits;
 /// @param outputPauseBytes size of unread replies above which the socket is no longer read
 /// @param outputBytesMax size of unread replies above which the client is disconnected
 /// @param subscriberBytesMax size of unread output above which a client that gets a message is disconnected
-/// @param clientsBytesMax memory of all clients together above which large requests wait
+/// @param clientsBytesMax memory of all clients of a shard above which large requests wait
 /// @param inputStallMaxSeconds time in which a client must send some of its request while others wait for it
 record ClientLimits(
         RequestLimits requests,
@@ -24,7 +24,7 @@ record ClientLimits(
         long clientsBytesMax,
         long inputStallMaxSeconds) {
 
-    static ClientLimits of(Configuration configuration) {
+    static ClientLimits of(Configuration configuration, int shardCount) {
         return new ClientLimits(
                 new RequestLimits(
                         configuration.count(Keys.ARGUMENTS_MAX),
@@ -36,7 +36,7 @@ record ClientLimits(
                 configuration.get(Keys.OUTPUT_PAUSE_BYTES),
                 configuration.get(Keys.OUTPUT_BYTES_MAX),
                 configuration.get(Keys.SUBSCRIBER_BYTES_MAX),
-                configuration.get(Keys.CLIENTS_BYTES_MAX),
+                configuration.get(Keys.CLIENTS_BYTES_MAX) / shardCount,
                 configuration.get(Keys.INPUT_STALL_MAX).toSeconds());
     }
 }

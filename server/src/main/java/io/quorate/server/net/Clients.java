@@ -41,6 +41,8 @@ public final class Clients {
     /// disconnected, and a `WAIT` may last for ever.
     private static final long LINGER_SECONDS_MAX = 2;
 
+    private final AllClients node;
+    private final int shardNumber;
     private final EventLoop loop;
     private Configuration configuration;
     private ClientLimits limits;
@@ -65,7 +67,8 @@ public final class Clients {
     private List<ClientConnection> spare = new ArrayList<>();
     private final Exchange exchange = new Exchange();
     private final Tracking tracking;
-    private final Monitors monitors = new Monitors();
+    private final Monitors monitors = new Monitors(this);
+    private Runnable beforeReplies = () -> {};
     private final ClientMemory memory;
     private final Overflow overflow;
     private final Disconnections disconnections;
@@ -73,32 +76,33 @@ public final class Clients {
     private long second;
     private long lastMisuseSecond = -1;
 
-    private int peak;
-
     /// Null on a single node.
     private @Nullable AdmissionQueue queue;
 
     /// @param configuration the settings until [#configure]
     /// @param bugs receives exceptions thrown by requests: the node must then stop
     public Clients(
-            EventLoop loop,
+            AllClients node,
+            int shardNumber,
             Configuration configuration,
             Users users,
             Guard guard,
             Traffic traffic,
             Consumer<Throwable> bugs) {
-        this.loop = loop;
+        this.node = node;
+        this.shardNumber = shardNumber;
+        loop = node.threads().loopOf(shardNumber);
         if (loop instanceof ReadingLoop reading) reading.afterReading(this::takeAll);
         tracking = new Tracking(loop::execute, Rules.ALL);
         this.configuration = configuration;
-        this.limits = ClientLimits.of(configuration);
+        this.limits = ClientLimits.of(configuration, shardCount());
         exchange.configureEvents(configuration.get(Keys.KEYSPACE_EVENTS));
         limitTracking(configuration);
         this.users = users;
         users.onRemoval(this::endConnections);
         this.traffic = traffic;
         this.guard = guard;
-        allowances = new Allowances(configuration, System::nanoTime, this::afterMillis);
+        allowances = new Allowances(node.allowances, configuration, System::nanoTime, this::afterMillis);
         strangers = new Strangers(traffic, guard.audit());
         this.bugs = bugs;
         this.memory = new ClientMemory(loop, byId.values(), limits, this::guarded);
@@ -107,8 +111,8 @@ public final class Clients {
         this.overflow = new Overflow(
                 loop,
                 Path.of(configuration.get(Keys.DATA)).resolve("overflow"),
-                () -> this.configuration.get(Keys.OVERFLOW_BYTES_MAX),
-                OpenFiles.ofThisProcess().overflowMax());
+                () -> this.configuration.get(Keys.OVERFLOW_BYTES_MAX) / shardCount(),
+                Math.max(1, OpenFiles.ofThisProcess().overflowMax() / shardCount()));
     }
 
     /// Starts the checks for idle and stalled clients.
@@ -130,7 +134,7 @@ public final class Clients {
     /// Applies a configuration changed by `CONFIG SET`.
     public void configure(Configuration changed) {
         configuration = changed;
-        limits = ClientLimits.of(changed);
+        limits = ClientLimits.of(changed, shardCount());
         memory.configure(limits);
         guard.configure(changed);
         allowances.configure(changed);
@@ -140,7 +144,7 @@ public final class Clients {
 
     private void limitTracking(Configuration its) {
         long max = its.get(Keys.TRACKING_KEYS_MAX);
-        tracking.keys().limit(max == 0 ? Long.MAX_VALUE : max);
+        tracking.keys().limit(max == 0 ? Long.MAX_VALUE : Math.ceilDiv(max, shardCount()));
     }
 
     /// Runs a task and reports its exceptions, which the event loop would swallow.
@@ -168,9 +172,37 @@ public final class Clients {
         return byId.size();
     }
 
-    /// The highest number of clients so far.
-    public int peak() {
-        return peak;
+    /// The clients of all shards.
+    public AllClients node() {
+        return node;
+    }
+
+    int shardCount() {
+        return node.threads().count();
+    }
+
+    /// Runs a task on this shard: at once if the caller is this shard, else as its mail.
+    void runFor(Clients caller, Runnable task) {
+        if (caller.shardNumber == shardNumber) task.run();
+        else post(task);
+    }
+
+    /// Runs a task as this shard's mail. Any thread may call.
+    void post(Runnable task) {
+        node.threads().post(shardNumber, task);
+    }
+
+    boolean isOwnThread() {
+        return loop.inEventLoop();
+    }
+
+    void takeMail() {
+        node.threads().takeMail(shardNumber);
+    }
+
+    /// Sets a task that runs each time before replies are written.
+    public void beforeReplies(Runnable task) {
+        beforeReplies = task;
     }
 
     public KeyByKey keyByKey() {
@@ -226,12 +258,13 @@ public final class Clients {
 
     void added(ClientConnection client) {
         byId.put(client.id(), client);
-        peak = Math.max(peak, byId.size());
+        node.added(client);
         traffic.connected();
     }
 
     void removed(ClientConnection client) {
         byId.remove(client.id());
+        node.removed(client);
         strangers.remove(client);
     }
 
@@ -358,6 +391,7 @@ public final class Clients {
     }
 
     private void takeAll() {
+        takeMail();
         for (int i = 0; i < toTake.size(); i++) guarded(toTake.get(i)::takeInput);
         toTake.clear();
     }
@@ -383,6 +417,7 @@ public final class Clients {
     }
 
     private void flushAll() {
+        beforeReplies.run();
         List<ClientConnection> now = toFlush;
         toFlush = spare;
         for (ClientConnection client : now) client.flush();

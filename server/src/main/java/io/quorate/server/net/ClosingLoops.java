@@ -31,7 +31,11 @@ final class ClosingLoops extends MultiThreadIoEventLoopGroup {
 
         @Override
         public void afterReading(Runnable action) {
-            afterReading = action;
+            Runnable before = afterReading;
+            afterReading = () -> {
+                before.run();
+                action.run();
+            };
         }
 
         @Override

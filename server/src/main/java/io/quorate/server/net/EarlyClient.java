@@ -56,7 +56,7 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         this.service = service;
         this.id = id;
         user = service.firstUser();
-        decoder = new RequestDecoder(ClientLimits.of(configuration).requests(), isAuthenticated());
+        decoder = new RequestDecoder(ClientLimits.of(configuration, 1).requests(), isAuthenticated());
     }
 
     /// ID of the connection, from 1.

@@ -28,7 +28,7 @@ public final class Entrance {
         }
         String refusal = clients.isOpen() ? userRefusal(origin, User.DEFAULT) : null;
         if (refusal != null) return refusal;
-        boolean hasRoom = clients.count() < clients.configuration().count(Keys.MAXCLIENTS);
+        boolean hasRoom = clients.node().count() < clients.configuration().count(Keys.MAXCLIENTS);
         if (hasRoom || clients.strangers().makeRoom()) return null;
         clients.guard().audit().refused(origin, Audit.Via.CLIENT, null, Keys.MAXCLIENTS.name(), "");
         return TOO_MANY;

@@ -4,11 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.resp.Input;
+import io.quorate.server.resp.ParsedAhead;
 import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.resp.RequestDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /// A client's input: cuts requests out of the bytes from its socket, and passes them to the shard while there is room
 /// for more.
@@ -76,12 +78,16 @@ final class Intake {
     }
 
     /// Passes requests on until all input is used or too much is in progress.
-    void readOn() throws ProtocolException {
+    ///
+    /// @param parsed of the first buffer that waits, if nothing is read from that yet
+    void readOn(@Nullable ParsedAhead parsed) throws ProtocolException {
+        ParsedAhead ahead = parsed;
         Input input = clients.input();
         while (mayGoOn()) {
             ByteBuf bytes = unread.peek();
             if (bytes == null || !throttle.lets()) return;
-            input.load(bytes);
+            input.load(bytes, ahead);
+            ahead = null;
             byte[][] request;
             int counted = 0;
             int takenCount = 0;

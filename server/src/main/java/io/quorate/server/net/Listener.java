@@ -1,11 +1,15 @@
 package io.quorate.server.net;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.bootstrap.ServerBootstrapConfig;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -13,6 +17,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.AttributeKey;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Configuration;
@@ -23,6 +28,7 @@ import io.quorate.server.tls.Handshakes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A port for clients.
@@ -43,6 +49,14 @@ public final class Listener {
     /// @param kind how requests for partitions of other nodes are handled
     public record Port(String key, int number, Connection.Kind kind, boolean isTls) {}
 
+    /// The way into one shard.
+    ///
+    /// @param loop the thread of the sockets: the shard's, or one of the [IoThreads]
+    /// @param handshakes those on that thread
+    public record Door(EventLoop loop, Handshakes handshakes, Clients clients, Shard shard) {}
+
+    private static final AttributeKey<Door> DOOR = AttributeKey.valueOf(Listener.class, "door");
+
     private final Port port;
     private final Handshakes handshakes;
     private final Channel channel;
@@ -51,10 +65,13 @@ public final class Listener {
     private final Input earlyInput = new Input();
     private long earlyCount;
     /// True if the node stops. A handshake may end later than that.
-    private boolean isClosed;
+    private volatile boolean isClosed;
     private EarlyClient.@Nullable Service early;
-    private @Nullable Clients clients;
-    private @Nullable Shard shard;
+
+    /// The shards that take clients; none while the node starts. Changed on the first shard's thread.
+    private volatile List<Door> doors = List.of();
+
+    private int turn;
 
     private Listener(EventLoop loop, Transport transport, Configuration configuration, Port port, Handshakes handshakes)
             throws IOException {
@@ -62,7 +79,7 @@ public final class Listener {
         this.handshakes = handshakes;
         this.configuration = configuration;
         earlyClients = new DefaultChannelGroup(loop);
-        var bootstrap = transport
+        ServerBootstrap bootstrap = transport
                 .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_BACKLOG, configuration.count(Keys.TCP_BACKLOG))
@@ -77,10 +94,12 @@ public final class Listener {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel child) {
-                        keepAlive(child, transport.isEpoll());
-                        begin(child);
+                        Door door = child.attr(DOOR).get();
+                        keepAlive(child, door, transport.isEpoll());
+                        begin(child, door);
                     }
                 });
+        bootstrap.handler(new Dealer(bootstrap.config()));
         var address = new InetSocketAddress(configuration.get(Keys.HOST), port.number());
         ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
@@ -103,18 +122,44 @@ public final class Listener {
         channel.config().setAutoRead(true);
     }
 
-    /// Begins to serve clients. On the shard's thread.
-    public void accept(Clients newClients, Shard itsShard) {
-        clients = newClients;
-        shard = itsShard;
+    /// Gives new clients to some shards in turn. On the first shard's thread.
+    ///
+    /// @param open the first shard first
+    public void accept(List<Door> open) {
+        doors = List.copyOf(open);
         early = null;
         earlyClients.close();
         channel.config().setAutoRead(true);
     }
 
+    /// Chooses the shard of each new connection. Those of the first thread go the usual way.
+    private final class Dealer extends ChannelInboundHandlerAdapter {
+        private final ServerBootstrapConfig usual;
+
+        Dealer(ServerBootstrapConfig usual) {
+            this.usual = usual;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object accepted) {
+            Channel child = (Channel) accepted;
+            Door door = doors.isEmpty() ? null : doors.get(Math.floorMod(turn++, doors.size()));
+            child.attr(DOOR).set(door);
+            if (door == null || door.loop().inEventLoop()) {
+                context.fireChannelRead(child);
+                return;
+            }
+            child.config().setOptions(usual.childOptions());
+            child.pipeline().addLast(usual.childHandler());
+            door.loop().register(child).addListener(registered -> {
+                if (!registered.isSuccess()) child.unsafe().closeForcibly();
+            });
+        }
+    }
+
     /// Sets keepalive on a new connection, from the current value of `tcp-keepalive`.
-    private void keepAlive(Channel child, boolean isEpoll) {
-        Configuration newest = clients == null ? configuration : clients.configuration();
+    private void keepAlive(Channel child, @Nullable Door door, boolean isEpoll) {
+        Configuration newest = door == null ? configuration : door.clients().configuration();
         int seconds = (int) newest.get(Keys.TCP_KEEPALIVE).toSeconds();
         child.config().setOption(ChannelOption.SO_KEEPALIVE, seconds > 0);
         if (!isEpoll || seconds == 0) return;
@@ -124,42 +169,47 @@ public final class Listener {
     }
 
     /// A connection with TLS becomes a client only after its handshake.
-    private void begin(Channel child) {
+    ///
+    /// @param door null while the node starts
+    private void begin(Channel child, @Nullable Door door) {
+        Handshakes its = door == null ? handshakes : door.handshakes();
         if (port.isTls()) {
-            beginHandshake(child);
+            beginHandshake(child, door);
         } else {
-            handshakes.refuseTls(child, port.key());
-            welcome(child);
+            its.refuseTls(child, port.key());
+            welcome(child, door);
         }
-        handshakes.limitTo(
-                clients == null
+        its.limitTo(
+                door == null
                         ? configuration.get(Keys.MAXCLIENTS) - earlyClients.size()
-                        : clients.configuration().get(Keys.MAXCLIENTS) - clients.count());
+                        : (door.clients().configuration().get(Keys.MAXCLIENTS)
+                                        - door.clients().node().count())
+                                / doors.size());
     }
 
     /// A handshake counts for its address, until the client does. Early clients have no limit of an address.
-    private void beginHandshake(Channel child) {
+    private void beginHandshake(Channel child, @Nullable Door door) {
         String network = Origin.of(child.remoteAddress()).network();
-        if (clients == null) {
-            handshakes.begin(child, port.key(), () -> welcome(child));
-        } else if (clients.allowances().hasRoomForAddress(network)) {
-            Allowances.Reservation reservation = clients.allowances().reserve(network);
+        if (door == null) {
+            handshakes.begin(child, port.key(), () -> welcome(child, doors.isEmpty() ? null : doors.getFirst()));
+        } else if (door.clients().allowances().hasRoomForAddress(network)) {
+            Allowances.Reservation reservation = door.clients().allowances().reserve(network);
             child.closeFuture().addListener(_ -> reservation.release());
-            handshakes.begin(child, port.key(), () -> {
+            door.handshakes().begin(child, port.key(), () -> {
                 reservation.release();
-                welcome(child);
+                welcome(child, door);
             });
         } else {
-            handshakes.beginAboveLimit(child, port.key(), () -> welcome(child));
+            door.handshakes().beginAboveLimit(child, port.key(), () -> welcome(child, door));
         }
     }
 
-    private void welcome(Channel child) {
+    private void welcome(Channel child, @Nullable Door door) {
         if (isClosed) {
             child.close();
             return;
         }
-        EarlyClient.Service service = early;
+        EarlyClient.Service service = door == null ? early : null;
         if (service != null) {
             if (earlyClients.size() < configuration.get(Keys.MAXCLIENTS)) {
                 earlyClients.add(child);
@@ -171,15 +221,25 @@ public final class Listener {
             }
             return;
         }
-        if (clients == null || shard == null)
-            throw new IllegalStateException("a client connected before the node serves");
-        String refusal = clients.entrance().admit(Origin.of(child.remoteAddress()));
-        if (refusal == null) {
-            child.pipeline().addLast(new ClientConnection(clients, shard, port.kind()));
+        if (door == null) throw new IllegalStateException("a client connected before the node serves");
+        if (door.clients().isOwnThread()) {
+            ClientConnection client = admit(child, door, null);
+            if (client != null) child.pipeline().addLast(client);
         } else {
-            clients.traffic().rejected();
-            refuse(child, refusal);
+            Relay.begin(child, door.clients(), relay -> admit(child, door, relay));
         }
+    }
+
+    /// On the shard's thread.
+    ///
+    /// @return null if the client is refused
+    private @Nullable ClientConnection admit(Channel child, Door door, @Nullable Relay relay) {
+        Clients clients = door.clients();
+        String refusal = clients.entrance().admit(Origin.of(child.remoteAddress()));
+        if (refusal == null) return new ClientConnection(clients, door.shard(), port.kind(), relay);
+        clients.traffic().rejected();
+        refuse(child, refusal);
+        return null;
     }
 
     private static void refuse(Channel child, String error) {

@@ -23,9 +23,15 @@ public final class Monitors {
     /// Replaced, never changed: a monitor that reads too slowly is disconnected while a line is sent to all.
     private List<ClientConnection> monitors = List.of();
 
-    /// True if there are any.
+    private final Clients clients;
+
+    Monitors(Clients clients) {
+        this.clients = clients;
+    }
+
+    /// True if there are any, on any shard.
     public boolean areThere() {
-        return !monitors.isEmpty();
+        return !clients.node().monitoring.isEmpty();
     }
 
     /// True if a client monitors.
@@ -40,12 +46,14 @@ public final class Monitors {
         var more = new ArrayList<>(monitors);
         more.add(client);
         monitors = List.copyOf(more);
+        if (more.size() == 1) clients.node().monitoring.add(this);
     }
 
     /// Ends `MONITOR` for a client, if it is in it.
     public void end(ClientConnection client) {
-        if (has(client))
-            monitors = monitors.stream().filter(each -> !each.equals(client)).toList();
+        if (!has(client)) return;
+        monitors = monitors.stream().filter(each -> !each.equals(client)).toList();
+        if (monitors.isEmpty()) clients.node().monitoring.remove(this);
     }
 
     /// The refusal of a command about keys, if a monitor sends it; else null.
@@ -59,9 +67,10 @@ public final class Monitors {
     ///
     /// @param origin the client's address, or `lua` for a command of a script
     public void show(int database, String origin, byte[][] arguments) {
-        if (monitors.isEmpty()) return;
+        if (!areThere()) return;
         Reply line = new Reply.Simple(line(Instant.now(), database, origin, arguments));
-        for (ClientConnection monitor : monitors) monitor.push(line);
+        for (Monitors shard : clients.node().monitoring)
+            shard.clients.runFor(clients, () -> shard.monitors.forEach(monitor -> monitor.push(line)));
     }
 
     // ---- The line ----

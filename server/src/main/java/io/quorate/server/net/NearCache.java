@@ -129,7 +129,10 @@ public final class NearCache implements Tracker.Inbox {
         Tracker.Mode mode = tracker.mode();
         if (mode == null) return;
         ClientConnection receiver = receiver(mode);
-        if (receiver == null) return;
+        if (receiver != null) receiver.onItsShard(clients, () -> push(receiver, keys));
+    }
+
+    private static void push(ClientConnection receiver, Reply keys) {
         if (receiver.protocol() >= 3) {
             receiver.push(new Reply.Push(List.of(INVALIDATE, keys)));
         } else if (receiver.subscriber().isSubscribed()) {
@@ -140,7 +143,7 @@ public final class NearCache implements Tracker.Inbox {
     /// The connection that takes the messages; null if it has gone.
     private @Nullable ClientConnection receiver(Tracker.Mode mode) {
         if (mode.redirection() == 0) return client;
-        ClientConnection other = clients.find(mode.redirection());
+        ClientConnection other = clients.node().find(mode.redirection());
         if (other == null && !isRedirectionBroken) {
             isRedirectionBroken = true;
             if (client.protocol() >= 3) {

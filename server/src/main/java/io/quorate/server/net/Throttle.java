@@ -39,7 +39,7 @@ final class Throttle {
     /// @param name null if the connection has no user any more
     void become(@Nullable String name) {
         if (place != null) place.become(name == null ? "" : name);
-        if (user != null) user.connectionCount--;
+        if (user != null) user.count(-1);
         user = name == null || address == null ? null : all.joinUser(name);
     }
 
@@ -47,10 +47,10 @@ final class Throttle {
         if (place != null) place.leave();
         place = null;
         if (address != null) {
-            address.waiting.remove(this);
+            all.forget(address, this);
             all.leaveAddress(network, address);
         }
-        if (user != null) user.waiting.remove(this);
+        if (user != null) all.forget(user, this);
         address = null;
         become(null);
     }

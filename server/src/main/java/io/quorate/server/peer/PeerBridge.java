@@ -1,5 +1,7 @@
 package io.quorate.server.peer;
 
+import static io.quorate.server.net.ShardThreads.hand;
+
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -8,7 +10,9 @@ import io.quorate.core.control.Introduction;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Pulse;
+import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.net.Transport;
 import io.quorate.server.net.WallClock;
@@ -19,11 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Connects the shard's thread to the other nodes, by a [PeerNetwork] with one of two arrangements.
 ///
@@ -33,11 +37,24 @@ import java.util.function.Consumer;
 /// | few | the shard's thread | a change of thread for each message costs more than it saves |
 ///
 /// Heartbeats leave on time in both, even during a long turn of the shard ([#beat]): another thread sends them then.
-/// All methods except [#open], [#port] and [#awaitEnd] are called on the shard's event loop, and so is the listener.
+/// All methods except [#open], [#port] and [#awaitEnd] are called on the first shard's event loop, and so is the
+/// listener. Any shard may call [#send], [#level] and [#links].
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
 public final class PeerBridge implements PeerSender {
     private static final long SNAPSHOT_MILLIS = 200;
     private static final long SHUTDOWN_SECONDS_MAX = 1;
+
+    /// The shards beside the first, whose frames do not pass through its thread.
+    public interface OtherShards {
+        /// The number of all shards.
+        int count();
+
+        /// Runs a task on a shard's thread.
+        void post(int shard, Runnable task);
+
+        /// Takes a frame, on the shard's thread.
+        void receive(int shard, NodeId from, byte[] frame);
+    }
 
     private final EventLoop shard;
     private final EventLoopGroup group;
@@ -47,8 +64,10 @@ public final class PeerBridge implements PeerSender {
     private final EventLoop own;
     private final PeerNetwork network;
     private final Consumer<Throwable> bugs;
-    /// The last introductions of the connected nodes. On the shard's thread.
-    private final SortedMap<NodeId, Introduction> heard = new TreeMap<>();
+    /// The last introductions of the connected nodes.
+    private final SortedMap<NodeId, Introduction> heard = new ConcurrentSkipListMap<>();
+
+    private volatile @Nullable OtherShards others;
 
     private final Inbound inbound = new Inbound();
     private final WallClock clock = new WallClock();
@@ -164,8 +183,13 @@ public final class PeerBridge implements PeerSender {
 
     @Override
     public void send(NodeId to, byte[] frame, boolean isUrgent) {
-        if (beats.isPresent()) network.send(to, frame, isUrgent);
+        if (loop.inEventLoop()) network.send(to, frame, isUrgent);
         else onPeers(() -> network.send(to, frame, isUrgent));
+    }
+
+    /// Gives the frames for other shards to them from now on.
+    public void serve(OtherShards shards) {
+        others = shards;
     }
 
     /// Shows that the shard's thread is alive. Until the next call, its heartbeats are sent without it for a while.
@@ -211,15 +235,6 @@ public final class PeerBridge implements PeerSender {
         hand(loop, () -> guarded(task));
     }
 
-    /// Passes a task to a thread. It is dropped if the thread has ended, because it is no longer needed.
-    private static void hand(EventLoop to, Runnable task) {
-        try {
-            to.execute(task);
-        } catch (RejectedExecutionException ended) {
-            if (!to.isShuttingDown()) throw ended;
-        }
-    }
-
     /// Runs a task and reports its exceptions, which the event loop would swallow.
     private void guarded(Runnable task) {
         try {
@@ -245,15 +260,25 @@ public final class PeerBridge implements PeerSender {
         @Override
         public void receive(NodeId from, byte[] frame) {
             if (inbound.isFullWith(frame.length)) network.pause(true);
-            onShard(() -> {
-                if (inbound.hasRoomWithout(frame.length)) onPeers(() -> network.pause(false));
-                take(from, frame);
-            });
+            OtherShards shards = others;
+            int to = shards == null ? ShardId.FIRST : receiverOf(frame);
+            if (shards == null || to == ShardId.FIRST || to >= shards.count())
+                onShard(() -> take(from, frame, () -> listener.receive(from, frame)));
+            else shards.post(to, () -> take(from, frame, () -> shards.receive(to, from, frame)));
         }
 
-        private void take(NodeId from, byte[] frame) {
+        private static int receiverOf(byte[] frame) {
             try {
-                listener.receive(from, frame);
+                return ShardNumber.receiverOf(frame);
+            } catch (MalformedException _) {
+                return ShardId.FIRST; // which refuses it
+            }
+        }
+
+        private void take(NodeId from, byte[] frame, Runnable receive) {
+            if (inbound.hasRoomWithout(frame.length)) onPeers(() -> network.pause(false));
+            try {
+                receive.run();
             } catch (MalformedException wrong) {
                 onPeers(() -> network.refuse(from, String.valueOf(wrong.getMessage())));
             }

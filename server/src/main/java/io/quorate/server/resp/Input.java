@@ -1,6 +1,7 @@
 package io.quorate.server.resp;
 
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /// A piece of a connection's input on the heap, where reading byte by byte costs least.
 ///
@@ -14,11 +15,21 @@ public final class Input {
     int position;
     int limit;
 
+    @Nullable
+    ParsedAhead ahead;
+
     /// Copies the buffer's next bytes, as many as fit, without moving the buffer's reader index.
     public void load(ByteBuf buffer) {
         position = 0;
+        ahead = null;
         limit = Math.min(buffer.readableBytes(), CAPACITY);
         buffer.getBytes(buffer.readerIndex(), bytes, 0, limit);
+    }
+
+    /// As [#load(ByteBuf)], with the requests that were parsed from the same bytes.
+    public void load(ByteBuf buffer, @Nullable ParsedAhead parsed) {
+        load(buffer);
+        ahead = parsed;
     }
 
     /// True if some of the bytes are not read yet.

@@ -86,7 +86,7 @@ public final class RequestDecoder {
         while (in.position < in.limit) {
             switch (step) {
                 case START -> {
-                    byte[][] request = isTrusted ? WholeRequest.read(in, limits) : null;
+                    byte[][] request = isTrusted ? readWhole(in) : null;
                     if (request != null) return request;
                     start(in);
                 }
@@ -119,6 +119,11 @@ public final class RequestDecoder {
             }
         }
         return null;
+    }
+
+    private byte @Nullable [][] readWhole(Input in) {
+        byte[][] parsed = in.ahead == null ? null : in.ahead.take(in);
+        return parsed != null ? parsed : WholeRequest.read(in, limits);
     }
 
     private void start(Input in) {

@@ -4,8 +4,10 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.time.LatencyBuckets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Statistics for each command: number of runs, number of errors, run times.
 public final class CommandStats {
@@ -72,6 +74,20 @@ public final class CommandStats {
         return byCommand.values().stream()
                 .sorted(Comparator.comparing(runs -> runs.command.name()))
                 .toList();
+    }
+
+    /// Adds the runs on another shard, which has commands of its own with the same names.
+    public void add(CommandStats other) {
+        Map<String, Runs> byName = new HashMap<>();
+        for (Runs runs : byCommand.values()) byName.put(runs.command.name(), runs);
+        for (Runs more : other.byCommand.values()) {
+            Runs runs = byName.get(more.command.name());
+            if (runs == null) runs = byCommand.computeIfAbsent(more.command, Runs::new);
+            runs.latency.add(more.latency);
+            runs.failures += more.failures;
+        }
+        total += other.total;
+        totalNanos += other.totalNanos;
     }
 
     /// Resets all statistics to zero.

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The latest refused commands and failed logins, for `ACL LOG`, and their numbers, for `INFO`.
+/// The latest refused commands and failed logins, for `ACL LOG`, and their numbers, for `INFO`. The shards of a node
+/// share it.
 public final class DenialLog {
     /// An event is counted in one of so many newest entries if it is alike and follows soon, as in Redis.
     private static final int SEARCHED_MAX = 10;
@@ -49,7 +50,7 @@ public final class DenialLog {
     private long nextId;
 
     /// @param entriesMax older entries beyond this number are dropped
-    public void add(Event event, String client, long nowMillis, long entriesMax) {
+    public synchronized void add(Event event, String client, long nowMillis, long entriesMax) {
         countByReason.merge(event.reason(), 1L, Long::sum);
         if (entriesMax > 0) entries.addFirst(entryOf(event, client, nowMillis));
         while (entries.size() > entriesMax) entries.removeLast();
@@ -68,21 +69,21 @@ public final class DenialLog {
     }
 
     /// At most so many entries, the newest first.
-    public List<Entry> newest(long countMax) {
+    public synchronized List<Entry> newest(long countMax) {
         return entries.stream().limit(Math.max(0, countMax)).toList();
     }
 
     /// Drops all entries.
-    public void clear() {
+    public synchronized void clear() {
         entries.clear();
     }
 
     /// Number of events with a reason since the start, or since [#resetCounts].
-    public long count(String reason) {
+    public synchronized long count(String reason) {
         return countByReason.getOrDefault(reason, 0L);
     }
 
-    public void resetCounts() {
+    public synchronized void resetCounts() {
         countByReason.clear();
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.server.stats;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,7 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Events of the shard's thread that took at least `latency-monitor-threshold`, for `LATENCY`.
+/// Events of the shards' threads that took at least `latency-monitor-threshold`, for `LATENCY`.
 public final class LatencyMonitor {
     /// Events by their names in `LATENCY`. The first two are Redis's own.
     public enum Event {
@@ -52,7 +51,7 @@ public final class LatencyMonitor {
             this.event = event;
         }
 
-        private void add(long unixSeconds, long millis) {
+        private synchronized void add(long unixSeconds, long millis) {
             worstMillis = Math.max(worstMillis, millis);
             Sample last = samples.peekLast();
             if (last != null && last.unixSeconds() == unixSeconds) {
@@ -68,23 +67,23 @@ public final class LatencyMonitor {
         }
 
         /// The newest samples, oldest first; at least one.
-        public List<Sample> samples() {
+        public synchronized List<Sample> samples() {
             return List.copyOf(samples);
         }
 
         /// The newest sample.
-        public Sample latest() {
+        public synchronized Sample latest() {
             return samples.getLast();
         }
 
         /// The longest event since the last reset, even if its sample is gone.
-        public long worstMillis() {
+        public synchronized long worstMillis() {
             return worstMillis;
         }
     }
 
     private final SortedMap<String, Series> series = new TreeMap<>();
-    private long thresholdNanos = Long.MAX_VALUE;
+    private volatile long thresholdNanos = Long.MAX_VALUE;
 
     /// Sets the shortest time of an event that is sampled.
     ///
@@ -106,22 +105,22 @@ public final class LatencyMonitor {
     }
 
     /// Adds a sample.
-    public void add(Event event, long unixSeconds, long millis) {
+    public synchronized void add(Event event, long unixSeconds, long millis) {
         series.computeIfAbsent(event.text(), _ -> new Series(event)).add(unixSeconds, millis);
     }
 
     /// The events that have samples, ordered by name.
-    public Collection<Series> all() {
-        return Collections.unmodifiableCollection(series.values());
+    public synchronized Collection<Series> all() {
+        return List.copyOf(series.values());
     }
 
     /// The samples of an event; null if there are none.
-    public @Nullable Series find(String event) {
+    public synchronized @Nullable Series find(String event) {
         return series.get(event);
     }
 
     /// Forgets the samples of an event.
-    public void reset(String event) {
+    public synchronized void reset(String event) {
         series.remove(event);
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
@@ -124,5 +125,15 @@ public final class RequestHistory {
     /// The steps behind a number that are over.
     public SortedMap<Long, Step> after(long known) {
         return new TreeMap<>(past.tailMap(known, false));
+    }
+
+    /// The sums of the steps behind a number that are over in all of some histories.
+    public static SortedMap<Long, Step> after(long known, List<RequestHistory> all) {
+        SortedMap<Long, Step> sums = new TreeMap<>();
+        for (RequestHistory each : all)
+            each.after(known)
+                    .forEach((number, step) ->
+                            sums.computeIfAbsent(number, _ -> new Step()).add(step));
+        return sums.headMap(all.stream().mapToLong(each -> each.number).min().orElseThrow());
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/// The commands with a long run time, newest first, for `SLOWLOG`.
+/// The commands with a long run time, newest first, for `SLOWLOG`. The shards of a node share it.
 public final class SlowLog {
     /// As in Redis: the last place of a longer request gives the number of omitted arguments.
     private static final int ARGUMENTS_MAX = 32;
@@ -29,23 +29,23 @@ public final class SlowLog {
     private long nextId;
 
     /// Adds a run, then drops the oldest ones above `countMax`.
-    public void add(
+    public synchronized void add(
             long unixSeconds, long micros, byte[][] arguments, String address, String clientName, long countMax) {
         entries.addFirst(new Entry(nextId++, unixSeconds, micros, shortened(arguments), address, clientName));
         while (entries.size() > countMax) entries.removeLast();
     }
 
     /// The newest entries, at most `countMax`.
-    public List<Entry> newest(long countMax) {
+    public synchronized List<Entry> newest(long countMax) {
         return entries.stream().limit(countMax).toList();
     }
 
-    public int size() {
+    public synchronized int size() {
         return entries.size();
     }
 
     /// Removes all entries.
-    public void reset() {
+    public synchronized void reset() {
         entries.clear();
     }
 

@@ -128,6 +128,18 @@ public final class Traffic {
         return Collections.unmodifiableMap(errorsByCode);
     }
 
+    /// Adds the counters of another shard, without its history.
+    public void add(Traffic other) {
+        connectionsReceived += other.connectionsReceived;
+        connectionsRejected += other.connectionsRejected;
+        other.closed.forEach((why, count) -> closed.merge(why, count, Long::sum));
+        other.limited.forEach((by, count) -> limited.merge(by, count, Long::sum));
+        inputBytes += other.inputBytes;
+        outputBytes += other.outputBytes;
+        errorReplies += other.errorReplies;
+        other.errorsByCode.forEach((code, count) -> errorsByCode.merge(code, count, Long::sum));
+    }
+
     /// Resets all counters to zero.
     public void reset() {
         connectionsReceived = 0;

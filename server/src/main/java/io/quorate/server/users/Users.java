@@ -51,6 +51,9 @@ public final class Users {
     /// False if a new cluster takes its first users from another node.
     private boolean mayFound;
 
+    /// False for the copy that a shard other than the first has.
+    private boolean isFirst = true;
+
     private final SecureRandom random = new SecureRandom();
     private volatile StoredUsers present;
     private volatile boolean isKnown;
@@ -180,6 +183,14 @@ public final class Users {
         return joined;
     }
 
+    /// The copy for another shard of the node, which follows the cluster by itself. Called after [#join].
+    public Users forOtherShard() {
+        var copy = new Users(configuration);
+        copy.isFirst = false;
+        copy.present = present;
+        return copy;
+    }
+
     /// Makes all changes through a cluster from now on.
     public void follow(ClusterUsers joined) {
         cluster = joined;
@@ -189,6 +200,10 @@ public final class Users {
     public void whenKnown(Runnable then) {
         if (cluster == null) {
             then.run();
+            return;
+        }
+        if (!isFirst) {
+            cluster.whenReady(Optional.empty(), Optional.empty(), then);
             return;
         }
         Optional<Account> recovered = own().find(configuration.get(UserKeys.RECOVER_USER));

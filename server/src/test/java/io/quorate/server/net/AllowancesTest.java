@@ -20,6 +20,7 @@ class AllowancesTest {
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::nanos));
     private long now;
     private final Allowances all = new Allowances(
+            new Allowances.Tables(),
             Configuration.defaults(),
             () -> now,
             (millis, task) -> timers.add(new Timer(now + TimeUnit.MILLISECONDS.toNanos(millis), task)));

@@ -99,8 +99,8 @@ class ClientConnectionTest {
         };
         var users = new Users(configuration);
         users.begin(false);
-        var clients = new Clients(
-                channel.eventLoop(), configuration, users, new Guard(configuration, audit), new Traffic(), bugs);
+        var node = new AllClients(new ShardThreads(List.of(channel.eventLoop()), 1, bugs));
+        var clients = new Clients(node, 0, configuration, users, new Guard(configuration, audit), new Traffic(), bugs);
         var disk = new NoDisk();
         Recovered recovered = Recovery.run(disk, 0, Rules.ALL);
         ScriptExecutor noScripts = (_, _, _) -> {
@@ -124,7 +124,7 @@ class ClientConnectionTest {
                 Rules.ALL,
                 (_, _, _, _, _) -> {});
         shard.start(Collections.emptyIterator(), () -> {});
-        channel.pipeline().addLast(new ClientConnection(clients, shard, Connection.Kind.PLAIN));
+        channel.pipeline().addLast(new ClientConnection(clients, shard, Connection.Kind.PLAIN, null));
         channel.pipeline().fireChannelActive();
     }
 

@@ -7,6 +7,7 @@ import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.host.Replicas;
@@ -39,6 +40,7 @@ final class CostNode implements NodeEnv {
         Recovered recovered = recover(disk);
         replicas = new Replicas(
                 self,
+                ShardId.FIRST,
                 this,
                 LeaseTerms.DEFAULT,
                 Rules.ALL,

@@ -1,5 +1,6 @@
 package io.quorate.sim.fault;
 
+import io.quorate.core.identity.ShardId;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.VirtualTime;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class StaleMessages {
     private static final int SAMPLES_MAX = 4;
 
     /// One direction of a conversation.
-    private record Topic(long from, long to, WireMessage.Protocol protocol, int partition) {
+    private record Topic(ShardId from, ShardId to, WireMessage.Protocol protocol, int partition) {
         Topic reversed() {
             return new Topic(to, from, protocol, partition);
         }
@@ -98,7 +99,7 @@ public final class StaleMessages {
     ///     partition, or deposed leaders would learn of their end
     public void sent(WireMessage fresh, boolean isCutOff) {
         if (fresh.protocol() == WireMessage.Protocol.OTHER || fresh.protocol() == WireMessage.Protocol.DETOUR) return;
-        var topic = new Topic(fresh.from().value(), fresh.to().value(), fresh.protocol(), fresh.partition());
+        var topic = new Topic(fresh.sender(), fresh.receiver(), fresh.protocol(), fresh.partition());
         List<History> answers = isReplaying ? topics.get(topic.reversed()) : null;
         if (answers != null) chance.oneOf(answers).replayAny();
         if (isCutOff) return;

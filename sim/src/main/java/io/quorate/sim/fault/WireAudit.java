@@ -2,6 +2,7 @@ package io.quorate.sim.fault;
 
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.log.ShardMessage;
 import io.quorate.core.wire.ByteSource;
@@ -34,7 +35,9 @@ public final class WireAudit {
         long taken;
     }
 
-    private final Map<Direction, NavigableMap<Long, LinkEnd>> links = new LinkedHashMap<>();
+    private record Way(ShardId from, ShardId to, int kind) {}
+
+    private final Map<Way, NavigableMap<Long, LinkEnd>> links = new LinkedHashMap<>();
     private final Map<Direction, Long> confirmedNanos = new LinkedHashMap<>();
     private final Map<Direction, Long> grantedNanos = new LinkedHashMap<>();
 
@@ -93,8 +96,8 @@ public final class WireAudit {
         ByteSource body = fields(message);
         for (int part = 0; part < 3; part++) body.getVarint(); // the link's name
         long taken = body.getVarint();
-        LinkEnd own =
-                ends(message.from(), message.to(), message.kind()).computeIfAbsent(message.round(), _ -> new LinkEnd());
+        LinkEnd own = ends(message.sender(), message.receiver(), message.kind())
+                .computeIfAbsent(message.round(), _ -> new LinkEnd());
         LinkEnd other = otherEnds(message).getOrDefault(message.round(), new LinkEnd());
         if (taken < own.taken || taken > other.sent) {
             throw new IllegalStateException(message.from() + " acknowledges " + taken + " messages of a link after "
@@ -104,12 +107,12 @@ public final class WireAudit {
         own.sent = Math.max(own.sent, body.getVarint());
     }
 
-    private NavigableMap<Long, LinkEnd> ends(NodeId from, NodeId to, int kind) {
-        return links.computeIfAbsent(new Direction(from, to, kind), _ -> new TreeMap<>());
+    private NavigableMap<Long, LinkEnd> ends(ShardId from, ShardId to, int kind) {
+        return links.computeIfAbsent(new Way(from, to, kind), _ -> new TreeMap<>());
     }
 
     private NavigableMap<Long, LinkEnd> otherEnds(WireMessage message) {
-        return ends(message.to(), message.from(), message.kind() == ASKING ? ANSWERING : ASKING);
+        return ends(message.receiver(), message.sender(), message.kind() == ASKING ? ANSWERING : ASKING);
     }
 
     /// True for a message of a link that its receiver has replaced, or an order to hand over a reign that has ended.

@@ -1,14 +1,17 @@
 package io.quorate.sim.fault;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.log.SnapshotId;
 import io.quorate.core.node.transport.ControlCodec;
 import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.quorum.QuorumCodec;
 import io.quorate.core.quorum.QuorumMessage;
 import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,9 +23,16 @@ import org.jspecify.annotations.Nullable;
 /// @param partition the partition's code; 0 in protocols between whole nodes
 /// @param kind the kind of the message within its protocol
 /// @param round changes with the epoch, snapshot, link or process that the message belongs to
-/// @param frame a frame with this message alone
+/// @param frame this message alone, without its shards: see [#addressed()]
 public record WireMessage(
-        NodeId from, NodeId to, Protocol protocol, int partition, int kind, long round, byte[] frame) {
+        NodeId from,
+        NodeId to,
+        Protocol protocol,
+        int partition,
+        int kind,
+        long round,
+        byte[] frame,
+        ShardNumber shards) {
     /// The protocol of a message. `OTHER` stands for heartbeats, arrivals and services.
     public enum Protocol {
         LOG,
@@ -48,7 +58,37 @@ public record WireMessage(
     /// Bits of a question's number, between leaderless replicas, that count the questions of one copy.
     private static final int QUESTION_BITS = 40;
 
-    /// The messages of a frame, without its shard number.
+    private WireMessage(NodeId from, NodeId to, Protocol protocol, int partition, int kind, long round, byte[] frame) {
+        this(from, to, protocol, partition, kind, round, frame, ShardNumber.FIRST);
+    }
+
+    private WireMessage between(ShardNumber its) {
+        return new WireMessage(from, to, protocol, partition, kind, round, frame, its);
+    }
+
+    /// A frame with this message alone.
+    public byte[] addressed() {
+        return addressed(List.of(this));
+    }
+
+    /// A frame with some messages between the same shards.
+    public static byte[] addressed(List<WireMessage> messages) {
+        var sink = new ByteSink(64);
+        if (!messages.isEmpty() && !messages.getFirst().shards.equals(ShardNumber.FIRST))
+            messages.getFirst().shards.put(sink);
+        for (WireMessage message : messages) sink.putBytes(message.frame);
+        return sink.toByteArray();
+    }
+
+    public ShardId sender() {
+        return new ShardId(from, shards.from());
+    }
+
+    public ShardId receiver() {
+        return new ShardId(to, shards.to());
+    }
+
+    /// The messages of a frame.
     public static List<WireMessage> split(NodeId from, NodeId to, byte[] frame) {
         var source = new ByteSource(frame);
         int first = source.peekByte();
@@ -57,12 +97,14 @@ public record WireMessage(
         if (first != SHARD_NUMBER && first != DETOUR)
             return List.of(new WireMessage(from, to, Protocol.OTHER, 0, first, 0, frame));
         List<WireMessage> messages = new ArrayList<>(2);
+        ShardNumber shards = ShardNumber.take(source);
         while (source.remaining() > 0) {
             int begin = frame.length - source.remaining();
             int kind = source.getByte();
             ByteSource body = source.slice(source.getInt());
-            if (kind == SHARD_NUMBER) continue;
-            messages.add(of(from, to, kind, body, Arrays.copyOfRange(frame, begin, frame.length - source.remaining())));
+
+            messages.add(of(from, to, kind, body, Arrays.copyOfRange(frame, begin, frame.length - source.remaining()))
+                    .between(shards));
         }
         return messages;
     }

@@ -15,6 +15,15 @@ public final class SimFiles {
     private byte[] libraryDump = {};
     private boolean hasUsers;
 
+    /// The files as a shard other than the first has them: it reads them at the start, and never writes them.
+    public SimFiles copy() {
+        var copy = new SimFiles();
+        copy.libraryVersion = libraryVersion;
+        copy.libraryDump = libraryDump;
+        copy.hasUsers = hasUsers;
+        return copy;
+    }
+
     /// The libraries of a process that starts.
     public Libraries libraries(Interpreter interpreter) {
         var libraries = new Libraries(interpreter, (version, dump) -> {

@@ -6,6 +6,7 @@ import io.quorate.core.control.Seat;
 import io.quorate.core.control.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.merge.Latest;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.LeaderlessCopy;
@@ -57,7 +58,7 @@ public final class DiscardSurvey {
     private final NodeEnv env;
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
-    private final BiConsumer<NodeId, ControlMessage> messenger;
+    private final BiConsumer<ShardId, ControlMessage> messenger;
     private final PeerCalls<ControlMessage.DiscardsTold> calls;
 
     public DiscardSurvey(
@@ -65,7 +66,7 @@ public final class DiscardSurvey {
             NodeEnv env,
             Replicas replicas,
             Supplier<Metadata> metadata,
-            BiConsumer<NodeId, ControlMessage> messenger) {
+            BiConsumer<ShardId, ControlMessage> messenger) {
         this.env = env;
         this.replicas = replicas;
         this.metadata = metadata;
@@ -85,14 +86,15 @@ public final class DiscardSurvey {
                 Stream.concat(seating.current().stream(), seating.next().stream())
                         .map(Seat::node)
                         .distinct()
-                        .forEach(node -> ask(survey, node, partition, Optional.empty()));
+                        .forEach(node ->
+                                ask(survey, metadata.get().shardOf(partition, node), partition, Optional.empty()));
             }
         });
         if (survey.open.isEmpty()) end(survey);
     }
 
     /// Asks one copy for its next part.
-    private void ask(Survey survey, NodeId node, PartitionId partition, Optional<RowKey> from) {
+    private void ask(Survey survey, ShardId node, PartitionId partition, Optional<RowKey> from) {
         var call = calls.call(
                 List.of(node),
                 (_, id) -> messenger.accept(
@@ -106,13 +108,13 @@ public final class DiscardSurvey {
                 ask(survey, node, partition, told.part().next());
         });
         call.onEnd(silent -> {
-            survey.silent.addAll(silent);
+            silent.forEach(shard -> survey.silent.add(shard.node()));
             survey.open.remove(call);
             if (survey.open.isEmpty()) end(survey);
         });
     }
 
-    public void told(NodeId from, ControlMessage.DiscardsTold told) {
+    public void told(ShardId from, ControlMessage.DiscardsTold told) {
         calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
@@ -141,7 +143,7 @@ public final class DiscardSurvey {
 
     // ---- Answering ----
 
-    public void asked(NodeId from, ControlMessage.DiscardsAsked question) {
+    public void asked(ShardId from, ControlMessage.DiscardsAsked question) {
         Hosted hosted = replicas.partitions().get(question.partition().code());
         if (!(hosted instanceof LeaderlessCopy copy)) return;
         copy.discards(

@@ -7,6 +7,7 @@ import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.Replicas;
@@ -16,8 +17,10 @@ import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableFigures;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,7 +39,7 @@ public final class FigureSurvey {
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
     private final Predicate<NodeId> isAlive;
-    private final BiConsumer<NodeId, ControlMessage> messenger;
+    private final BiConsumer<ShardId, ControlMessage> messenger;
     private final PeerCalls<ControlMessage.FiguresTold> calls;
     private BiConsumer<String, TableFigures> further = (_, _) -> {};
 
@@ -46,7 +49,7 @@ public final class FigureSurvey {
             Replicas replicas,
             Supplier<Metadata> metadata,
             Predicate<NodeId> isAlive,
-            BiConsumer<NodeId, ControlMessage> messenger) {
+            BiConsumer<ShardId, ControlMessage> messenger) {
         this.replicas = replicas;
         this.metadata = metadata;
         this.isAlive = isAlive;
@@ -58,20 +61,22 @@ public final class FigureSurvey {
 
     /// @param listener called once, never from inside the call
     public void begin(String table, Listener listener) {
-        SortedSet<NodeId> unheard = metadata.get().members().present();
+        var unheard = new TreeSet<>(metadata.get().members().present());
+        List<NodeId> asked = unheard.stream().filter(isAlive).toList();
+        asked.forEach(unheard::remove);
         var figures = new TableFigures();
         calls.call(
-                        unheard.stream().filter(isAlive).toList(),
+                        metadata.get().shards().of(asked),
                         (node, id) ->
                                 messenger.accept(node, new ControlMessage.FiguresAsked(id.start(), id.number(), table)))
-                .onAnswer((node, told) -> {
-                    unheard.remove(node);
-                    figures.add(told.figures());
-                })
-                .onEnd(_ -> listener.gathered(figures, unheard));
+                .onAnswer((_, told) -> figures.add(told.figures()))
+                .onEnd(silent -> {
+                    silent.forEach(shard -> unheard.add(shard.node()));
+                    listener.gathered(figures, unheard);
+                });
     }
 
-    public void told(NodeId from, ControlMessage.FiguresTold told) {
+    public void told(ShardId from, ControlMessage.FiguresTold told) {
         calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
@@ -82,7 +87,7 @@ public final class FigureSurvey {
         further = source;
     }
 
-    public void asked(NodeId from, ControlMessage.FiguresAsked question) {
+    public void asked(ShardId from, ControlMessage.FiguresAsked question) {
         var figures = new TableFigures();
         metadata.get()
                 .tables()

@@ -3,7 +3,7 @@ package io.quorate.core.node.diagnostics;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.Reign;
@@ -27,11 +27,14 @@ public final class LossInquiry {
     private final NodeEnv env;
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
-    private final BiConsumer<NodeId, ControlMessage> messenger;
+    private final BiConsumer<ShardId, ControlMessage> messenger;
     private long askedNanos;
 
     public LossInquiry(
-            NodeEnv env, Replicas replicas, Supplier<Metadata> metadata, BiConsumer<NodeId, ControlMessage> messenger) {
+            NodeEnv env,
+            Replicas replicas,
+            Supplier<Metadata> metadata,
+            BiConsumer<ShardId, ControlMessage> messenger) {
         this.env = env;
         this.replicas = replicas;
         this.metadata = metadata;
@@ -53,13 +56,13 @@ public final class LossInquiry {
                     .placements()
                     .find(id)
                     .flatMap(PartitionState::leader)
-                    .ifPresent(leader ->
-                            messenger.accept(leader.node(), new ControlMessage.EntriesSought(id, ledger.open())));
+                    .ifPresent(leader -> messenger.accept(
+                            replicas.shard().on(leader.node()), new ControlMessage.EntriesSought(id, ledger.open())));
         });
     }
 
     /// Answers for entries whose fate is settled: committed, or followed by a committed entry of a later epoch.
-    public void sought(NodeId from, ControlMessage.EntriesSought question) {
+    public void sought(ShardId from, ControlMessage.EntriesSought question) {
         HostedReplica partition = replicas.replica(question.partition().code());
         if (partition == null) return;
         Reign reign = partition.replica().reign();

@@ -3,8 +3,8 @@ package io.quorate.core.node.diagnostics;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;
 import io.quorate.core.node.host.Replicas;
@@ -45,7 +45,7 @@ public final class LossSurvey {
     private final NodeEnv env;
     private final Replicas replicas;
     private final Supplier<Metadata> metadata;
-    private final BiConsumer<NodeId, ControlMessage> messenger;
+    private final BiConsumer<ShardId, ControlMessage> messenger;
     private final PeerCalls<ControlMessage.LossesTold> calls;
 
     public LossSurvey(
@@ -53,7 +53,7 @@ public final class LossSurvey {
             NodeEnv env,
             Replicas replicas,
             Supplier<Metadata> metadata,
-            BiConsumer<NodeId, ControlMessage> messenger) {
+            BiConsumer<ShardId, ControlMessage> messenger) {
         this.env = env;
         this.replicas = replicas;
         this.metadata = metadata;
@@ -66,18 +66,18 @@ public final class LossSurvey {
     public void begin(String table, Consumer<Lost> then) {
         List<ControlMessage.LossesTold> answers = new ArrayList<>();
         calls.call(
-                        metadata.get().members().present(),
+                        metadata.get().shards().of(metadata.get().members().present()),
                         (node, id) ->
                                 messenger.accept(node, new ControlMessage.LossesAsked(id.start(), id.number(), table)))
                 .onAnswer((_, told) -> answers.add(told))
                 .onEnd(silent -> env.schedule(0, () -> then.accept(merged(answers, silent))));
     }
 
-    public void told(NodeId from, ControlMessage.LossesTold told) {
+    public void told(ShardId from, ControlMessage.LossesTold told) {
         calls.answered(from, new RequestId(told.start(), told.number()), told);
     }
 
-    private Lost merged(List<ControlMessage.LossesTold> answers, SortedSet<NodeId> silent) {
+    private Lost merged(List<ControlMessage.LossesTold> answers, SortedSet<ShardId> silent) {
         SortedMap<LostWrite, LostWrite> writes = new TreeMap<>(LostWrite.BY_PLACE);
         long unlistedCount = 0;
         for (ControlMessage.LossesTold told : answers) {
@@ -87,12 +87,16 @@ public final class LossSurvey {
         return new Lost(
                 writes.values().stream().sorted(LostWrite.BY_TIME).toList(),
                 unlistedCount,
-                silent.stream().map(metadata.get().members()::nameOf).toList());
+                silent.stream()
+                        .map(ShardId::node)
+                        .distinct()
+                        .map(metadata.get().members()::nameOf)
+                        .toList());
     }
 
     // ---- Answering ----
 
-    public void asked(NodeId from, ControlMessage.LossesAsked question) {
+    public void asked(ShardId from, ControlMessage.LossesAsked question) {
         List<LostWrite> writes = new ArrayList<>();
         long[] unlisted = {0};
         replicas.forEachReplica((partition, number) -> {

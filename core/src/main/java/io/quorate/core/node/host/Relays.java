@@ -1,6 +1,7 @@
 package io.quorate.core.node.host;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -91,14 +92,14 @@ final class Relays implements PeerService {
                 batch.heads().keySet().stream().filter(isReachable).toList();
         if (reached.size() > 1) {
             // The same node for all entries of a partition, so that they stay in order.
-            channel.send(reached.get(partition % reached.size()), sink -> {
+            channel.send(replicas.shard().on(reached.get(partition % reached.size())), sink -> {
                 putHeads(self, batch.heads(), sink);
                 sink.putBytes(batch.first(), tailAt, tailBytes);
             });
             return;
         }
         batch.heads().forEach((to, head) -> {
-            ByteSink frame = replicas.outbox().to(to);
+            ByteSink frame = replicas.outbox().to(replicas.shard().on(to));
             frame.putBytes(head);
             frame.putBytes(batch.first(), tailAt, tailBytes);
         });
@@ -119,7 +120,7 @@ final class Relays implements PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         NodeId origin = NodeId.decode(message);
         Map<NodeId, byte[]> heads = new TreeMap<>();
         for (int left = message.getCount(NodeId.BYTES); left > 0; left--)
@@ -128,8 +129,8 @@ final class Relays implements PeerService {
         heads.forEach((to, head) -> {
             if (to.equals(self)) {
                 take(origin, head, tail);
-            } else if (from.equals(origin)) {
-                channel.send(to, sink -> {
+            } else if (from.node().equals(origin)) {
+                channel.send(replicas.shard().on(to), sink -> {
                     putHeads(origin, Collections.singletonMap(to, head), sink);
                     sink.putBytes(tail);
                 });
@@ -143,6 +144,6 @@ final class Relays implements PeerService {
         whole.putBytes(tail);
         var source = new ByteSource(whole.toByteArray());
         if (source.peekByte() >= MessageKind.FIRST_CODE) throw new MalformedException("a relayed message of a service");
-        replicas.receiveNext(origin, source);
+        replicas.receiveNext(replicas.shard().on(origin), source);
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.Versioned;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.CommitLogJournal;
@@ -46,7 +47,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A process's copies of all partitions, over one commit log.
+/// A shard's copies of partitions, over one commit log.
 ///
 /// All methods are called on one thread, and none blocks. Input is gathered into turns. At the end of a turn, the
 /// commit log writes once for all partitions, and each peer with new messages is sent one frame.
@@ -69,6 +70,7 @@ public final class Replicas {
     private final CommitLog log;
     private final Outbox outbox;
     private final ProcessId self;
+    private final ShardId shard;
     private final Confirmations confirmations;
     private final Relays relays;
     private final PartitionTable<Hosted> partitions = new PartitionTable<>();
@@ -113,17 +115,19 @@ public final class Replicas {
     /// @param log creates the commit log, which reports to the given listener
     public Replicas(
             ProcessId self,
+            int shardNumber,
             NodeEnv env,
             LeaseTerms leaseTerms,
             Rules rules,
             HostedReplica.Maker<?> maker,
             Function<CommitLog.Listener, CommitLog> log) {
         this.self = self;
+        shard = new ShardId(self.node(), shardNumber);
         this.env = env;
         this.maker = maker;
         nowNanos = env::monotonicNanos;
         this.log = log.apply(new LogListener());
-        this.outbox = new Outbox(env, rules);
+        this.outbox = new Outbox(shard, env, rules);
         // The wall clock may be set, forwards and back, so it must not time leases.
         LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
         confirmations = new Confirmations(self, this::send, leaseTerms, clock, rules);
@@ -131,7 +135,7 @@ public final class Replicas {
     }
 
     private void send(NodeId peer, ShardMessage message) {
-        if (isRead(peer, message)) MessageCodec.encode(message, outbox.urgentlyTo(peer));
+        if (isRead(peer, message)) MessageCodec.encode(message, outbox.urgentlyTo(shard.on(peer)));
     }
 
     /// True if the program on another node knows messages of this kind; otherwise it would close the connection.
@@ -143,6 +147,11 @@ public final class Replicas {
     /// The feature level of the program on another node: see [NodeEnv#level].
     public int level(NodeId peer) {
         return env.level(peer);
+    }
+
+    /// This shard. Its replicas talk only to the shards of the same number.
+    public ShardId shard() {
+        return shard;
     }
 
     public Outbox outbox() {
@@ -302,7 +311,7 @@ public final class Replicas {
     private void send(int partition, NodeId to, QuorumMessage message, boolean isPatient) {
         if (!distances.isLocal(to) && message instanceof QuorumMessage.Question)
             relays.send(to, partition, sink -> put(partition, message, sink));
-        else put(partition, message, isPatient ? outbox.patientlyTo(to) : outbox.to(to));
+        else put(partition, message, isPatient ? outbox.patientlyTo(shard.on(to)) : outbox.to(shard.on(to)));
         endTurnSoon();
     }
 
@@ -347,11 +356,11 @@ public final class Replicas {
         public void send(NodeId peer, Message message) {
             if (!isRead(peer, message)) return;
             if (partition == PartitionId.SYSTEM.code()) {
-                MessageCodec.encode(partition, message, outbox.urgentlyTo(peer));
+                MessageCodec.encode(partition, message, outbox.urgentlyTo(shard.on(peer)));
             } else if (message instanceof Message.Append && !distances.isLocal(peer)) {
                 relays.send(peer, partition, sink -> MessageCodec.encode(partition, message, sink));
             } else {
-                MessageCodec.encode(partition, message, outbox.to(peer));
+                MessageCodec.encode(partition, message, outbox.to(shard.on(peer)));
             }
         }
 
@@ -393,27 +402,31 @@ public final class Replicas {
     /// Takes a frame with messages of replicas and passengers only.
     public void receive(NodeId from, byte[] frame) {
         var source = new ByteSource(frame);
-        if (!isForThisShard(source)) return;
-        while (source.remaining() > 0) receiveNext(from, source);
+        ShardNumber numbers = ShardNumber.take(source);
+        if (numbers.to() != shard.number()) {
+            ignoreFrame();
+            return;
+        }
+        var sender = new ShardId(from, numbers.from());
+        while (source.remaining() > 0) receiveNext(sender, source);
         endTurnSoon();
     }
 
-    /// Takes the [ShardNumber] off a frame. A frame for another shard is counted, and must be ignored.
-    public boolean isForThisShard(ByteSource frame) {
-        if (ShardNumber.take(frame) == ShardNumber.ONLY) return true;
+    /// Counts a frame for a shard that this node does not have.
+    public void ignoreFrame() {
         count(Reception.NO_SUCH_SHARD);
-        return false;
     }
 
     /// Takes the next message of a frame.
-    public void receiveNext(NodeId from, ByteSource frame) {
+    public void receiveNext(ShardId sender, ByteSource frame) {
         if (frame.peekByte() >= MessageKind.FIRST_CODE) {
             PeerService passenger = passengers.get(frame.getByte());
             ByteSource message = frame.slice(frame.getInt());
-            if (passenger != null) passenger.receive(from, message);
+            if (passenger != null) passenger.receive(sender, message);
             else count(Reception.UNKNOWN_KIND);
             return;
         }
+        NodeId from = sender.node();
         int kind = frame.getByte();
         ByteSource message = frame.slice(frame.getInt());
         if (MessageCodec.isBetweenShards(kind)) {
@@ -518,6 +531,7 @@ public final class Replicas {
         tellUntoldLater();
         turnEnded.run();
         confirmations.endTurn();
+        outbox.flushLocal();
         log.endTurn();
         syncTimes.look(log, nowNanos);
         syncLater();

@@ -7,6 +7,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Observations;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.RecentDelays;
 import io.quorate.core.node.host.Lull;
 import io.quorate.core.node.transport.ControlMessage;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ControlLoop {
     /// Sends messages about the cluster.
     public interface Messenger {
-        void send(NodeId to, ControlMessage message);
+        void send(ShardId to, ControlMessage message);
     }
 
     /// Lulls that fit into the time limit of a takeover. With the default limit, a lull lasts a second.
@@ -82,7 +83,7 @@ public final class ControlLoop {
     }
 
     /// Takes a leader's report on its partitions, and acknowledges it even if it was known before.
-    public void report(NodeId from, ControlMessage.Reported reported) {
+    public void report(ShardId from, ControlMessage.Reported reported) {
         if (!system.isServing() || system.epoch() != reported.epoch()) return;
         takeOffice(system.epoch());
         board.take(from, reported);
@@ -171,6 +172,7 @@ public final class ControlLoop {
                 .find(wish.partition())
                 .flatMap(state -> state.leader())
                 .ifPresent(leader -> messenger.send(
-                        leader.node(), new ControlMessage.HandOver(wish.partition(), wish.epoch(), wish.successor())));
+                        metadata.shardOf(wish.partition(), leader.node()),
+                        new ControlMessage.HandOver(wish.partition(), wish.epoch(), wish.successor())));
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionReport;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.transport.ControlMessage;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 
 /// The newest report on each partition that a controller has received from its leader.
 final class ReportBoard {
-    /// Order of a node's messages. The index of the metadata that the node knew dates all its reports, because each
+    /// Order of a shard's messages. The index of the metadata that the shard knew dates all its reports, because each
     /// message contains everything that has changed.
     private record Stamp(long start, long number, long metadataIndex) {
         boolean isAfter(Stamp other) {
@@ -23,18 +24,18 @@ final class ReportBoard {
         }
     }
 
-    private record Report(NodeId from, PartitionReport report) {}
+    private record Report(ShardId from, PartitionReport report) {}
 
     private static final Stamp NONE = new Stamp(0, 0, 0);
 
-    private final Map<NodeId, Stamp> stamps = new TreeMap<>();
+    private final Map<ShardId, Stamp> stamps = new TreeMap<>();
     private final SortedMap<PartitionId, Report> reports = new TreeMap<>();
     /// Start number of each node's newest process that has announced its stop.
     private final Map<NodeId, Long> stopping = new TreeMap<>();
 
     /// Takes a report, unless a newer one has arrived before.
-    void take(NodeId from, ControlMessage.Reported reported) {
-        if (reported.isStopping()) stopping.merge(from, reported.start(), Math::max);
+    void take(ShardId from, ControlMessage.Reported reported) {
+        if (reported.isStopping()) stopping.merge(from.node(), reported.start(), Math::max);
         var stamp = new Stamp(reported.start(), reported.number(), reported.metadataIndex());
         if (!stamp.isAfter(stamps.getOrDefault(from, NONE))) return;
         stamps.put(from, stamp);
@@ -60,7 +61,7 @@ final class ReportBoard {
     SortedMap<PartitionId, PartitionReport> reportsBut(Set<NodeId> ofThese, Learners learners) {
         SortedMap<PartitionId, PartitionReport> others = new TreeMap<>();
         reports.forEach((partition, report) -> {
-            if (!ofThese.contains(report.from())) others.put(partition, current(partition, report, learners));
+            if (!ofThese.contains(report.from().node())) others.put(partition, current(partition, report, learners));
         });
         return others;
     }

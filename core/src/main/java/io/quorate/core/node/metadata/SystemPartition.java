@@ -23,6 +23,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /// The partition `system` on this node: the log of changes to the cluster's metadata, and the metadata that results
@@ -103,6 +104,11 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
     /// Epoch of the leader that this node knows.
     public long epoch() {
         return replica.promised();
+    }
+
+    /// See [Freshness#reachedNanos].
+    public OptionalLong reachedNanos() {
+        return freshness.reachedNanos();
     }
 
     public List<NodeId> voters() {

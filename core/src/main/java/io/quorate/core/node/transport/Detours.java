@@ -57,6 +57,26 @@ public final class Detours implements NodeEnv {
         membership = known;
     }
 
+    /// The ways to other nodes at one moment.
+    ///
+    /// @param helpers the third node for each node that does not hear this one
+    /// @param inTouch the nodes that this node hears, and that hear it
+    public record Ways(SortedMap<NodeId, NodeId> helpers, SortedSet<NodeId> inTouch) {}
+
+    /// The ways as they are now, for the shards without a failure detector.
+    public Ways ways() {
+        look();
+        return new Ways(new TreeMap<>(helpers), new TreeSet<>(inTouch));
+    }
+
+    /// Takes the ways that the first shard has chosen.
+    public void follow(Ways ways) {
+        helpers.clear();
+        helpers.putAll(ways.helpers());
+        inTouch.clear();
+        inTouch.addAll(ways.inTouch());
+    }
+
     // ---- Outgoing ----
 
     @Override

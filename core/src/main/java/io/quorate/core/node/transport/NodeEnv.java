@@ -17,6 +17,7 @@ public interface NodeEnv extends Timers {
     }
 
     /// Sends a frame, or loses it: no frame is relied on to arrive. Never delivers from inside the call.
+    /// A frame to this node itself is for another of its shards: see [ShardNumber].
     ///
     /// @param isUrgent whether it should overtake everything that waits to be sent
     void send(NodeId to, byte[] frame, boolean isUrgent);

@@ -1,6 +1,6 @@
 package io.quorate.core.node.transport;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Messages to each peer in a turn. One frame per peer carries those of all partitions; a very full frame is followed
-/// by another, so that no frame is much longer than the longest message. Each begins with a [ShardNumber].
+/// Messages to each other shard in a turn. One frame per peer carries those of all partitions; a very full frame is
+/// followed by another, so that no frame is much longer than the longest message. Each begins with a [ShardNumber].
 ///
 /// Messages that keep the cluster together (heartbeats, elections, decisions) travel in an urgent frame of their own.
 /// Behind a value of many megabytes on a slow network they would be late, and a healthy leader would be unseated.
@@ -29,19 +29,19 @@ public final class Outbox {
 
     /// Frames that are sent in order.
     private final class Lane {
-        private record Full(NodeId peer, byte[] frame) {}
+        private record Full(ShardId peer, byte[] frame) {}
 
         private final boolean isUrgent;
         private final int bytesMax;
         private final List<Full> full = new ArrayList<>();
-        private final Map<NodeId, ByteSink> frames = new TreeMap<>();
+        private final Map<ShardId, ByteSink> frames = new TreeMap<>();
 
         Lane(boolean isUrgent, int bytesMax) {
             this.isUrgent = isUrgent;
             this.bytesMax = bytesMax;
         }
 
-        ByteSink to(NodeId peer) {
+        ByteSink to(ShardId peer) {
             ByteSink frame = frames.get(peer);
             if (frame == null) {
                 frame = new ByteSink(FRAME_BYTES);
@@ -52,62 +52,76 @@ public final class Outbox {
                 full.add(new Full(peer, frame.toByteArray()));
                 frame.clear(bytesMax);
             }
-            ShardNumber.put(ShardNumber.ONLY, frame);
+            new ShardNumber(peer.number(), self.number()).put(frame);
             return frame;
         }
 
         /// Sends the frames to some peers.
-        void flushFor(Set<NodeId> peers) {
+        void flushFor(Set<ShardId> peers) {
             if (!full.isEmpty()) {
                 flush();
                 return;
             }
-            for (NodeId peer : peers) {
+            for (ShardId peer : peers) {
                 ByteSink frame = frames.remove(peer);
-                if (frame != null) env.send(peer, frame.toByteArray(), isUrgent);
+                if (frame != null) env.send(peer.node(), frame.toByteArray(), isUrgent);
             }
         }
 
         void flush() {
-            for (Full each : full) env.send(each.peer, each.frame, isUrgent);
+            for (Full each : full) env.send(each.peer.node(), each.frame, isUrgent);
             full.clear();
-            frames.forEach((peer, frame) -> env.send(peer, frame.toByteArray(), isUrgent));
+            frames.forEach((peer, frame) -> env.send(peer.node(), frame.toByteArray(), isUrgent));
             frames.clear();
         }
     }
 
+    private final ShardId self;
     private final NodeEnv env;
     private final Lane usual;
+
+    /// Frames to the other shards of this node.
+    private final Lane local;
+
     private final Lane urgent = new Lane(true, URGENT_BYTES_MAX);
     /// Frames that nobody waits for. They leave with others to the same peer, or alone after a while.
     private final Lane patient;
 
     private boolean isPatienceEnding;
 
-    public Outbox(NodeEnv env, Rules rules) {
+    public Outbox(ShardId self, NodeEnv env, Rules rules) {
+        this.self = self;
         this.env = env;
         int bytesMax = rules.limit(FRAME_BYTES_MAX, 64);
         usual = new Lane(false, bytesMax);
+        local = new Lane(false, bytesMax);
         patient = new Lane(false, bytesMax);
     }
 
     /// The frame for messages to a peer in this turn.
-    public ByteSink to(NodeId peer) {
-        return usual.to(peer);
+    public ByteSink to(ShardId peer) {
+        return (peer.isBeside(self) ? local : usual).to(peer);
     }
 
     /// The urgent frame for messages to a peer in this turn.
-    public ByteSink urgentlyTo(NodeId peer) {
-        return urgent.to(peer);
+    public ByteSink urgentlyTo(ShardId peer) {
+        return (peer.isBeside(self) ? local : urgent).to(peer);
     }
 
     /// A frame for messages to a peer that may leave a little later.
-    public ByteSink patientlyTo(NodeId peer) {
+    public ByteSink patientlyTo(ShardId peer) {
         return patient.to(peer);
+    }
+
+    /// Sends the frames to the other shards of this node. They hold no messages of replicas, and need not wait for the
+    /// log.
+    public void flushLocal() {
+        if (!local.frames.isEmpty()) local.flush();
     }
 
     /// Sends all frames, but for patient ones to peers that get no others.
     public void flush() {
+        flushLocal();
         urgent.flush();
         if (!patient.frames.isEmpty()) flushPatient();
         usual.flush();

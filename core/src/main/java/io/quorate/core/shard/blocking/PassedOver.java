@@ -1,6 +1,6 @@
 package io.quorate.core.shard.blocking;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.partition.PartitionLog;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// They are out of the lines of their keys meanwhile, or each write would pass over all of them again. All requests of
 /// a node in a partition return together, to their old places.
 final class PassedOver {
-    private record Group(NodeId node, int partition) {}
+    private record Group(ShardId node, int partition) {}
 
     private static final Comparator<Group> ORDER =
             Comparator.comparing(Group::node).thenComparingInt(Group::partition);
@@ -36,7 +36,7 @@ final class PassedOver {
     }
 
     private static Group groupOf(KeyWaits.Wait wait) {
-        NodeId node = wait.connection().client().node().orElseThrow(); // all others run at once
+        ShardId node = wait.connection().client().origin().orElseThrow(); // all others run at once
         return new Group(node, wait.request().target().number());
     }
 

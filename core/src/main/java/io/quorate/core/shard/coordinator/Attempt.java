@@ -1,7 +1,7 @@
 package io.quorate.core.shard.coordinator;
 
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.hold.Hold;
@@ -176,7 +176,7 @@ final class Attempt {
     void releaseFor(Map<Integer, List<RowKey>> awaited, Demand demand) {
         for (Part part : parts.values()) {
             network.send(
-                    part.leader.node(),
+                    part.leader.shard(),
                     new TxnMessage.Release(
                             Header.of(id, part.number),
                             part.grant,
@@ -192,7 +192,7 @@ final class Attempt {
         for (Part part : parts.values()) {
             if (part.isReleased) continue;
             var abort = new TxnMessage.Abort(Header.of(id, part.number));
-            network.send(part.leader.node(), abort);
+            network.send(part.leader.shard(), abort);
             if (!isLedAsBefore(part)) network.send(abort); // the successor may have inherited an intent
         }
         end();
@@ -229,7 +229,7 @@ final class Attempt {
     private void release(Part part, Demand demand) {
         if (rules.hold(Rule.READ_IS_CONFIRMED))
             ask(part, new TxnMessage.Release(header(part), part.grant, demand, List.of()));
-        else network.send(part.leader.node(), new TxnMessage.Abort(Header.of(id, part.number)));
+        else network.send(part.leader.shard(), new TxnMessage.Abort(Header.of(id, part.number)));
     }
 
     /// The partition with most replicas, since the others are blocked while it has no majority; best one that is led
@@ -239,7 +239,7 @@ final class Attempt {
         int bestRank = -1;
         for (int number : written) {
             Part part = Objects.requireNonNull(parts.get(number));
-            boolean isHere = part.leader.node().equals(id.node());
+            boolean isHere = part.leader.shard().equals(id.node());
             int rank = 2 * attempts.shard.partitions().replicaCount(number) + (isHere ? 1 : 0);
             if (rank > bestRank) best = part;
             bestRank = Math.max(bestRank, rank);
@@ -315,10 +315,10 @@ final class Attempt {
         part.asked = question;
         part.sentNanos = roundNanos;
         part.sentEpoch = part.leader.epoch();
-        network.send(part.leader.node(), question);
+        network.send(part.leader.shard(), question);
     }
 
-    void receive(NodeId from, TxnMessage.Answer answer) {
+    void receive(ShardId from, TxnMessage.Answer answer) {
         Part part = parts.get(answer.header().partition());
         if (part == null || part.asked == null || answer.header().step() != step) return;
         switch (answer) {
@@ -338,7 +338,7 @@ final class Attempt {
             }
             case TxnMessage.Done done -> {
                 part.done = done;
-                part.answeredBy = from;
+                part.answeredBy = from.node();
                 part.isReleased = !(part.asked instanceof TxnMessage.Prepare);
             }
         }
@@ -437,7 +437,7 @@ final class Attempt {
         part.sentNanos = nowNanos;
         part.sentEpoch = now.epoch();
         network.send(
-                now.node(),
+                now.shard(),
                 isForFirst && !now.equals(part.leader)
                         ? new TxnMessage.Ask(asked.header(), 0, part.grant.epoch())
                         : asked);
@@ -445,7 +445,7 @@ final class Attempt {
 
     private void send(Part part, TxnMessage.ToLeader message, long nowNanos) {
         part.sentNanos = nowNanos;
-        network.send(part.leader.node(), message);
+        network.send(part.leader.shard(), message);
     }
 
     private boolean isLedAsBefore(Part part) {

@@ -1,7 +1,7 @@
 package io.quorate.core.shard.coordinator;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.txn.TxnId;
@@ -45,9 +45,9 @@ public final class Attempts {
     /// @param onFailure runs once if the attempt fails; never from inside a call
     Attempt begin(Hold.Kind kind, int patienceMillis, Consumer<Failure> onFailure) {
         ProcessId self = network.self();
-        var attempt =
-                new Attempt(this, new TxnId(self.node(), self.start(), ++lastNumber), kind, patienceMillis, onFailure);
-        open.put(lastNumber, attempt);
+        var id = new TxnId(self.node(), self.start(), network.shard().firstSerial() + ++lastNumber);
+        var attempt = new Attempt(this, id, kind, patienceMillis, onFailure);
+        open.put(id.number(), attempt);
         if (!isTicking) shard.env().schedule(TICK_NANOS, this::tick);
         isTicking = true;
         return attempt;
@@ -77,7 +77,7 @@ public final class Attempts {
     }
 
     /// Takes the answer of a partition's leader.
-    public void receive(NodeId from, TxnMessage.Answer answer) {
+    public void receive(ShardId from, TxnMessage.Answer answer) {
         Attempt attempt = open.get(answer.header().id().number());
         if (attempt != null && attempt.id().equals(answer.header().id())) attempt.receive(from, answer);
     }

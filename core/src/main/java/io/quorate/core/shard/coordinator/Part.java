@@ -31,6 +31,6 @@ final class Part {
     Part(int number, TxnNetwork.Leader leader) {
         this.number = number;
         this.leader = leader;
-        answeredBy = leader.node();
+        answeredBy = leader.shard().node();
     }
 }

@@ -28,6 +28,8 @@ import io.quorate.core.shard.session.LevelCommands;
 import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.shard.session.SessionCommands;
 import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.table.ReadLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,9 +182,15 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
             case DIRECT ->
                 !shard.partitions().isOnMap(target.number(), MultiState.keysOf(request))
                         || BulkRequests.hasToken(request.command())
-                        || target.isCausal() && target.mayBeStale();
+                        || target.isCausal() && target.mayBeStale()
+                        || isOnOtherShard(target);
             case REMOTE -> false;
         };
+    }
+
+    private boolean isOnOtherShard(Target target) {
+        SlotMap map = shard.partitions().map().orElse(null);
+        return map != null && map.isOnOtherShard(target.number(), target.mayBeStale());
     }
 
     private static boolean isOverloaded(Request request) {
@@ -336,12 +344,23 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         int partition = request.target().number();
         // Leaderless tables have no levels, and the token of a bulk read has its own.
         boolean hasLevel = !PartitionId.of(partition).isLeaderless() && !BulkRequests.hasToken(request.command());
-        byte[][] words = LevelCommands.at(
-                request, hasLevel ? SessionState.levelOf(request) : Optional.empty(), request.arguments());
+        byte[][] words = LevelCommands.at(request, hasLevel ? levelOf(request) : Optional.empty(), request.arguments());
         if (request.target().isCausal()) {
             words = SessionCommands.after(shard.partitions().origin(), partition, CausalRequests.needs(request), words);
         }
         return request.options().forwarded(words);
+    }
+
+    /// The level of a request. Another shard's copy does not know that the connection has sent `READONLY`.
+    private Optional<ReadLevel> levelOf(Request request) {
+        Optional<ReadLevel> level = SessionState.levelOf(request);
+        Target target = request.target();
+        boolean readsCopy = level.isEmpty()
+                && target.mayBeStale()
+                && !target.isCausal()
+                && SessionState.of(request.connection()).readsCopies()
+                && isOnOtherShard(target);
+        return readsCopy ? Optional.of(ReadLevel.EVENTUAL) : level;
     }
 
     /// Releases a reply with the answer of another node, and takes note of its receipt.

@@ -2,7 +2,7 @@
 /// ([ReplicaWait]). [RemoteLeaders] is the port to the other nodes.
 ///
 /// May use `command`, `control`, `identity`, `log`, `partition`, `rule`, `shard.bulk`, `shard.env`, `shard.multi`,
-/// `shard.partition`, `shard.request`, `shard.session`, `table`, `wire`.
+/// `shard.partition`, `shard.request`, `shard.session`, `shard.slots`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.shard.forwarding;
 

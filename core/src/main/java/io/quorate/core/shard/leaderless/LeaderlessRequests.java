@@ -128,8 +128,8 @@ public final class LeaderlessRequests {
         if (request.options().has(Prefix::isForwarded)) return new Verdict.Refuse(NO_TRANSACTION);
         boolean isLocal = request.connection()
                 .client()
-                .node()
-                .map(copy.distances()::isLocal)
+                .origin()
+                .map(origin -> copy.distances().isLocal(origin.node()))
                 .orElse(true);
         if (!isLocal && request.options().find(LevelCommands.COUNT) == Count.LOCAL_QUORUM)
             return new Verdict.Refuse(NOT_LOCAL);

@@ -58,6 +58,8 @@ final class EmptyPartitions {
                 Objects.requireNonNull(metadata.placements().byId().get(lead.id.placement()));
         List<Integer> all = IntStream.range(0, placement.partitions().size())
                 .filter(number -> placement.spans().shares().get(number).span().isEmpty())
+                .filter(number ->
+                        !metadata.shards().isEarly(placement.partitions().get(number)))
                 .boxed()
                 .toList();
         long now = lead.nowNanos();

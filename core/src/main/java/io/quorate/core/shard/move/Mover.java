@@ -5,7 +5,7 @@ import io.quorate.core.control.Move;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.FeatureLevel;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.gc.SweepPlan;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.table.LoadReport;
@@ -114,7 +114,7 @@ final class Mover {
                 next.table(),
                 metadata.tables().index(),
                 keptUntil);
-        NodeId target = state.leader().get().node();
+        ShardId target = metadata.shardOf(to, state.leader().get().node());
         outgoing = new Outgoing(
                 lead,
                 move,
@@ -125,7 +125,7 @@ final class Mover {
         outgoing.begin();
     }
 
-    private void ended(Planner.Plan its, NodeId target, Outgoing.Outcome outcome) {
+    private void ended(Planner.Plan its, ShardId target, Outgoing.Outcome outcome) {
         Outgoing ended = Objects.requireNonNull(outgoing);
         outgoing = null;
         plan = null;

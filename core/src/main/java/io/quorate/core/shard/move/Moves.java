@@ -3,8 +3,10 @@ package io.quorate.core.shard.move;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Move;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.host.Bandwidth;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
@@ -58,7 +60,7 @@ public final class Moves implements PartitionObserver, PeerService {
             BiPredicate<NodeId, Long> hasRoom,
             Bandwidth bandwidth) {}
 
-    private final ProcessId self;
+    private final ShardId self;
     private final Surroundings node;
     private final ShardEnv env;
     private final PeerChannel channel;
@@ -74,12 +76,12 @@ public final class Moves implements PartitionObserver, PeerService {
     /// The version of the map at the last look.
     private long version;
 
-    public Moves(ProcessId self, Surroundings node, Function<PeerService, PeerChannel> carry) {
-        this.self = self;
+    public Moves(ProcessId process, int shard, Surroundings node, Function<PeerService, PeerChannel> carry) {
+        self = new ShardId(process.node(), shard);
         this.node = node;
         env = node.storage().env();
         channel = carry.apply(this);
-        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS, RESEND_NANOS);
+        calls = new PeerCalls<>(process.start(), env, PATIENCE_NANOS, RESEND_NANOS);
         node.storage().observers().add(this);
         env.scheduleTick(TICK_NANOS, this::tick);
     }
@@ -159,10 +161,10 @@ public final class Moves implements PartitionObserver, PeerService {
 
     /// Asks the leader of a partition for a split. The wish has to be repeated until the map shows it.
     public void wishSplit(NodeId leader, int partition, byte[] key) {
-        send(leader, new MoveMessage.Split(partition, key));
+        send(node.metadata().get().shardOf(PartitionId.of(partition), leader), new MoveMessage.Split(partition, key));
     }
 
-    void ask(NodeId to, Function<RequestId, MoveMessage.Piece> piece, Consumer<MoveMessage.@Nullable Taken> then) {
+    void ask(ShardId to, Function<RequestId, MoveMessage.Piece> piece, Consumer<MoveMessage.@Nullable Taken> then) {
         long[] dueNanos = {env.monotonicNanos()};
         calls.call(List.of(to), (_, request) -> {
                     if (env.monotonicNanos() - dueNanos[0] < 0) return;
@@ -180,8 +182,8 @@ public final class Moves implements PartitionObserver, PeerService {
                 });
     }
 
-    void send(NodeId to, MoveMessage message) {
-        if (to.equals(self.node())) env.schedule(0, () -> take(to, message));
+    void send(ShardId to, MoveMessage message) {
+        if (to.equals(self)) env.schedule(0, () -> take(to, message));
         else channel.send(to, message::encode);
     }
 
@@ -191,11 +193,11 @@ public final class Moves implements PartitionObserver, PeerService {
     }
 
     @Override
-    public void receive(NodeId from, ByteSource message) {
+    public void receive(ShardId from, ByteSource message) {
         take(from, MoveMessage.decode(message));
     }
 
-    private void take(NodeId from, MoveMessage message) {
+    private void take(ShardId from, MoveMessage message) {
         if (!node.storage().lifecycle().isServing()) return;
         switch (message) {
             case MoveMessage.Piece piece -> {

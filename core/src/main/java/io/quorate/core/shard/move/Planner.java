@@ -29,10 +29,11 @@ final class Planner {
         SPLIT_BY_SIZE,
         SPLIT_BY_LOAD,
         MERGE,
-        ALTER
+        ALTER,
+        NEW_SHARDS
     }
 
-    /// A partition by hash splits for more nodes only from this size on.
+    /// A partition by hash splits for more nodes and shards only from this size on.
     private static final long SHARED_BYTES_MIN = 1L << 20;
 
     /// Partitions by hash of each member, from which on they grow as fast as their number.
@@ -96,6 +97,7 @@ final class Planner {
         }
         if (lead.id.isWhole()) return Optional.empty();
         return byHand(span)
+                .or(() -> forShards(span, placement))
                 .or(() -> bySize(span, placement))
                 .or(() -> byLoad(span, nodeRate))
                 .or(() -> merge(span, placement))
@@ -117,6 +119,15 @@ final class Planner {
             return new Plan(
                     Reason.ALTER, span, Optional.of(to), entry.table().name(), slotBytes * span.slotCount(), false);
         });
+    }
+
+    /// All keys leave a partition from a time with fewer shards. Their new partitions are dealt to all shards.
+    private Optional<Plan> forShards(KeySpan span, Placement placement) {
+        boolean isEarly =
+                lead.metadata().shards().isEarly(placement.partitions().get(lead.id.number()));
+        return isEarly
+                ? Optional.of(new Plan(Reason.NEW_SHARDS, span, Optional.empty(), "", gauge.bytes(), false))
+                : Optional.empty();
     }
 
     private Optional<Plan> byHand(KeySpan span) {
@@ -141,7 +152,10 @@ final class Planner {
         }
         boolean isForNodes = !lead.id.isRanged()
                 && gauge.bytes() >= SHARED_BYTES_MIN
-                && span.slotCount() * lead.metadata().members().takingPart().size() > HashSlot.COUNT;
+                && span.slotCount()
+                                * lead.metadata().members().takingPart().size()
+                                * lead.metadata().shards().count()
+                        > HashSlot.COUNT;
         if (gauge.bytes() <= splitBytes() && !isForNodes
                 || placement.partitions().size() == HashSlot.COUNT) return Optional.empty();
         return Cut.even(span, gauge.stored(), lead.id.isRanged(), 0.1).map(cut -> split(Reason.SPLIT_BY_SIZE, cut));

@@ -1,6 +1,6 @@
 package io.quorate.core.shard.participant;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.txn.TxnMessage;
@@ -17,7 +17,7 @@ final class Interests {
     /// Time after which an interest is forgotten: its node has polled long before, or waits no more.
     private static final long KEPT_NANOS = 30_000_000_000L;
 
-    private record Interest(SortedMap<NodeId, TxnMessage.Header> nodes, long sinceNanos) {}
+    private record Interest(SortedMap<ShardId, TxnMessage.Header> nodes, long sinceNanos) {}
 
     private final TxnNetwork network;
     /// The least recently renewed first.
@@ -31,7 +31,7 @@ final class Interests {
         for (RowKey row : release.awaited()) {
             Interest former = byRow.remove(row);
             var interest = new Interest(former == null ? new TreeMap<>() : former.nodes(), nowNanos);
-            interest.nodes().put(release.header().id().node(), release.header());
+            interest.nodes().put(release.header().id().coordinator(), release.header());
             byRow.put(row, interest);
         }
     }

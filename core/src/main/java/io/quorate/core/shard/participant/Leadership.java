@@ -123,6 +123,6 @@ final class Leadership {
     }
 
     void answer(TxnMessage.Answer answer) {
-        network.send(answer.header().id().node(), answer);
+        network.send(answer.header().id().coordinator(), answer);
     }
 }

@@ -241,7 +241,7 @@ public final class Participants implements PartitionObserver {
             if (participant != null) participant.revoke(header.id(), decide.grant());
             isCertain = aborted.contains(new GrantOf(header.partition(), decide.grant()));
         }
-        network.send(header.id().node(), new TxnMessage.Refused(header, isCertain ? why : Why.UNKNOWN, error));
+        network.send(header.id().coordinator(), new TxnMessage.Refused(header, isCertain ? why : Why.UNKNOWN, error));
     }
 
     @Override

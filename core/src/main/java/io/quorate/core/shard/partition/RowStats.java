@@ -28,6 +28,19 @@ public record RowStats(
         return new KeyCounts(ledKeyCount, ledExpiringCount, ledOthers);
     }
 
+    /// The sums with the figures of another shard.
+    public RowStats plus(RowStats other) {
+        return new RowStats(
+                keyCount + other.keyCount,
+                expiringCount + other.expiringCount,
+                ledKeyCount + other.ledKeyCount,
+                ledExpiringCount + other.ledExpiringCount,
+                ledOthers.plus(other.ledOthers),
+                overlayBytes + other.overlayBytes,
+                cacheBytes + other.cacheBytes,
+                cachedRowCount + other.cachedRowCount);
+    }
+
     public static RowStats of(Partitions partitions, RowMemory memory) {
         long keyCount = 0;
         long expiringCount = 0;

@@ -336,7 +336,9 @@ final class SlotPartitions implements Partitions {
 
     private boolean isLedHere(int number) {
         Partition partition = byNumber.get(number);
-        return partition != null && partition.log().epoch() != 0;
+        return partition == null
+                ? map.isOnOtherShard(number, false)
+                : partition.log().epoch() != 0;
     }
 
     /// The local replica of a partition; one that refuses everything if there is none.

@@ -2,7 +2,7 @@ package io.quorate.core.shard.request;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public interface Client {
     }
 
     /// The node that forwards the client's requests; empty for a client of this node.
-    default Optional<NodeId> node() {
+    default Optional<ShardId> origin() {
         return Optional.empty();
     }
 

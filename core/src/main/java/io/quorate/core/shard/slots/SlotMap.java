@@ -71,6 +71,11 @@ public interface SlotMap {
         return Optional.empty();
     }
 
+    /// True if another shard of this node leads a partition or, where any copy will do, has one.
+    default boolean isOnOtherShard(int partition, boolean takesCopy) {
+        return false;
+    }
+
     /// True if a table has `salt`.
     default boolean hasSalt() {
         return false;

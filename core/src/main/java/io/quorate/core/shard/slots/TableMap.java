@@ -17,6 +17,7 @@ import io.quorate.core.control.Tables;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
@@ -50,6 +51,9 @@ public final class TableMap implements SlotMap {
     private @Nullable TableMap fixed;
     private final Consumer<Change> proposer;
 
+    /// Null for the map of no particular shard.
+    private final @Nullable ShardId self;
+
     /// The metadata that the fields below were made from.
     private Metadata known = Metadata.EMPTY;
 
@@ -79,11 +83,12 @@ public final class TableMap implements SlotMap {
 
     /// @param newest supplies the metadata that this node knows now
     public TableMap(Supplier<Metadata> newest) {
-        this(newest, _ -> {});
+        this(newest, _ -> {}, null);
     }
 
     /// @param proposer proposes a change to the leader of `system`
-    public TableMap(Supplier<Metadata> newest, Consumer<Change> proposer) {
+    public TableMap(Supplier<Metadata> newest, Consumer<Change> proposer, @Nullable ShardId self) {
+        this.self = self;
         this.newest = newest;
         this.proposer = proposer;
     }
@@ -224,6 +229,18 @@ public final class TableMap implements SlotMap {
                 .find(PartitionId.of(partition))
                 .flatMap(PartitionState::leader)
                 .map(ProcessId::node);
+    }
+
+    @Override
+    public boolean isOnOtherShard(int partition, boolean takesCopy) {
+        if (self == null || partition < 0) return false;
+        PartitionId id = PartitionId.of(partition);
+        if (newest.get().shardOf(id) == self.number()) return false;
+        PartitionState state = newest.get().placements().find(id).orElse(null);
+        if (state == null || state.leader().isEmpty()) return false;
+        return takesCopy
+                ? state.copies().contains(self.node())
+                : state.leader().get().node().equals(self.node());
     }
 
     @Override

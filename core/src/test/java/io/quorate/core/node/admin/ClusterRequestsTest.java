@@ -13,11 +13,13 @@ import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.HandNode;
 import io.quorate.core.node.diagnostics.DiscardSurvey;
 import io.quorate.core.node.diagnostics.FigureSurvey;
 import io.quorate.core.node.diagnostics.LossSurvey;
 import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableCatalog;
@@ -49,30 +51,30 @@ class ClusterRequestsTest {
     // ---- Arrival of the metadata ----
 
     /// The third node counts as unreachable.
-    private final MetadataReach reach = new MetadataReach(this::metadata, node -> !node.equals(THREE), hand::say);
+    private final MetadataReach reach = new MetadataReach(
+            ShardId.first(SELF.node()), this::metadata, node -> !node.equals(THREE), hand::say, Rules.ALL);
 
     @Test
     void theMetadataHaveArrivedWhereANodeHasSaidSoAndTheUnheardAreNotWaitedFor() {
-        assertThat(reach.missing(1)).containsExactly(SELF.node(), TWO);
-        reach.told(SELF.node(), new ControlMessage.MetadataKnown(5));
+        assertThat(reach.missing(1)).as("a shard does not wait for itself").containsExactly(ShardId.first(TWO));
         reach.ask(5);
         assertThat(hand.said).containsExactly(new HandNode.Said(TWO, new ControlMessage.MetadataAwaited(5)));
-        reach.told(TWO, new ControlMessage.MetadataKnown(4));
+        reach.told(ShardId.first(TWO), new ControlMessage.MetadataKnown(4));
         assertThat(reach.missing(4)).isEmpty();
-        assertThat(reach.missing(5)).containsExactly(TWO);
-        reach.told(TWO, new ControlMessage.MetadataKnown(5));
-        reach.told(TWO, new ControlMessage.MetadataKnown(3));
+        assertThat(reach.missing(5)).containsExactly(ShardId.first(TWO));
+        reach.told(ShardId.first(TWO), new ControlMessage.MetadataKnown(5));
+        reach.told(ShardId.first(TWO), new ControlMessage.MetadataKnown(3));
         assertThat(reach.missing(5)).as("the last message was late").isEmpty();
     }
 
     @Test
     void aNodeAnswersOnceItHasTheMetadataThatItWasAskedFor() {
         long index = hand.metadata().index();
-        reach.asked(TWO, new ControlMessage.MetadataAwaited(index));
+        reach.asked(ShardId.first(TWO), new ControlMessage.MetadataAwaited(index));
         assertThat(hand.said).containsExactly(new HandNode.Said(TWO, new ControlMessage.MetadataKnown(index)));
         hand.said.clear();
-        reach.asked(TWO, new ControlMessage.MetadataAwaited(index + 2));
-        reach.asked(TWO, new ControlMessage.MetadataAwaited(index + 1));
+        reach.asked(ShardId.first(TWO), new ControlMessage.MetadataAwaited(index + 2));
+        reach.asked(ShardId.first(TWO), new ControlMessage.MetadataAwaited(index + 1));
         make(new Change.Joined(HandNode.newcomer(4)));
         reach.changed();
         assertThat(hand.said).isEmpty();
@@ -249,7 +251,9 @@ class ClusterRequestsTest {
     }
 
     private void learn(NodeId node) {
-        reach.told(node, new ControlMessage.MetadataKnown(hand.metadata().index()));
+        reach.told(
+                ShardId.first(node),
+                new ControlMessage.MetadataKnown(hand.metadata().index()));
         tables.changed();
         hand.advance(Duration.ZERO);
     }
@@ -260,11 +264,11 @@ class ClusterRequestsTest {
         assertThat(hand.said)
                 .extracting(HandNode.Said::message)
                 .containsOnly(new ControlMessage.MetadataAwaited(hand.metadata().index()));
-        learn(TWO);
+        learn(SELF.node());
         assertThat(ends).isEmpty();
-        learn(SELF.node());
+        learn(TWO);
         assertThat(ends).containsExactly(new TableCatalog.Outcome.Done());
-        learn(SELF.node());
+        learn(TWO);
         assertThat(ends).hasSize(1);
     }
 

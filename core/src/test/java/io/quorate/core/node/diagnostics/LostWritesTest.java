@@ -8,6 +8,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LossLedger;
@@ -112,12 +113,13 @@ class LostWritesTest {
     @Test
     void onlyALeaderKnowsWhatIsDecided() {
         var question = new ControlMessage.EntriesSought(partition, ledger.open());
-        twoAnswers.sought(ONE.node(), question);
+        twoAnswers.sought(ShardId.first(ONE.node()), question);
         assertThat(two.said).isEmpty();
         leadWithTwo();
-        twoAnswers.sought(ONE.node(), question);
+        twoAnswers.sought(ShardId.first(ONE.node()), question);
         assertThat(two.said).hasSize(1);
-        twoAnswers.sought(ONE.node(), new ControlMessage.EntriesSought(new PartitionId(9, 0), question.entries()));
+        twoAnswers.sought(
+                ShardId.first(ONE.node()), new ControlMessage.EntriesSought(new PartitionId(9, 0), question.entries()));
         assertThat(two.said).as("it has no such partition").hasSize(1);
     }
 
@@ -126,7 +128,7 @@ class LostWritesTest {
         leadWithTwo();
         SortedSet<Position> sought = new TreeSet<>(ledger.open());
         sought.add(new Position(2, 9));
-        twoAnswers.sought(ONE.node(), new ControlMessage.EntriesSought(partition, sought));
+        twoAnswers.sought(ShardId.first(ONE.node()), new ControlMessage.EntriesSought(partition, sought));
         var answer = (ControlMessage.EntriesJudged) two.said.getFirst().message();
         assertThat(answer.kept()).containsExactly(at(2));
         assertThat(answer.lost()).as("the other one is not decided yet").containsExactly(at(3));
@@ -142,7 +144,7 @@ class LostWritesTest {
     void whatMayComeBackIsNotToldAsLost() {
         assertThat(told("default").writes()).isEmpty();
         leadWithTwo();
-        twoAnswers.sought(ONE.node(), new ControlMessage.EntriesSought(partition, ledger.open()));
+        twoAnswers.sought(ShardId.first(ONE.node()), new ControlMessage.EntriesSought(partition, ledger.open()));
         oneAsks.judged((ControlMessage.EntriesJudged) two.said.getFirst().message());
         assertThat(told("default").writes()).singleElement().satisfies(write -> {
             assertThat(write.key()).isEqualTo("b".getBytes(StandardCharsets.UTF_8));
@@ -155,7 +157,7 @@ class LostWritesTest {
     }
 
     private ControlMessage.LossesTold told(String table) {
-        survey.asked(TWO.node(), new ControlMessage.LossesAsked(5, 6, table));
+        survey.asked(ShardId.first(TWO.node()), new ControlMessage.LossesAsked(5, 6, table));
         HandNode.Said last = one.said.getLast();
         assertThat(last.to()).isEqualTo(TWO.node());
         var told = (ControlMessage.LossesTold) last.message();

@@ -9,6 +9,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.node.HandNode;
 import io.quorate.core.node.transport.ControlMessage;
@@ -46,7 +47,7 @@ class SurveysTest {
     }
 
     private void tellLosses(NodeId from, long start, long number, LostWrite... writes) {
-        losses.told(from, new ControlMessage.LossesTold(start, number, 2, List.of(writes)));
+        losses.told(ShardId.first(from), new ControlMessage.LossesTold(start, number, 2, List.of(writes)));
         hand.advance(Duration.ZERO);
     }
 
@@ -113,14 +114,14 @@ class SurveysTest {
         var part = new ControlMessage.DiscardsTold(
                 1, first.number(), first.partition(), new DiscardPart(List.of(), 4, next));
         hand.advance(Duration.ofMillis(1_500));
-        survey.told(TWO, part);
-        survey.told(TWO, part);
+        survey.told(ShardId.first(TWO), part);
+        survey.told(ShardId.first(TWO), part);
         assertThat(hand.said).hasSize(3);
 
         var second = (ControlMessage.DiscardsAsked) hand.said.getLast().message();
         assertThat(second.from()).isEqualTo(next);
         survey.told(
-                TWO,
+                ShardId.first(TWO),
                 new ControlMessage.DiscardsTold(
                         1, second.number(), second.partition(), new DiscardPart(List.of(), 5, Optional.empty())));
         hand.advance(Duration.ofMillis(1_500));
@@ -149,18 +150,18 @@ class SurveysTest {
     void figuresAreAddedUpAndTheDeadAreNotAsked() {
         measure();
         assertThat(hand.said).extracting(HandNode.Said::to).containsExactly(SELF.node(), TWO);
-        figures.told(TWO, new ControlMessage.FiguresTold(1, 1, oneWrite()));
-        figures.told(TWO, new ControlMessage.FiguresTold(1, 1, oneWrite()));
-        figures.told(SELF.node(), new ControlMessage.FiguresTold(2, 1, oneWrite()));
+        figures.told(ShardId.first(TWO), new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        figures.told(ShardId.first(TWO), new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        figures.told(ShardId.first(SELF.node()), new ControlMessage.FiguresTold(2, 1, oneWrite()));
         assertThat(gathered).isEmpty();
-        figures.told(SELF.node(), new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        figures.told(ShardId.first(SELF.node()), new ControlMessage.FiguresTold(1, 1, oneWrite()));
         assertThat(gathered).containsExactly("2 writes without [" + THREE + "]");
     }
 
     @Test
     void aNodeThatDoesNotTellItsFiguresIsNamed() {
         measure();
-        figures.told(SELF.node(), new ControlMessage.FiguresTold(1, 1, oneWrite()));
+        figures.told(ShardId.first(SELF.node()), new ControlMessage.FiguresTold(1, 1, oneWrite()));
         hand.advance(Duration.ofMillis(999));
         assertThat(gathered).isEmpty();
         hand.advance(Duration.ofMillis(1));
@@ -178,7 +179,7 @@ class SurveysTest {
     }
 
     private TableFigures told(String table) {
-        figures.asked(TWO, new ControlMessage.FiguresAsked(4, 9, table));
+        figures.asked(ShardId.first(TWO), new ControlMessage.FiguresAsked(4, 9, table));
         assertThat(hand.said.getLast().to()).isEqualTo(TWO);
         var told = (ControlMessage.FiguresTold) hand.said.getLast().message();
         assertThat(List.of(told.start(), told.number())).containsExactly(4L, 9L);

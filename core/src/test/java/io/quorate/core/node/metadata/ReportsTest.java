@@ -7,6 +7,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionReport;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.HandNode;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.table.Preset;
@@ -87,9 +88,9 @@ class ReportsTest {
         current.put(A, report(1, true));
         sender.noted(noted(said(CONTROLLER, 5)));
         current.put(A, report(1, false));
-        board.take(LEADER, said(CONTROLLER, 5));
+        board.take(ShardId.first(LEADER), said(CONTROLLER, 5));
         current.put(A, report(1, true));
-        board.take(LEADER, said(CONTROLLER, 5));
+        board.take(ShardId.first(LEADER), said(CONTROLLER, 5));
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, report(1, true));
     }
 
@@ -111,28 +112,28 @@ class ReportsTest {
 
     @Test
     void theBoardKeepsTheNewestReportOfANode() {
-        board.take(LEADER, reported(1, 2, report(3, true)));
-        board.take(LEADER, reported(1, 1, report(3, false)));
+        board.take(ShardId.first(LEADER), reported(1, 2, report(3, true)));
+        board.take(ShardId.first(LEADER), reported(1, 1, report(3, false)));
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, report(3, true));
     }
 
     @Test
     void theReportsOfANewProcessCountFromOneAgain() {
-        board.take(LEADER, reported(1, 9, report(3, true)));
-        board.take(LEADER, reported(2, 1, report(4, false)));
+        board.take(ShardId.first(LEADER), reported(1, 9, report(3, true)));
+        board.take(ShardId.first(LEADER), reported(2, 1, report(4, false)));
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, report(4, false));
     }
 
     @Test
     void aDeposedLeadersReportDoesNotReplaceItsSuccessors() {
-        board.take(OTHER, reported(1, 1, report(4, true)));
-        board.take(LEADER, reported(1, 1, report(3, true)));
+        board.take(ShardId.first(OTHER), reported(1, 1, report(4, true)));
+        board.take(ShardId.first(LEADER), reported(1, 1, report(3, true)));
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, report(4, true));
     }
 
     @Test
     void whatANodeThatIsNotHeardHasReportedIsLeftOut() {
-        board.take(LEADER, reported(1, 1, report(3, true)));
+        board.take(ShardId.first(LEADER), reported(1, 1, report(3, true)));
         assertThat(board.reportsBut(Set.of(LEADER), learners)).isEmpty();
     }
 
@@ -148,7 +149,7 @@ class ReportsTest {
         dropLearner();
         addLearner();
         learners.changed(Metadata.EMPTY, first);
-        board.take(LEADER, late);
+        board.take(ShardId.first(LEADER), late);
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, caughtUp(learner));
         learners.changed(first, known);
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, caughtUp());
@@ -159,13 +160,13 @@ class ReportsTest {
         addLearner();
         current.put(A, caughtUp(learner));
         ControlMessage.Reported first = said(CONTROLLER, 5);
-        board.take(LEADER, first);
+        board.take(ShardId.first(LEADER), first);
         sender.noted(noted(first));
         assertThat(sender.next(CONTROLLER, 5, reports())).isEmpty();
         dropLearner();
         addLearner();
         learners.changed(Metadata.EMPTY, known);
-        board.take(LEADER, said(CONTROLLER, 5));
+        board.take(ShardId.first(LEADER), said(CONTROLLER, 5));
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, caughtUp(learner));
     }
 
@@ -174,7 +175,7 @@ class ReportsTest {
         addLearner();
         learners.changed(Metadata.EMPTY, known);
         current.put(A, caughtUp(learner));
-        board.take(LEADER, said(CONTROLLER, 5));
+        board.take(ShardId.first(LEADER), said(CONTROLLER, 5));
         Metadata before = known;
         known = HandNode.apply(known, new Change.Joined(HandNode.newcomer(9)));
         learners.changed(before, known);
@@ -185,7 +186,7 @@ class ReportsTest {
     void aLeaderOfAnOlderVersionIsBelieved() {
         addLearner();
         learners.changed(Metadata.EMPTY, known);
-        board.take(LEADER, reported(1, 1, caughtUp(learner)));
+        board.take(ShardId.first(LEADER), reported(1, 1, caughtUp(learner)));
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, caughtUp(learner));
     }
 

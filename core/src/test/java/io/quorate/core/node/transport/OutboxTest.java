@@ -3,6 +3,7 @@ package io.quorate.core.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ class OutboxTest {
 
     private final List<String> sent = new ArrayList<>();
     private final List<Runnable> scheduled = new ArrayList<>();
-    private final Outbox outbox = new Outbox(new Sent(), Rules.ALL);
+    private final Outbox outbox = new Outbox(ShardId.first(new NodeId(9)), new Sent(), Rules.ALL);
 
     /// Records the frames, each by the size and the first byte of its messages.
     private final class Sent implements NodeEnv {
@@ -41,7 +42,7 @@ class OutboxTest {
         @Override
         public void send(NodeId to, byte[] frame, boolean isUrgent) {
             var source = new ByteSource(frame);
-            assertThat(ShardNumber.take(source)).isEqualTo(ShardNumber.ONLY);
+            assertThat(ShardNumber.take(source)).isEqualTo(ShardNumber.FIRST);
             sent.add((isUrgent ? "urgently " : "") + to + ": " + source.remaining() + " from " + source.peekByte());
         }
 
@@ -54,7 +55,7 @@ class OutboxTest {
     private void say(NodeId to, int first, int bytes) {
         var message = new byte[bytes];
         message[0] = (byte) first;
-        outbox.to(to).putBytes(message);
+        outbox.to(ShardId.first(to)).putBytes(message);
     }
 
     @Test
@@ -81,9 +82,9 @@ class OutboxTest {
     @Test
     void whatIsUrgentDoesNotWaitForTheRest() {
         say(ONE, 1, 10);
-        outbox.urgentlyTo(ONE).putByte(2);
+        outbox.urgentlyTo(ShardId.first(ONE)).putByte(2);
         say(ONE, 3, 10);
-        outbox.urgentlyTo(ONE).putByte(4);
+        outbox.urgentlyTo(ShardId.first(ONE)).putByte(4);
         outbox.flush();
         assertThat(sent).containsExactly("urgently n1: 2 from 2", "n1: 20 from 1");
     }
@@ -98,10 +99,10 @@ class OutboxTest {
 
     @Test
     void whatIsPatientLeavesWithOthersOrAlone() {
-        outbox.patientlyTo(ONE).putBytes(new byte[] {1});
+        outbox.patientlyTo(ShardId.first(ONE)).putBytes(new byte[] {1});
         outbox.flush();
-        outbox.patientlyTo(ONE).putBytes(new byte[] {2});
-        outbox.patientlyTo(TWO).putBytes(new byte[] {3});
+        outbox.patientlyTo(ShardId.first(ONE)).putBytes(new byte[] {2});
+        outbox.patientlyTo(ShardId.first(TWO)).putBytes(new byte[] {3});
         say(TWO, 4, 10);
         outbox.flush();
         assertThat(sent).containsExactly("n2: 1 from 3", "n2: 10 from 4");
@@ -109,7 +110,7 @@ class OutboxTest {
         assertThat(scheduled).hasSize(1);
         scheduled.removeFirst().run();
         assertThat(sent).containsExactly("n1: 2 from 1");
-        outbox.patientlyTo(ONE).putBytes(new byte[] {5});
+        outbox.patientlyTo(ShardId.first(ONE)).putBytes(new byte[] {5});
         outbox.flush();
         assertThat(scheduled).hasSize(1);
     }

@@ -70,7 +70,7 @@ class TableMapTest {
     @Test
     void theFirstUseOfSomethingNewRaisesAClusterWhoseNodesAllKnowIt() {
         List<Change> proposed = new ArrayList<>();
-        var asking = new TableMap(() -> metadata, proposed::add);
+        var asking = new TableMap(() -> metadata, proposed::add, null);
         form();
         assertThat(asking.isRaisedTo(FeatureLevel.DATABASES)).isFalse();
         assertThat(proposed).isEmpty();

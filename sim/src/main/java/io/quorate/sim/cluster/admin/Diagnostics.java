@@ -129,7 +129,7 @@ public final class Diagnostics implements ClusterWorkload {
 
     private void askLosses(NodeProcess process, String table) {
         console.<TableCatalog.Lost>ask(
-                process, (asked, then) -> asked.node().tables().lost(table, then), lost -> {
+                process, (asked, then) -> asked.nextShard().node().tables().lost(table, then), lost -> {
                     if (lost.unheard().isEmpty() && lost.unlistedCount() == 0) completeCount++;
                     for (LostWrite write : lost.writes()) {
                         run.count(LOSS_LISTED);
@@ -151,7 +151,7 @@ public final class Diagnostics implements ClusterWorkload {
 
     private void askDiscards(NodeProcess process) {
         console.<TableCatalog.Discarded>ask(
-                process, (asked, then) -> asked.node().tables().discarded(LEADERLESS, then), found -> {
+                process, (asked, then) -> asked.nextShard().node().tables().discarded(LEADERLESS, then), found -> {
                     for (DiscardedWrite write : found.writes()) {
                         run.count(DISCARD_LISTED);
                         String value =
@@ -169,17 +169,19 @@ public final class Diagnostics implements ClusterWorkload {
     }
 
     private void askFigures(NodeProcess process, String table) {
-        console.<Measured>ask(process, (asked, then) -> asked.node().tables().measure(table, then), measured -> {
-            long sentCount = table.equals(LEADERLESS)
-                    ? values.size()
-                    : sent.keySet().stream()
-                                    .filter(key -> key.startsWith(table))
-                                    .count()
-                            + 2L * deleted.size();
-            if (measured.lostCount() > sentCount) {
-                run.violate("table " + table + " has lost " + measured.lostCount() + " of " + sentCount + " writes");
-            }
-        });
+        console.<Measured>ask(
+                process, (asked, then) -> asked.nextShard().node().tables().measure(table, then), measured -> {
+                    long sentCount = table.equals(LEADERLESS)
+                            ? values.size()
+                            : sent.keySet().stream()
+                                            .filter(key -> key.startsWith(table))
+                                            .count()
+                                    + 2L * deleted.size();
+                    if (measured.lostCount() > sentCount) {
+                        run.violate("table " + table + " has lost " + measured.lostCount() + " of " + sentCount
+                                + " writes");
+                    }
+                });
     }
 
     private static String text(byte[] bytes) {

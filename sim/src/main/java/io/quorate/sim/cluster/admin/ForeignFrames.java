@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.admin;
 
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Reception;
 import io.quorate.core.node.transport.ControlCodec;
 import io.quorate.core.node.transport.ControlMessage;
@@ -14,9 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Frames of a newer version: empty, for a second shard, or with an unknown kind of message in front of a known one.
-/// Checked:
-/// the node counts what it ignores, and answers only the messages for its own shard.
+/// Frames of a newer version: empty, for a shard that no node has, or with an unknown kind of message in front of a
+/// known one. Checked: the node counts what it ignores, and answers only the messages for its own shard.
 public final class ForeignFrames implements ClusterWorkload {
     private static final long THINK_NANOS_MAX = 5_000_000_000L;
 
@@ -54,7 +54,7 @@ public final class ForeignFrames implements ClusterWorkload {
         boolean isOwn = chance.oneIn(2);
         var question = new ControlMessage.FiguresAsked(isOwn ? OWN_SHARD : OTHER_SHARD, 1, TableName.DEFAULT);
         var frame = new ByteSink(64);
-        put(frame, ShardNumber.KIND, body -> body.putVarint(isOwn ? ShardNumber.ONLY : 1));
+        put(frame, ShardNumber.KIND, body -> body.putVarint(isOwn ? ShardId.FIRST : ShardId.COUNT_MAX));
         put(frame, UNKNOWN, body -> body.putLong(chance.next()));
         put(frame, CONTROL, body -> ControlCodec.encode(question, body));
 

@@ -36,7 +36,7 @@ public final class Readiness implements ClusterWorkload {
 
     public Readiness(ClusterRun<NodeProcess> run) {
         this.run = run;
-        run.onStart(this::askUntilReady);
+        run.onStart(process -> process.nodes().forEach(node -> askUntilReady(process, node)));
     }
 
     @Override
@@ -50,13 +50,13 @@ public final class Readiness implements ClusterWorkload {
         run.after(LOOK_NANOS, this::begin);
     }
 
-    private void askUntilReady(NodeProcess process) {
+    private void askUntilReady(NodeProcess process, Node node) {
         process.life().after(LOOK_NANOS, () -> {
-            if (process.node().whyNotCaughtUp().isEmpty()) {
-                checkRecent(process.node(), process.self());
+            if (node.whyNotCaughtUp().isEmpty()) {
+                checkRecent(node, process.self());
             } else {
                 run.count(BEHIND);
-                askUntilReady(process);
+                askUntilReady(process, node);
             }
         });
     }
@@ -68,6 +68,7 @@ public final class Readiness implements ClusterWorkload {
         node.metadata().placements().forEach((id, state) -> {
             List<NodeId> replicas = state.current().nodes();
             if (!replicas.contains(self.node()) || !replicas.stream().allMatch(node::isAlive)) return;
+            if (node.metadata().shardOf(id) != node.shard().number()) return;
             HostedReplica hosted = node.replicas().replica(id.code());
             if (hosted == null || hosted.appliedOffset() < past.committed().getOrDefault(id, 0L)) {
                 run.violate(self + " has caught up, but is behind in partition " + id);
@@ -77,10 +78,12 @@ public final class Readiness implements ClusterWorkload {
 
     @Override
     public void check() {
-        for (NodeProcess process : run.fleet().processes().toList()) {
-            if (!run.await(() -> process.node().whyNotCaughtUp().isEmpty(), PATIENCE_NANOS, LOOK_NANOS)) {
-                run.violate(
-                        process.self() + " does not catch up: " + process.node().whyNotCaughtUp());
+        for (Node node : run.fleet()
+                .processes()
+                .flatMap(process -> process.nodes().stream())
+                .toList()) {
+            if (!run.await(() -> node.whyNotCaughtUp().isEmpty(), PATIENCE_NANOS, LOOK_NANOS)) {
+                run.violate(node.shard() + " does not catch up: " + node.whyNotCaughtUp());
             }
         }
     }

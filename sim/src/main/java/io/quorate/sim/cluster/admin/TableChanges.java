@@ -133,7 +133,7 @@ public final class TableChanges implements ClusterWorkload {
     private void define(NodeProcess process, Definition definition) {
         unrefused.add(definition);
         console.<TableCatalog.Outcome>ask(
-                process, (asked, then) -> asked.node().tables().define(definition, then), outcome -> {
+                process, (asked, then) -> asked.nextShard().node().tables().define(definition, then), outcome -> {
                     run.trace().add(outcome.toString());
                     if (outcome instanceof TableCatalog.Outcome.Refused) {
                         run.count(REFUSED);

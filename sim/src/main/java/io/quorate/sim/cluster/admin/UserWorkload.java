@@ -10,6 +10,7 @@ import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeClient;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.SimShard;
 import io.quorate.sim.run.Chance;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -43,15 +44,16 @@ public final class UserWorkload implements ClusterWorkload {
         chance = run.chance().split();
         callers = new Callers(run);
         history = new SetHistory(PREFIX, run::violate);
-        run.onStart(this::started);
+        run.onStart(process -> process.shards().forEach(this::started));
     }
 
-    private void started(NodeProcess process) {
-        Consumer<Collection<String>> read = history.read("the starting " + process.self());
-        ClusterUsers users = process.runtime().users();
+    private void started(SimShard shard) {
+        Consumer<Collection<String>> read =
+                history.read("the starting " + shard.node().shard());
+        ClusterUsers users = shard.runtime().users();
         // A node that has never heard of users goes by its own password.
         users.whenReady(Optional.empty(), Optional.empty(), () -> {
-            if (users.hasUsers()) read.accept(namesAt(process));
+            if (users.hasUsers()) read.accept(namesAt(shard));
         });
     }
 
@@ -66,7 +68,8 @@ public final class UserWorkload implements ClusterWorkload {
     }
 
     private void change(NodeProcess process) {
-        ClusterUsers users = process.runtime().users();
+        SimShard shard = process.nextShard();
+        ClusterUsers users = shard.runtime().users();
         if (!users.isReady() || run.nowNanos() < beginNanos) return;
         SetHistory.Edit edit = history.next(chance);
         Consumer<Collection<String>> read = history.read("the changing " + process.self());
@@ -77,7 +80,7 @@ public final class UserWorkload implements ClusterWorkload {
             }
             run.count(CHANGED);
             edit.outcome().accept(Reply.OK);
-            read.accept(namesAt(process));
+            for (SimShard each : process.shards()) if (each.node().isInUse()) read.accept(namesAt(each));
         };
         process.life()
                 .after(
@@ -97,8 +100,8 @@ public final class UserWorkload implements ClusterWorkload {
                         .toList());
     }
 
-    private static List<String> namesAt(NodeProcess process) {
-        return process.shard().rights().accounts().all().stream()
+    private static List<String> namesAt(SimShard shard) {
+        return shard.shard().rights().accounts().all().stream()
                 .map(Account::name)
                 .filter(name -> name.startsWith(PREFIX))
                 .toList();
@@ -130,8 +133,9 @@ public final class UserWorkload implements ClusterWorkload {
     public void check() {
         run.fleet()
                 .processes()
-                .forEach(process ->
-                        history.read("the users of " + process.self()).accept(namesAt(process)));
+                .flatMap(process -> process.shards().stream())
+                .forEach(shard ->
+                        history.read("the users of " + shard.node().shard()).accept(namesAt(shard)));
         if (!run.await(
                 () -> run.fleet()
                         .processes()

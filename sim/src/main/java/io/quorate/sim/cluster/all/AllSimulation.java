@@ -25,6 +25,7 @@ import io.quorate.sim.cluster.fault.StoreFaults;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.lock.LockClients;
+import io.quorate.sim.cluster.moves.MoreShards;
 import io.quorate.sim.cluster.moves.RangeWorkload;
 import io.quorate.sim.cluster.moves.Reshaping;
 import io.quorate.sim.cluster.moves.SaltWorkload;
@@ -52,7 +53,7 @@ import java.util.stream.Stream;
 ///
 /// One seed in eight has every workload. The others draw a part of them, which is cheaper, and leaves room for states
 /// that a busy cluster never reaches. A fifth of the seeds each have regions, floods, new addresses and a grave
-/// ailment. A new workload needs one line in [#cluster].
+/// ailment. Four in seven have 2 to 4 shards. A new workload needs one line in [#cluster].
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -75,6 +76,7 @@ public final class AllSimulation {
             LeaderlessWorkload.READ + "SIBLINGS",
             LibraryWorkload.CHANGED,
             MembershipChanges.REMOVED,
+            MoreShards.RAISED,
             NewAddresses.MOVED,
             RegionWorkload.CUT,
             RegionWorkload.FOLLOWED,
@@ -104,8 +106,8 @@ public final class AllSimulation {
                     Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN), unitTested().keySet().stream())
             .toList();
 
-    /// The rules of repair, regions and overload, each with the test that fails without it. Most need a fault that
-    /// lasts longer than a storm, or are about time.
+    /// The rules of repair, regions, overload and shards, each with the test that fails without it. Most need a fault
+    /// that lasts longer than a storm, or are about time.
     public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
@@ -126,6 +128,7 @@ public final class AllSimulation {
         for (Rule rule : Rule.of(Rule.Part.REPAIR)) tests.put(rule, "RepairStoryTest.aStoryFailsWithoutItsRule");
         for (Rule rule : Rule.of(Rule.Part.REGION)) tests.put(rule, "RegionStoryTest.aStoryFailsWithoutItsRule");
         for (Rule rule : Rule.of(Rule.Part.OVERLOAD)) tests.put(rule, "OverloadStoryTest.aStoryFailsWithoutItsRule");
+        for (Rule rule : Rule.of(Rule.Part.SHARD)) tests.put(rule, "ShardStoryTest.aStoryFailsWithoutItsRule");
         return tests;
     }
 
@@ -137,6 +140,15 @@ public final class AllSimulation {
     /// Runs one seed with one rule switched off.
     public static SeedResult runWithout(Rule rule, long seed) {
         return run(seed, Rules.without(rule));
+    }
+
+    /// As [#run(long)], with one shard whatever the seed would draw.
+    static SeedResult runWithOneShard(long seed) {
+        return new ClusterRun<NodeProcess>(seed, run -> {
+                    run.useShards(1, 1);
+                    return cluster(run, run.faults().in(Rules.ALL), seed);
+                })
+                .run(STORM_NANOS_MIN, 0);
     }
 
     private static SeedResult run(long seed, Rules rules) {
@@ -154,6 +166,7 @@ public final class AllSimulation {
         boolean areClocksRight = chance.oneIn(2);
         var leases = new LeaseTerms(chance.between(50_000_000, 300_000_000), Draws.DRIFT_PPM_MAX);
         var partitioning = new Partitioning(2);
+        boolean gainsShards = MoreShards.isDrawn(run, rules, seed);
         var cluster = new NodeCluster(
                 run,
                 rules,
@@ -178,7 +191,8 @@ public final class AllSimulation {
         boolean keepsNodes = Math.floorMod(seed, 10) == 3;
         boolean hasAilments = chance.oneIn(3) && !keepsNodes || hasRepairs;
         if (hasAilments) cluster.with(new Ailments(run, cluster, losesFolders, hasRepairs));
-        boolean hasMoves = draw.getAsBoolean();
+        boolean hasMoves = draw.getAsBoolean() || gainsShards;
+        if (gainsShards) cluster.with(new MoreShards(run));
         if (hasMoves) cluster.with(new Reshaping(run));
         cluster.with(new Convergence(run));
         if (hasMoves && draw.getAsBoolean()) cluster.with(new RangeWorkload(run));

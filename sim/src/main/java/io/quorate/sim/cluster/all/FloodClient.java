@@ -29,7 +29,7 @@ final class FloodClient implements Client {
     FloodClient(NodeProcess process, AdmissionQueue queue, String user, Consumer<Reply> then) {
         this.process = process;
         this.then = then;
-        connection = process.shard().connect(this, Connection.Kind.PLAIN);
+        connection = process.connect(this, Connection.Kind.PLAIN);
         place = queue.join(
                 user,
                 this::readOn,
@@ -45,7 +45,7 @@ final class FloodClient implements Client {
 
     private void readOn() {
         while (!input.isEmpty() && place.lets()) {
-            process.shard()
+            process.shard(connection)
                     .receive(
                             connection,
                             Stream.of(input.remove().split(" ", -1))

@@ -7,6 +7,7 @@ import io.quorate.core.publish.Subscriber;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.SimShard;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
@@ -15,44 +16,52 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Messages that are published at any node, to a subscriber on each. Messages of one process arrive in their order and
+/// Messages that are published at any shard, to a subscriber on each. Messages of one shard arrive in their order and
 /// at most once. Without faults they reach all subscribers.
 
 final class PublishWorkload implements ClusterWorkload {
     private static final byte[] CHANNEL = {'c'};
     private static final long THINK_NANOS_MAX = 400_000_000;
 
-    private record Path(ProcessId from, ProcessId to) {}
+    private record End(ProcessId process, int shard) {
+        End(SimShard of) {
+            this(of.node().process(), of.node().shard().number());
+        }
+    }
+
+    private record Path(End from, End to) {}
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
 
     /// The publisher of each message. A message is its own index.
-    private final List<ProcessId> publishers = new ArrayList<>();
+    private final List<End> publishers = new ArrayList<>();
 
     private final Map<Path, Integer> newest = new LinkedHashMap<>();
 
     PublishWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
-        run.onStart(process -> process.services()
-                .exchange()
-                .subscriptions()
-                .subscribe(new Subscriber(message -> received(process.self(), message)), Kind.CHANNEL, CHANNEL));
+        run.onStart(process -> process.shards()
+                .forEach(shard -> shard.services()
+                        .exchange()
+                        .subscriptions()
+                        .subscribe(
+                                new Subscriber(message -> received(new End(shard), message)), Kind.CHANNEL, CHANNEL)));
     }
 
     @Override
     public void begin() {
         if (!run.isOpen()) return;
-        run.fleet().process(run.fleet().any(chance)).ifPresent(this::publish);
+        run.fleet().process(run.fleet().any(chance)).ifPresent(process -> publish(process, process.nextShard()));
         run.after(chance.between(1, THINK_NANOS_MAX), this::begin);
     }
 
-    private void publish(NodeProcess process) {
+    private void publish(NodeProcess process, SimShard shard) {
         process.life().after(0, () -> {
             byte[] message = Integer.toString(publishers.size()).getBytes(StandardCharsets.UTF_8);
-            publishers.add(process.self());
-            process.services().exchange().publish(Kind.CHANNEL, CHANNEL, message);
+            publishers.add(new End(shard));
+            shard.services().exchange().publish(Kind.CHANNEL, CHANNEL, message);
         });
     }
 
@@ -60,7 +69,7 @@ final class PublishWorkload implements ClusterWorkload {
         return Replies.toString(push.elements().getLast()).getBytes(StandardCharsets.UTF_8);
     }
 
-    private void received(ProcessId by, Reply push) {
+    private void received(End by, Reply push) {
         byte[] payload = push instanceof Reply.Shared shared
                 ? shared.encoded(PublishWorkload::payloadOf)
                 : payloadOf((Reply.Push) push);
@@ -76,16 +85,18 @@ final class PublishWorkload implements ClusterWorkload {
 
     @Override
     public void check() {
-        List<NodeProcess> all = run.fleet().processes().toList();
+        List<SimShard> all = run.fleet()
+                .processes()
+                .flatMap(process -> process.shards().stream())
+                .toList();
         if (!run.await(
                 () -> all.stream()
-                        .allMatch(process ->
-                                process.services().exchange().receivers(Kind.CHANNEL, CHANNEL) == all.size()),
+                        .allMatch(shard -> shard.services().exchange().receivers(Kind.CHANNEL, CHANNEL) == all.size()),
                 PATIENCE_NANOS)) {
             run.violate("a node miscounts the subscribers in the calm");
         }
         int first = publishers.size();
-        all.forEach(this::publish);
+        run.fleet().processes().forEach(process -> process.shards().forEach(shard -> publish(process, shard)));
         long pathCount = (long) all.size() * all.size();
         if (!run.await(
                 () -> newest.values().stream()

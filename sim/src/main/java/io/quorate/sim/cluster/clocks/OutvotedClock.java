@@ -103,9 +103,11 @@ final class OutvotedClock {
 
     /// How far the partitions of a node are ahead of the true time; 0 if that is allowed.
     private static long leadMillis(SimNode<NodeProcess> node) {
-        return node.process()
-                .map(process -> process.shard().times().lead(node.clocks().trueMillis(), ALLOWED_MILLIS))
-                .map(PartitionTimes.Lead::millis)
+        return node.process().stream()
+                .flatMap(process -> process.shards().stream())
+                .map(its -> its.shard().times().lead(node.clocks().trueMillis(), ALLOWED_MILLIS))
+                .mapToLong(PartitionTimes.Lead::millis)
+                .max()
                 .orElse(0L);
     }
 
@@ -135,8 +137,10 @@ final class OutvotedClock {
 
     private void rewind() {
         NodeProcess asked = chance.oneOf(nodes()).process().orElseThrow();
-        var wish = new Rearrangement.Rewind(
-                HybridTime.eraMillis(asked.shard().times().rewound()));
+        var wish = new Rearrangement.Rewind(HybridTime.eraMillis(asked.shards().stream()
+                .mapToLong(its -> its.shard().times().rewound())
+                .max()
+                .orElseThrow()));
         asked.life().after(0, () -> asked.node().members().ask(wish, _ -> run.count(REWOUND)));
         if (!run.await(() -> nodes().stream().allMatch(node -> leadMillis(node) == 0), PATIENCE_NANOS)) {
             run.violate("a partition is still ahead after a rewind");

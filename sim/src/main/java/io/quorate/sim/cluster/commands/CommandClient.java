@@ -68,11 +68,11 @@ final class CommandClient {
             process.life().after(0, () -> {
                 Connection open = connection;
                 if (open == null) {
-                    open = process.shard().connect(this, kind);
+                    open = process.connect(this, kind);
                     open.select(database);
                     connection = open;
                 }
-                process.shard().receive(open, tagged(process.shard(), exchange.request()));
+                process.shard(open).receive(open, tagged(process.shard(), exchange.request()));
             });
         }
 
@@ -114,7 +114,7 @@ final class CommandClient {
             session = null;
             leaving.add(this);
             process.life().after(0, () -> {
-                if (connection != null) process.shard().disconnect(connection);
+                if (connection != null) process.shard(connection).disconnect(connection);
                 end();
             });
             workload.disconnected(number);

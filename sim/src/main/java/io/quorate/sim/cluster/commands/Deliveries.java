@@ -90,10 +90,13 @@ public final class Deliveries implements ClusterWorkload {
         run.fleet()
                 .process(run.fleet().any(chance))
                 .ifPresent(process -> process.life().after(0, () -> {
-                    Connection connection = process.shard().connect(new Asker(then), Connection.Kind.PLAIN);
+                    Connection connection = process.connect(new Asker(then), Connection.Kind.PLAIN);
                     connection.select(DATABASE);
-                    process.life().after(TIMEOUT_NANOS, () -> process.shard().disconnect(connection));
-                    process.shard().receive(connection, request);
+                    process.life()
+                            .after(
+                                    TIMEOUT_NANOS,
+                                    () -> process.shard(connection).disconnect(connection));
+                    process.shard(connection).receive(connection, request);
                 }));
     }
 

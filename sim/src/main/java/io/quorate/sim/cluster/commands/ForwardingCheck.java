@@ -58,9 +58,9 @@ record ForwardingCheck(ClusterRun<NodeProcess> run, Partitioning partitioning) {
         run.fleet()
                 .process(node)
                 .ifPresent(process -> process.life().after(0, () -> {
-                    Connection connection = process.shard().connect(client, Connection.Kind.PLAIN);
+                    Connection connection = process.connect(client, Connection.Kind.PLAIN);
                     for (int i = 0; i < count; i++) {
-                        process.shard().receive(connection, new byte[][] {
+                        process.shard(connection).receive(connection, new byte[][] {
                             "INCR".getBytes(StandardCharsets.UTF_8), key.getBytes(StandardCharsets.UTF_8)
                         });
                     }

@@ -53,7 +53,7 @@ public final class LeavingWorkers implements ClusterWorkload {
             Connection worker = send(process, _ -> {}, "BRPOP", list, "0");
             process.life().after(nanos, () -> {
                 if (worker.lacksData() && chance.oneIn(2)) closeSendingSide(process, worker);
-                else process.shard().disconnect(worker);
+                else process.shard(worker).disconnect(worker);
                 push(list);
             });
         });
@@ -61,11 +61,11 @@ public final class LeavingWorkers implements ClusterWorkload {
 
     /// The server disconnects a waiting client soon after that. A request that has not waited yet would be answered.
     private void closeSendingSide(NodeProcess process, Connection worker) {
-        process.shard().leaves(worker);
+        process.shard(worker).leaves(worker);
         process.life()
                 .after(
                         chance.between(0, 5 * HASTY_NANOS_MAX),
-                        () -> process.shard().disconnect(worker));
+                        () -> process.shard(worker).disconnect(worker));
     }
 
     private void push(String list) {
@@ -97,14 +97,14 @@ public final class LeavingWorkers implements ClusterWorkload {
             @Override
             public void reply(Reply reply) {
                 process.life().after(0, () -> {
-                    if (connection != null) process.shard().disconnect(connection);
+                    if (connection != null) process.shard(connection).disconnect(connection);
                 });
                 then.accept(reply);
             }
 
             @Override
             public void drop() {
-                if (connection != null) process.shard().disconnect(connection);
+                if (connection != null) process.shard(connection).disconnect(connection);
             }
 
             @Override
@@ -112,13 +112,13 @@ public final class LeavingWorkers implements ClusterWorkload {
                 return User.DEFAULT;
             }
         };
-        Connection connection = process.shard().connect(client, Connection.Kind.PLAIN);
+        Connection connection = process.connect(client, Connection.Kind.PLAIN);
         client.connection = connection;
         connection.select(DATABASE);
         byte[][] request = Arrays.stream(words)
                 .map(word -> word.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
-        process.shard().receive(connection, request);
+        process.shard(connection).receive(connection, request);
         return connection;
     }
 }

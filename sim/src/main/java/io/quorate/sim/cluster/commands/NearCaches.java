@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.commands;
 
-import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -68,11 +68,13 @@ public final class NearCaches implements ClusterWorkload {
 
     /// Tells all nodes who leads.
     void tellLeaders() {
-        SortedSet<NodeId> nodes = new TreeSet<>();
-        leaders.values().forEach(assignment -> nodes.add(assignment.leader().node()));
+        SortedSet<ShardId> nodes = new TreeSet<>();
+        leaders.values()
+                .forEach(assignment ->
+                        nodes.add(ShardId.first(assignment.leader().node())));
         run.fleet()
                 .processes()
-                .forEach(process ->
-                        process.life().after(0, () -> process.tracking().ledBy(nodes)));
+                .forEach(process -> process.life()
+                        .after(0, () -> process.shards().getFirst().tracking().ledBy(nodes)));
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.SimShard;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,7 @@ final class NearClient {
     /// A connection, with the cache that lives as long.
     private final class Session implements Client, Tracker.Inbox {
         final NodeProcess process;
+        final SimShard shard;
         final Tracker tracker = new Tracker(this);
         final Map<String, Cached> cache = new TreeMap<>();
         final ArrayDeque<Asked> unanswered = new ArrayDeque<>();
@@ -65,12 +67,13 @@ final class NearClient {
 
         Session(NodeProcess process) {
             this.process = process;
+            shard = process.nextShard();
             process.life().after(0, () -> {
-                Connection open = process.shard().connect(this, Connection.Kind.PLAIN);
+                Connection open = shard.shard().connect(this, Connection.Kind.PLAIN);
                 open.select(DATABASE);
                 connection = open;
                 var mode = new Tracker.Mode(List.of(), Tracker.Choice.ALL, false, 0);
-                process.tracking().begin(tracker, mode);
+                shard.tracking().begin(tracker, mode);
             });
         }
 
@@ -78,7 +81,7 @@ final class NearClient {
             unanswered.add(new Asked(key, isRead, run.nowNanos()));
             byte[][] request = {bytes(isRead ? "GET" : "INCR"), bytes(key)};
             process.life().after(0, () -> {
-                if (connection != null) process.tracking().receive(process.shard(), connection, tracker, request);
+                if (connection != null) shard.tracking().receive(shard.shard(), connection, tracker, request);
             });
         }
 
@@ -126,8 +129,8 @@ final class NearClient {
         void leave() {
             session = null;
             process.life().after(0, () -> {
-                if (connection != null) process.shard().disconnect(connection);
-                process.tracking().leave(tracker);
+                if (connection != null) shard.shard().disconnect(connection);
+                shard.tracking().leave(tracker);
             });
         }
 

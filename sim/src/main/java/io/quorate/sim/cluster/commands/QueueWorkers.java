@@ -93,7 +93,7 @@ public final class QueueWorkers implements ClusterWorkload {
             }
             process = chosen;
             chosen.life().after(0, () -> {
-                connection = chosen.shard().connect(this, Connection.Kind.PLAIN);
+                connection = chosen.connect(this, Connection.Kind.PLAIN);
                 connection.select(DATABASE);
                 ask();
             });
@@ -108,7 +108,7 @@ public final class QueueWorkers implements ClusterWorkload {
             byte[][] request = Arrays.stream(words)
                     .map(word -> word.getBytes(StandardCharsets.UTF_8))
                     .toArray(byte[][]::new);
-            process.shard().receive(connection, request);
+            process.shard(connection).receive(connection, request);
         }
 
         @Override

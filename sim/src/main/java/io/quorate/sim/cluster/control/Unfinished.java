@@ -167,8 +167,7 @@ public final class Unfinished<P extends GovernedProcess> {
 
     private Optional<Replica> replica(NodeId node, PartitionId id) {
         return fleet.process(node)
-                .map(process -> process.node().replicas().replica(id.code()))
-                .map(HostedReplica::replica);
+                .map(process -> process.copyOf(id.code()) instanceof HostedReplica hosted ? hosted.replica() : null);
     }
 
     /// Partitions of which a member keeps something although the metadata do not place them there.
@@ -176,7 +175,8 @@ public final class Unfinished<P extends GovernedProcess> {
         if (!newest.members().isPresent(node.id())) return Optional.empty();
         NavigableSet<Integer> left = new TreeSet<>(kept.apply(node));
         node.process()
-                .ifPresent(process -> process.node().replicas().partitions().entrySet().stream()
+                .ifPresent(process -> process.nodes().stream()
+                        .flatMap(each -> each.replicas().partitions().entrySet().stream())
                         .filter(each -> holdsAnything(each.getValue()))
                         .map(Map.Entry::getKey)
                         .forEach(left::add));

@@ -78,11 +78,12 @@ public final class Ailments implements ClusterWorkload {
         if (losesFolders && chance.oneIn(3)) run.after(nanos, () -> damage(victim));
         else run.after(nanos, () -> kill(victim, chance.between(8 * SECOND, 16 * SECOND)));
         long slowNanos = chance.oneIn(2) ? nanos : chance.between(8 * SECOND, 20 * SECOND);
-        Consumer<NodeProcess> pace = process -> process.runtime()
-                .loads()
-                .follow(
-                        () -> run.isOpen() && run.nowNanos() > slowNanos ? SLOW_BYTES_A_SECOND : 0,
-                        () -> Long.MAX_VALUE);
+        Consumer<NodeProcess> pace = process -> process.shards()
+                .forEach(shard -> shard.runtime()
+                        .loads()
+                        .follow(
+                                () -> run.isOpen() && run.nowNanos() > slowNanos ? SLOW_BYTES_A_SECOND : 0,
+                                () -> Long.MAX_VALUE));
         run.fleet().processes().forEach(pace);
         run.onStart(pace);
     }

@@ -7,10 +7,12 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Entry;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.check.LogOracle;
 import io.quorate.sim.fault.FaultPoints;
 import io.quorate.sim.machine.SimClocks;
+import io.quorate.sim.machine.SimDisk;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
 import io.quorate.sim.run.SeedResult;
@@ -25,6 +27,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A run of a cluster with its nodes and faults, all drawn from one seed.
 ///
@@ -97,6 +100,9 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     /// Time between two looks at an awaited condition.
     private static final long LOOK_NANOS = 10_000_000;
 
+    /// The numbers of shards that seeds have in turn. Seven, so that they meet all other choices that go by the seed.
+    private static final List<Integer> SHARD_COUNTS = List.of(2, 1, 3, 1, 4, 2, 1);
+
     private final long seed;
     private final Run run = new Run();
     private final Chance chance;
@@ -115,6 +121,11 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private boolean isCalm;
     private boolean isPowerLost;
     private int moveCount;
+
+    /// Shards of the processes that start now; 0 until it is chosen.
+    private int shardCount;
+
+    private int shardCountMax = 1;
 
     /// @param scenarios creates the scenario, which adds the nodes
     public ClusterRun(long seed, Function<ClusterRun<P>, Scenario<P>> scenarios) {
@@ -169,7 +180,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     /// A machine with empty disks. One that is added after the last fault has sound disks.
     public Machine newMachine(Chance its, Rules rules, SimClocks clocks) {
-        Machine machine = Machine.empty(time(), its, trace(), rules, clocks);
+        Machine machine = Machine.empty(time(), its, trace(), rules, clocks, shardCountMax);
         if (isCalm) machine.heal();
         return machine;
     }
@@ -212,6 +223,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     }
 
     /// True while the storm lasts and clients send requests.
+    @Override
     public boolean isOpen() {
         return isOpen;
     }
@@ -308,6 +320,26 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         levels.put(node, level);
     }
 
+    /// Chooses the number of shards by the seed, unless it is chosen. A run that lacks a rule has one, because it looks
+    /// for the damage of that rule alone.
+    public void drawShards(Rules rules) {
+        boolean lacksRule = !Stream.of(Rule.values()).allMatch(rules::hold);
+        int count = lacksRule ? 1 : SHARD_COUNTS.get(Math.floorMod(seed, SHARD_COUNTS.size()));
+        if (shardCount == 0) useShards(count, count);
+    }
+
+    /// Chooses the numbers of shards, before the nodes are added.
+    ///
+    /// @param later for the processes that start after [#addShards]
+    public void useShards(int first, int later) {
+        shardCount = first;
+        shardCountMax = later;
+    }
+
+    public void addShards() {
+        shardCount = shardCountMax;
+    }
+
     /// Puts the nodes into regions, before they start.
     public void spread(Function<NodeId, String> regions, long roundTripNanos) {
         fleet.network().spread(regions, roundTripNanos);
@@ -319,6 +351,11 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     }
 
     // ---- Callbacks of the processes ----
+
+    @Override
+    public int shardCount() {
+        return Math.max(1, shardCount);
+    }
 
     @Override
     public int moveCount() {
@@ -354,7 +391,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     public void failed(ProcessId process) {
         fleet.find(process.node()).ifPresent(node -> {
             if (!node.isUp() || !node.incarnation().equals(process)) return;
-            if (node.disk().hasForgotten()) losePower(node);
+            if (node.machine().disks().stream().anyMatch(SimDisk::hasForgotten)) losePower(node);
             else node.kill();
             startLater(node);
         });

@@ -3,6 +3,7 @@ package io.quorate.sim.cluster.harness;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.host.Recycling;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.machine.Life;
@@ -14,56 +15,104 @@ import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;
 import io.quorate.sim.run.VirtualTime;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A node's machine, which outlives its processes: disks and clocks.
 ///
-/// @param disk the disk of the commit log
-/// @param store the store of rows, which also notes how much of the commit log is not needed
+/// @param drives the files of each shard
 /// @param states the disk of registers, where a run has no rows
-public record Machine(SimDisk disk, SimStore store, SimStateDisk states, SimFiles files, SimClocks clocks) {
+public record Machine(List<Drive> drives, SimStateDisk states, SimFiles files, SimClocks clocks) {
+    /// The files of one shard.
+    ///
+    /// @param disk the disk of the commit log
+    /// @param store the store of rows, which also notes how much of the commit log is not needed
+    public record Drive(SimDisk disk, SimStore store) {}
+
     /// A machine with empty disks.
     ///
     /// @param rules rules in force for the store
-    public static Machine empty(VirtualTime time, Chance chance, Trace trace, Rules rules, SimClocks clocks) {
+    public static Machine empty(
+            VirtualTime time, Chance chance, Trace trace, Rules rules, SimClocks clocks, int shardCount) {
         var noLife = new Life(time);
+        List<Drive> drives = new ArrayList<>();
+        while (drives.size() < shardCount) {
+            drives.add(new Drive(
+                    new SimDisk(noLife, chance.split(), trace), new SimStore(noLife, chance.split(), trace, rules)));
+        }
         return new Machine(
-                new SimDisk(noLife, chance.split(), trace),
-                new SimStore(noLife, chance.split(), trace, rules),
-                new SimStateDisk(noLife, chance.split(), trace),
-                new SimFiles(),
-                clocks);
+                List.copyOf(drives), new SimStateDisk(noLife, chance.split(), trace), new SimFiles(), clocks);
     }
 
-    /// The newest record up to which nothing of the commit log is needed.
+    /// The first shard's.
+    public SimDisk disk() {
+        return drives.getFirst().disk();
+    }
+
+    /// The first shard's.
+    public SimStore store() {
+        return drives.getFirst().store();
+    }
+
+    public List<SimDisk> disks() {
+        return drives.stream().map(Drive::disk).toList();
+    }
+
+    public List<SimStore> stores() {
+        return drives.stream().map(Drive::store).toList();
+    }
+
+    /// The files of the shards in turn.
+    public Drive drive(long turn) {
+        return drives.get(Math.floorMod(turn, drives.size()));
+    }
+
+    /// The newest record up to which nothing of a shard's commit log is needed.
+    public long notedLsn(int shard) {
+        return Math.max(states.flushedLsn(), Recycling.notedLsn(drive(shard).store()));
+    }
+
+    /// As [#notedLsn(int)], of the first shard.
     public long notedLsn() {
-        return Math.max(states.flushedLsn(), Recycling.notedLsn(store));
+        return notedLsn(ShardId.FIRST);
     }
 
-    /// Reads the commit log, as each process does when it starts.
+    /// Reads a shard's commit log, as each process does when it starts.
     ///
     /// @param rules rules in force for recovery
     /// @throws DamagedLogException if a synced record is missing
+    public Recovered recover(int shard, Rules rules) throws DamagedLogException {
+        return Recovery.run(drive(shard).disk(), notedLsn(shard), rules);
+    }
+
+    /// As [#recover(int, Rules)], of the first shard.
     public Recovered recover(Rules rules) throws DamagedLogException {
-        return Recovery.run(disk, notedLsn(), rules);
+        return recover(ShardId.FIRST, rules);
     }
 
     /// A process starts on this machine.
     void attach(Life life) {
-        disk.attach(life);
-        store.attach(life);
+        for (Drive drive : drives) {
+            drive.disk().attach(life);
+            drive.store().attach(life);
+        }
         states.attach(life);
     }
 
     /// Ends all faults of the disks.
     public void heal() {
-        disk.heal();
-        store.heal();
+        for (Drive drive : drives) {
+            drive.disk().heal();
+            drive.store().heal();
+        }
     }
 
     /// The process has ended; the machine runs on.
     void processEnds() {
-        disk.processEnds();
-        store.crash();
+        for (Drive drive : drives) {
+            drive.disk().processEnds();
+            drive.store().crash();
+        }
         states.processEnds();
     }
 }

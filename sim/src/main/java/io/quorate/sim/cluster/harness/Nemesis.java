@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster.harness;
 
 import io.quorate.sim.fault.WireMessage;
+import io.quorate.sim.machine.SimDisk;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;
 import io.quorate.sim.run.VirtualTime;
@@ -48,6 +49,7 @@ final class Nemesis<P extends SimProcess> {
 
     private void fault() {
         SimNode<P> node = chance.oneOf(nodes());
+        SimDisk disk = node.machine().drive(faultCount).disk();
         switch (chance.below(26)) {
             case 0 -> down(node, false, "a process is killed");
             case 1, 2 -> whenBusy(node, () -> down(node, takesPower, "the power of a node goes"));
@@ -113,21 +115,19 @@ final class Nemesis<P extends SimProcess> {
                         () -> run.fleet().network().disturb(0, 0, 0));
             }
             case 11 -> {
-                if (takesPower) node.disk().setForgetful();
-                node.disk().failNextSync();
+                if (takesPower) disk.setForgetful();
+                disk.failNextSync();
             }
-            case 12 -> node.disk().failNextWrite();
+            case 12 -> disk.failNextWrite();
             case 23, 24, 25 -> holdKind();
             case 22 -> {
                 trace.count("a disk is full");
-                node.disk().setFull(true);
-                time.after(
-                        chance.between(100_000_000, 5_000_000_000L),
-                        () -> node.disk().setFull(false));
+                disk.setFull(true);
+                time.after(chance.between(100_000_000, 5_000_000_000L), () -> disk.setFull(false));
             }
             default -> {
                 trace.count("a disk is slow");
-                node.disk().slowUntil(time.nowNanos() + chance.between(100_000_000, 3_000_000_000L));
+                disk.slowUntil(time.nowNanos() + chance.between(100_000_000, 3_000_000_000L));
             }
         }
     }
@@ -147,7 +147,9 @@ final class Nemesis<P extends SimProcess> {
     }
 
     private void rush() {
-        if (chance.oneIn(2)) nodes().forEach(each -> each.disk().slowUntil(time.nowNanos() + 100_000_000));
+        if (chance.oneIn(2))
+            nodes().forEach(each ->
+                    each.machine().disks().forEach(its -> its.slowUntil(time.nowNanos() + 100_000_000)));
         scenario.rush();
     }
 
@@ -155,7 +157,9 @@ final class Nemesis<P extends SimProcess> {
     /// leader.
     private void usurp() {
         boolean isForgotten = chance.oneIn(2);
-        if (isForgotten) nodes().forEach(each -> each.disk().slowUntil(time.nowNanos() + 200_000_000));
+        if (isForgotten)
+            nodes().forEach(each ->
+                    each.machine().disks().forEach(its -> its.slowUntil(time.nowNanos() + 200_000_000)));
         scenario.usurp().ifPresent(leader -> {
             healLater();
             if (!isForgotten) return;
@@ -174,14 +178,18 @@ final class Nemesis<P extends SimProcess> {
     }
 
     private void whenBusy(SimNode<P> node, Runnable action, int looks) {
-        if (looks == 0 || node.disk().isBusy()) action.run();
+        if (looks == 0 || isBusy(node)) action.run();
         else time.after(1_000_000, () -> whenBusy(node, action, looks - 1));
+    }
+
+    private static boolean isBusy(SimNode<?> node) {
+        return node.machine().disks().stream().anyMatch(SimDisk::isBusy);
     }
 
     private void down(SimNode<P> node, boolean losesPower, String how) {
         if (!node.isUp() || !run.isOpen()) return;
         trace.count(how);
-        if (node.disk().isBusy()) trace.count("down in the middle of a write");
+        if (isBusy(node)) trace.count("down in the middle of a write");
         if (losesPower) run.losePower(node);
         else node.kill();
         run.startLater(node);

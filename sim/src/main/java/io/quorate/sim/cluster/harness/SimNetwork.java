@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.wire.ByteSink;
 import io.quorate.sim.fault.StaleMessages;
 import io.quorate.sim.fault.WireAudit;
 import io.quorate.sim.fault.WireMessage;
@@ -162,7 +161,9 @@ public final class SimNetwork {
     /// Delivers a message again, before all that are sent from now on.
     public void replay(WireMessage message) {
         trace.count("stale message");
-        time.after(0, () -> receiver.deliver(message.from(), message.to(), message.frame(), audit.isObsolete(message)));
+        time.after(
+                0,
+                () -> receiver.deliver(message.from(), message.to(), message.addressed(), audit.isObsolete(message)));
     }
 
     /// Holds some messages back while the others in their frames arrive.
@@ -177,7 +178,7 @@ public final class SimNetwork {
     private void release(Hold hold) {
         if (!holds.remove(hold)) return;
         disturbedNanos = time.nowNanos();
-        for (WireMessage message : hold.waiting()) arrive(new Link(message.from(), message.to()), message.frame());
+        for (WireMessage message : hold.waiting()) arrive(new Link(message.from(), message.to()), message.addressed());
     }
 
     /// Ends all faults.
@@ -217,15 +218,15 @@ public final class SimNetwork {
     }
 
     private byte[] withoutHeld(List<WireMessage> messages) {
-        var rest = new ByteSink(64);
+        List<WireMessage> rest = new ArrayList<>();
         for (WireMessage message : messages) {
             Optional<Hold> hold =
                     holds.stream().filter(each -> each.which().test(message)).findFirst();
-            if (hold.isEmpty()) rest.putBytes(message.frame());
+            if (hold.isEmpty()) rest.add(message);
             else if (hold.get().waiting().size() < HELD_MAX)
                 hold.get().waiting().add(message);
         }
-        return rest.toByteArray();
+        return WireMessage.addressed(rest);
     }
 
     private void transmit(NodeId from, NodeId to, byte[] frame) {

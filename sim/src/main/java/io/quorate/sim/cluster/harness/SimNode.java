@@ -142,7 +142,7 @@ public final class SimNode<P extends SimProcess> {
     /// Takes the power, and with it all writes that are not synced.
     void losePower() {
         end(true);
-        machine.disk().losePower();
+        machine.disks().forEach(SimDisk::losePower);
     }
 
     /// Ends the process, and flips a bit of its commit log.

@@ -26,6 +26,16 @@ public interface Surroundings {
         return 0;
     }
 
+    /// The number of shards of a process that starts now.
+    default int shardCount() {
+        return 1;
+    }
+
+    /// True while the storm lasts.
+    default boolean isOpen() {
+        return false;
+    }
+
     /// The region of a node; empty for none.
     default String region(NodeId node) {
         return "";

@@ -7,6 +7,7 @@ import io.quorate.sim.cluster.lock.LockLog.Lock;
 import io.quorate.sim.cluster.node.NodeCall;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.SimShard;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
@@ -56,7 +57,8 @@ public final class LockClients implements ClusterWorkload {
         run.onEnd(this::ended);
         this.mayFlush = mayFlush;
         log = new LockLog(run, areClocksRight);
-        run.onStart(process -> process.onWrite(writes -> log.executed(writes, lock -> waitingEpoch(process, lock))));
+        run.onStart(process -> process.shards()
+                .forEach(shard -> shard.onWrite(writes -> log.executed(writes, lock -> waitingEpoch(shard, lock)))));
         chance = run.chance().split();
     }
 
@@ -106,10 +108,10 @@ public final class LockClients implements ClusterWorkload {
         List.copyOf(calls).forEach(call -> call.ended(process));
     }
 
-    /// The newest reign in which a client began to wait for a lock at a process, and still does; 0 if none waits.
-    private long waitingEpoch(NodeProcess process, Lock lock) {
+    /// The newest reign in which a client began to wait for a lock at a shard, and still does; 0 if none waits.
+    private long waitingEpoch(SimShard shard, Lock lock) {
         return waiters.stream()
-                .filter(waiter -> lock == Lock.AWAITED && waiter.call().waitsAt(process))
+                .filter(waiter -> lock == Lock.AWAITED && waiter.call().waitsAt(shard))
                 .mapToLong(Waiter::epoch)
                 .max()
                 .orElse(0);

@@ -9,6 +9,7 @@ import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Replica;
+import io.quorate.core.node.LocalShards;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.metadata.NodeSetup;
@@ -96,6 +97,7 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
         var made = new Node(
                 setup,
                 env,
+                LocalShards.NONE,
                 ports -> hosted.host(ports, Optional.empty()),
                 listener -> RegisterProcess.log(machine, settings.log(), recovered, life(), listener),
                 machine.store(),
@@ -121,7 +123,7 @@ final class ControlledProcess implements RegisterProcess, GovernedProcess {
         return new SimNode<>(
                 id,
                 time,
-                () -> Machine.empty(time, chance, trace, Rules.ALL, clocks),
+                () -> Machine.empty(time, chance, trace, Rules.ALL, clocks, 1),
                 new RegisterProgram<>(
                         (self, life, machine) ->
                                 new ControlledProcess(self, life, machine, settings, chance.next(), around),

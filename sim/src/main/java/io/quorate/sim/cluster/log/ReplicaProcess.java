@@ -5,6 +5,7 @@ import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Election;
 import io.quorate.core.log.LeaseTerms;
@@ -63,6 +64,7 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
                 env, stateDisk, settings.limits(), settings.leaseTerms(), settings.rules(), this::touch);
         replicas = new Replicas(
                 self,
+                ShardId.FIRST,
                 env,
                 settings.leaseTerms(),
                 settings.rules(),

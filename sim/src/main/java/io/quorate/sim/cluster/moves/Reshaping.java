@@ -66,7 +66,8 @@ public final class Reshaping implements ClusterWorkload {
         run.onCommit(this::committed);
         // Slow moves meet more writes and faults.
         long rate = chance.oneIn(2) ? 0 : chance.between(5_000, 50_000);
-        run.onStart(process -> process.runtime().loads().follow(() -> run.isOpen() ? rate : 0, () -> Long.MAX_VALUE));
+        run.onStart(process -> process.shards()
+                .forEach(shard -> shard.runtime().loads().follow(() -> run.isOpen() ? rate : 0, () -> Long.MAX_VALUE)));
     }
 
     @Override

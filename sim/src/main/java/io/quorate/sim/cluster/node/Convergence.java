@@ -38,7 +38,11 @@ public final class Convergence implements ClusterWorkload {
     @Override
     public void check() {
         if (!run.await(() -> unrest().isEmpty(), REST_NANOS_MAX, LOOK_NANOS)) unrest().ifPresent(run::violate);
-        run.fleet().nodes().forEach(node -> node.machine().store().miscount().ifPresent(run::violate));
+        run.fleet()
+                .nodes()
+                .forEach(node -> node.machine()
+                        .stores()
+                        .forEach(store -> store.miscount().ifPresent(run::violate)));
     }
 
     private Optional<String> unrest() {
@@ -49,11 +53,24 @@ public final class Convergence implements ClusterWorkload {
         for (SimNode<NodeProcess> node : run.fleet().nodes()) {
             boolean isCurrent = node.process()
                     .filter(process -> !process.life().isStandingStill()
-                            && process.node().metadata().index() == index)
+                            && process.nodes().stream()
+                                    .allMatch(its -> its.metadata().index() == index))
                     .isPresent();
             if (!isCurrent) return Optional.of(node.id() + " lacks the metadata " + newest);
         }
-        return NodeCluster.unfinished(run.fleet()).any().or(() -> wrongRows(newest));
+        return NodeCluster.unfinished(run.fleet()).any().or(() -> early(newest)).or(() -> wrongRows(newest));
+    }
+
+    /// Keys that have yet to move to the partitions of new shards.
+    private static Optional<String> early(Metadata newest) {
+        List<String> found = new ArrayList<>();
+        newest.placements().forEach((id, state) -> {
+            if (newest.shards().isEarly(state)
+                    && !id.isWhole()
+                    && newest.placements().spanOf(id).isPresent())
+                found.add("the keys of " + id + " have not reached the new shards");
+        });
+        return found.stream().findFirst();
     }
 
     private Optional<String> wrongRows(Metadata newest) {
@@ -65,14 +82,22 @@ public final class Convergence implements ClusterWorkload {
             replayed.leftover().ifPresent(row -> wrong.add("partition " + id + ": the row " + row + " is not swept"));
             for (NodeId node : state.copies()) {
                 replayed.difference(
-                                run.fleet().find(node).orElseThrow().machine().store(), id.code())
+                                run.fleet()
+                                        .find(node)
+                                        .orElseThrow()
+                                        .machine()
+                                        .drive(newest.shardOf(id))
+                                        .store(),
+                                id.code())
                         .ifPresent(what ->
                                 wrong.add("L5: partition " + id + " of " + node + " differs from the log: " + what));
             }
         });
         long keyCount = all.stream().mapToLong(ReplayedRows::keyCount).sum();
         run.fleet().processes().forEach(process -> {
-            long counted = process.runtime().wholeCluster().keys().keyCount();
+            long counted = process.shards().stream()
+                    .mapToLong(its -> its.runtime().wholeCluster().keys().keyCount())
+                    .sum();
             if (counted != keyCount) wrong.add(process.self() + " counts " + counted + " of " + keyCount + " keys");
         });
         return wrong.stream().findFirst();

@@ -44,9 +44,9 @@ public final class NodeCall implements Client {
     public void send(String... lines) {
         missingCount = lines.length;
         process.life().after(0, () -> {
-            Connection made = process.shard().connect(this, kind);
+            Connection made = process.connect(this, kind);
             connection = made;
-            for (String line : lines) process.shard().receive(made, words(line));
+            for (String line : lines) process.shard(made).receive(made, words(line));
         });
         run.after(TIMEOUT_NANOS, () -> end(Optional.empty()));
     }
@@ -74,9 +74,12 @@ public final class NodeCall implements Client {
         return isOver;
     }
 
-    /// True if the request is in a line of waiting requests at that process.
-    public boolean waitsAt(NodeProcess other) {
-        return !isOver && process.equals(other) && connection != null && BlockingRequests.isBlocked(connection);
+    /// True if the request is in a line of waiting requests, at the shard that has its connection.
+    public boolean waitsAt(SimShard shard) {
+        return !isOver
+                && connection != null
+                && process.shard(connection).equals(shard.shard())
+                && BlockingRequests.isBlocked(connection);
     }
 
     /// A process has ended, and its connections with it.
@@ -88,7 +91,7 @@ public final class NodeCall implements Client {
         if (isOver) return;
         isOver = true;
         process.life().after(0, () -> {
-            if (connection != null) process.shard().disconnect(connection);
+            if (connection != null) process.shard(connection).disconnect(connection);
         });
         then.accept(reply);
     }

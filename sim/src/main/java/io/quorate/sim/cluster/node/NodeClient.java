@@ -66,9 +66,9 @@ public final class NodeClient {
 
         void send(List<String[]> requests) {
             process.life().after(0, () -> {
-                Connection made = process.shard().connect(this, kind);
+                Connection made = process.connect(this, kind);
                 connection = made;
-                for (String[] request : requests) process.shard().receive(made, bytes(request));
+                for (String[] request : requests) process.shard(made).receive(made, bytes(request));
             });
         }
 
@@ -94,7 +94,7 @@ public final class NodeClient {
             underWay = null;
             if (reply.isEmpty()) leaders.remove(about);
             process.life().after(0, () -> {
-                if (connection != null) process.shard().disconnect(connection);
+                if (connection != null) process.shard(connection).disconnect(connection);
             });
             then.accept(reply);
         }

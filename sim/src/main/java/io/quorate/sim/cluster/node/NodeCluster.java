@@ -3,6 +3,7 @@ package io.quorate.sim.cluster.node;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;
@@ -18,13 +19,16 @@ import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.machine.SimClocks;
+import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A cluster of whole nodes with the real control plane, and the workloads that run on it.
 
@@ -88,7 +92,21 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         this.clocks = clocks;
         partitioning = new Partitioning(founding.partitionCount());
         view = new ControlPlaneView<>(run.fleet());
-        founding.founders().forEach(_ -> add(new NodeProcess.Control.Real(Optional.of(founding), List.of())));
+        // A program without shards may be among the founders.
+        if (founding.founders().stream().anyMatch(its -> its.description().level() < FeatureLevel.SHARDS))
+            run.useShards(1, 1);
+        run.drawShards(rules);
+        var formed = new Change.Formed(
+                founding.clusterId(),
+                founding.partitionCount(),
+                founding.founders().stream()
+                        .map(its -> its.running(run.shardCount()))
+                        .toList(),
+                founding.table(),
+                founding.others(),
+                founding.replicas(),
+                founding.initialCount());
+        formed.founders().forEach(_ -> add(new NodeProcess.Control.Real(Optional.of(formed), List.of())));
     }
 
     /// Adds a workload. Workloads begin, and are checked, in this order.
@@ -167,16 +185,21 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
 
     /// The unfinished work of whole nodes.
     public static Unfinished<NodeProcess> unfinished(Fleet<NodeProcess> fleet) {
-        return new Unfinished<>(fleet, new ControlPlaneView<>(fleet), node -> {
-            SortedSet<Integer> stored = node.machine().store().partitions();
-            stored.remove(RECYCLING);
-            // A dismissed leaderless copy drops its cells, and keeps its mark.
-            stored.removeIf(code -> code > 0
-                    && PartitionId.of(code).isLeaderless()
-                    && node.machine().store().rows(code).keySet().stream()
-                            .noneMatch(row -> row.kind() == CellRow.SPACE));
-            return stored;
-        });
+        return new Unfinished<>(
+                fleet,
+                new ControlPlaneView<>(fleet),
+                node -> node.machine().stores().stream()
+                        .flatMap(NodeCluster::partitionsIn)
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /// A dismissed leaderless copy drops its cells, and keeps its mark.
+    static Stream<Integer> partitionsIn(SimStore store) {
+        return store.partitions().stream()
+                .filter(code -> code != RECYCLING)
+                .filter(code -> code <= 0
+                        || !PartitionId.of(code).isLeaderless()
+                        || store.rows(code).keySet().stream().anyMatch(row -> row.kind() == CellRow.SPACE));
     }
 
     /// True if the creation of a table is complete. Until then a node that is behind serves its keys in `default`.

@@ -13,6 +13,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placements;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Position;
@@ -33,9 +34,11 @@ import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.replicated.ReplicatedPartition;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.WriteSet;
-import io.quorate.core.tracking.Tracking;
 import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.control.AssignedLeaders;
 import io.quorate.sim.cluster.control.AssignedProcess;
@@ -47,14 +50,17 @@ import io.quorate.sim.cluster.harness.OneTable;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
 import io.quorate.sim.machine.SimClocks;
+import io.quorate.sim.machine.SimFiles;
 import io.quorate.sim.machine.SimScripts;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The process of a whole node: the product's [NodeRuntime] on a simulated machine.
+/// The process of a whole node: the product's [NodeRuntime] for each shard, on a simulated machine.
 
 public final class NodeProcess implements GovernedProcess, AssignedProcess {
     /// The source of the decisions about leaders and replicas.
@@ -78,13 +84,16 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
             boolean isSteady,
             Rules rules) {}
 
+    private static final Tag<SimShard> SHARD = new Tag<>();
     private static final CommandLimits LIMITS = new CommandLimits(1 << 20, 1_000, 1 << 20);
 
     private final SimNodeEnv env;
     private final Settings settings;
     private final AssignedLeaders assigned;
-    private final NodeServices services;
-    private final NodeRuntime runtime;
+    private final SimMail mail;
+    private final List<SimShard> shards = new ArrayList<>();
+    private long connectionCount;
+    private int turn;
     private final List<WitnessedReplica> witnessed = new ArrayList<>();
 
     /// @throws DamagedLogException never while the simulated disk keeps what it has synced
@@ -92,18 +101,31 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         this.env = env;
         this.settings = settings;
         assigned = new AssignedLeaders(env);
-        if (machine.notedLsn() > 0) env.around().count("a recycled log is recovered");
-        Recovered recovered = machine.recover(Rules.ALL);
-        recovered.tornTail().ifPresent(_ -> env.around().count("torn tail cut"));
+        int count = env.around().shardCount();
+        mail = new SimMail(env, count, number -> shards.get(number).node());
+        List<Recovered> logs = new ArrayList<>();
+        for (int number = 0; number < count; number++) {
+            if (machine.notedLsn(number) > 0) env.around().count("a recycled log is recovered");
+            logs.add(machine.recover(number, Rules.ALL));
+            logs.getLast().tornTail().ifPresent(_ -> env.around().count("torn tail cut"));
+            shards.add(newShard(number, machine, logs.getLast(), chance));
+        }
+        for (int number = 0; number < count; number++)
+            shards.get(number).runtime().start(logs.get(number).records());
+    }
 
+    private SimShard newShard(int number, Machine machine, Recovered recovered, Chance chance) {
         var plain = new SimShardEnv(self(), life(), machine.clocks(), chance, env.around());
         ShardEnv shardEnv = settings.isSteady() ? SteadyShardEnv.of(plain, settings.node(), settings.rules()) : plain;
-        ClusterUsers.Host users = machine.files().users();
-        services = new SimScripts(plain.aside())
-                .services(life(), machine.files(), () -> users.present().accounts(), settings.rules());
+        SimFiles files =
+                number == ShardId.FIRST ? machine.files() : machine.files().copy();
+        ClusterUsers.Host users = files.users();
+        NodeServices services = new SimScripts(plain.aside())
+                .services(life(), files, () -> users.present().accounts(), settings.rules());
         List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS));
-        commands.addAll(new TableCommands(() -> node().tables()).commands());
-        runtime = new NodeRuntime(
+        commands.addAll(new TableCommands(() -> shards.get(number).node().tables()).commands());
+        Machine.Drive drive = machine.drive(number);
+        var runtime = new NodeRuntime(
                 new NodeRuntime.Settings(
                         setup(),
                         settings.partitioning(),
@@ -115,14 +137,16 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                 new NodePorts(
                         env,
                         shardEnv,
-                        machine.store(),
-                        listener -> new CommitLog(machine.disk(), Draws.log(chance), recovered, Rules.ALL, listener),
-                        users),
+                        drive.store(),
+                        listener -> new CommitLog(drive.disk(), Draws.log(chance), recovered, Rules.ALL, listener),
+                        users,
+                        mail.of(number),
+                        () -> ++connectionCount),
                 services,
                 new Hooks());
-        shard().longScript().refuseOthersAfter(SimScripts.PATIENCE);
+        runtime.shard().longScript().refuseOthersAfter(SimScripts.PATIENCE);
         if (shardEnv instanceof SteadyShardEnv steady) steady.look(runtime);
-        runtime.start(recovered.records());
+        return new SimShard(runtime, services);
     }
 
     /// A node with empty disks that runs this program.
@@ -140,12 +164,13 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
 
     private NodeSetup setup() {
         Newcomer newcomer = Draws.inRegion(
-                Draws.newcomer(
-                        self().node(),
-                        self().start(),
-                        env.level(self().node()),
-                        env.around().moveCount()),
-                env.around().region(self().node()));
+                        Draws.newcomer(
+                                self().node(),
+                                self().start(),
+                                env.level(self().node()),
+                                env.around().moveCount()),
+                        env.around().region(self().node()))
+                .running(env.around().shardCount());
         return switch (settings.control()) {
             case Control.Real real -> new NodeSetup(newcomer, real.founding(), real.contacts(), settings.node());
             case Control.Simulated _ ->
@@ -158,33 +183,61 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         return env;
     }
 
+    /// The first shard's.
     public NodeRuntime runtime() {
-        return runtime;
+        return shards.getFirst().runtime();
     }
 
-    public NodeServices services() {
-        return services;
+    /// The first shard's.
+    @Override
+    public Node node() {
+        return runtime().node();
     }
 
     @Override
-    public Node node() {
-        return runtime.node();
+    public List<Node> nodes() {
+        return shards.stream().map(SimShard::node).toList();
     }
 
+    /// The first one.
     public Shard shard() {
-        return runtime.shard();
+        return runtime().shard();
     }
 
-    public Tracking tracking() {
-        return services.tracking();
+    public List<SimShard> shards() {
+        return Collections.unmodifiableList(shards);
+    }
+
+    /// The shards that take clients, in turn.
+    public SimShard nextShard() {
+        SimShard next = shards.get(turn++ % shards.size());
+        return next.takesClients() ? next : shards.getFirst();
+    }
+
+    /// Has a shard take nothing from the others for a while.
+    public void holdMail(int shard, long nanos) {
+        mail.hold(shard, nanos);
+    }
+
+    /// Connects a client to the next shard.
+    public Connection connect(Client client, Connection.Kind kind) {
+        return connect(nextShard(), client, kind);
+    }
+
+    public Connection connect(SimShard to, Client client, Connection.Kind kind) {
+        Connection connection = to.shard().connect(client, kind);
+        connection.state(SHARD, () -> to);
+        return connection;
+    }
+
+    /// The shard that has a connection.
+    public Shard shard(Connection connection) {
+        return Objects.requireNonNull(connection.find(SHARD)).shard();
     }
 
     /// Shows a check each write that this process executes.
     public void onWrite(Consumer<WriteSet> check) {
-        shard().listen((writes, _) -> {
-            tracking().wrote(writes, null);
-            check.accept(writes);
-        });
+        for (SimShard each : shards) each.onWrite(check);
     }
 
     @Override
@@ -200,7 +253,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
 
     @Override
     public boolean isServing(int partition, long epoch) {
-        return node().replicas().find(partition) instanceof ReplicatedPartition hosted
+        return copyOf(partition) instanceof ReplicatedPartition hosted
                 && hosted.isServing()
                 && hosted.replica().promised() == epoch;
     }
@@ -218,7 +271,8 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
 
     /// True if this process has nothing left of deleted partitions but promises.
     public boolean hasDroppedWhatEnded(Placements placements) {
-        return node().replicas().partitions().entrySet().stream()
+        return nodes().stream()
+                .flatMap(node -> node.replicas().partitions().entrySet().stream())
                 .noneMatch(each -> each.getValue() instanceof ReplicatedPartition copy
                         && placements.hasEnded(PartitionId.of(each.getKey()))
                         && (!copy.replica().log().end().equals(Position.START) || copy.storedOffset() > 0));
@@ -276,8 +330,10 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         @Override
         public Routing routing(Routing byMetadata) {
             if (!(settings.control() instanceof Control.Simulated simulated)) return byMetadata;
-            List<NodeId> peers = new ArrayList<>(simulated.members());
-            peers.remove(self().node());
+            List<ShardId> peers = simulated.members().stream()
+                    .filter(member -> !member.equals(self().node()))
+                    .map(ShardId::first)
+                    .toList();
             return new Routing(simulated.map(), assigned, () -> peers);
         }
     }

@@ -135,7 +135,7 @@ public final class Pipelines {
 
         void connect(int database) {
             if (!open.contains(this)) return;
-            connection = process.shard().connect(this, Connection.Kind.PLAIN);
+            connection = process.connect(this, Connection.Kind.PLAIN);
             connection.select(database);
             send(0);
         }
@@ -148,7 +148,7 @@ public final class Pipelines {
                     process.life().after(chance.between(0, 100_000_000), () -> send(next));
                     return;
                 }
-                process.shard()
+                process.shard(connection)
                         .receive(
                                 connection,
                                 Stream.of(lines.get(i).split(" ", -1))
@@ -185,7 +185,7 @@ public final class Pipelines {
         void end() {
             if (!open.remove(this)) return;
             process.life().after(0, () -> {
-                if (connection != null) process.shard().disconnect(connection);
+                if (connection != null) process.shard(connection).disconnect(connection);
             });
             while (replies.size() < replyCount) replies.add(SILENCE);
             run.after(0, () -> then.accept(replies));

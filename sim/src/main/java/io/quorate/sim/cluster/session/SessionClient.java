@@ -218,10 +218,9 @@ final class SessionClient {
             unsent.clear();
             process.life().after(0, () -> {
                 if (line != this) return;
-                Connection made =
-                        connection == null ? process.shard().connect(this, Connection.Kind.PLAIN) : connection;
+                Connection made = connection == null ? process.connect(this, Connection.Kind.PLAIN) : connection;
                 connection = made;
-                for (byte[][] request : requests) process.shard().receive(made, request);
+                for (byte[][] request : requests) process.shard(made).receive(made, request);
             });
             long number = ++pipelineCount;
             run.after(TIMEOUT_NANOS, () -> {
@@ -245,7 +244,7 @@ final class SessionClient {
             if (line != this) return;
             line = null;
             process.life().after(0, () -> {
-                if (connection != null) process.shard().disconnect(connection);
+                if (connection != null) process.shard(connection).disconnect(connection);
             });
         }
     }

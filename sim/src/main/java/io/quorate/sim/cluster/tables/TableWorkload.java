@@ -112,8 +112,8 @@ public final class TableWorkload implements ClusterWorkload {
         Optional<TableEntry> decided = view.newest().tables().find(words[2]);
         boolean isKnown = run.fleet()
                 .processes()
-                .allMatch(process ->
-                        process.node().metadata().tables().find(words[2]).equals(decided));
-        if (!isKnown) run.violate(String.join(" ", words) + " is answered before every node knows it");
+                .flatMap(process -> process.nodes().stream())
+                .allMatch(node -> node.metadata().tables().find(words[2]).equals(decided));
+        if (!isKnown) run.violate(String.join(" ", words) + " is answered before every shard knows it");
     }
 }

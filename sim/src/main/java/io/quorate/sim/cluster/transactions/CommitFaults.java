@@ -51,7 +51,7 @@ public final class CommitFaults implements ClusterWorkload {
                 run.startLater(node);
             }
             case 1 -> node.life().ifPresent(life -> life.pauseUntil(run.nowNanos() + nanos));
-            case 2 -> node.disk().slowUntil(run.nowNanos() + nanos);
+            case 2 -> node.machine().disks().forEach(disk -> disk.slowUntil(run.nowNanos() + nanos));
             default -> {
                 run.fleet().cutOff(id, chance.oneIn(2), true);
                 run.after(nanos, run.fleet().network()::healCuts);

@@ -43,12 +43,14 @@ class AllSimulationTest {
     @Test
     @Tag("slow")
     void aCopyIsNotTakenForAWriteOfTheSameTime() {
-        assertThat(AllSimulation.run(7354978285108227954L).violation()).isEmpty();
+        assertThat(AllSimulation.runWithOneShard(7354978285108227954L).violation())
+                .isEmpty();
     }
 
     @Test
     @Tag("slow")
     void aMachineThatJoinsInTheCalmHasSoundDisks() {
-        assertThat(AllSimulation.run(-408656969636108109L).violation()).isEmpty();
+        assertThat(AllSimulation.runWithOneShard(-408656969636108109L).violation())
+                .isEmpty();
     }
 }

@@ -42,9 +42,10 @@ class LibraryTransactionStoryTest {
         final PartitionId partition;
 
         Cluster(Rules rules) {
-            run = new ClusterRun<>(
-                    1,
-                    its -> new NodeCluster(its, rules, Draws.founding(its.chance(), 3, 2), NodeCluster.Clocks.WRONG));
+            run = new ClusterRun<>(1, its -> {
+                its.useShards(1, 1);
+                return new NodeCluster(its, rules, Draws.founding(its.chance(), 3, 2), NodeCluster.Clocks.WRONG);
+            });
             view = new ControlPlaneView<>(run.fleet());
             run.fleet().nodes().forEach(node -> node.machine().heal());
             run.fleet().nodes().forEach(run::start);

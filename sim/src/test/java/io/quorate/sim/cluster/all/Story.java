@@ -31,6 +31,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// A cluster that serves and has no faults but those of a test. All times are simulated.
+///
+/// It has one shard, unless `founding` calls [ClusterRun#useShards].
 final class Story {
     static final long SECOND = 1_000_000_000L;
     private static final long PATIENCE = 900 * SECOND;
@@ -47,10 +49,12 @@ final class Story {
     Story(long seed, Rules rules, Function<ClusterRun<NodeProcess>, Change.Formed> founding, NodeConfig config) {
         List<NodeCluster> made = new ArrayList<>();
         run = new ClusterRun<>(seed, its -> {
+            its.useShards(1, 1);
+            Change.Formed formed = founding.apply(its);
             made.add(new NodeCluster(
                     its,
                     rules,
-                    founding.apply(its),
+                    formed,
                     new NodeCluster.Clocks(Draws.WALL_RIGHT_NANOS, true, LeaseTerms.NONE),
                     RouteConfig.DEFAULT,
                     _ -> config));

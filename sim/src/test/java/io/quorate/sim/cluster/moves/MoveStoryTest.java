@@ -31,6 +31,7 @@ class MoveStoryTest {
 
     private final List<NodeCluster> made = new ArrayList<>();
     private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> {
+        its.useShards(1, 1);
         made.add(new NodeCluster(its, Rules.ALL));
         return made.getFirst();
     });

@@ -40,7 +40,10 @@ class TablePartitionsStoryTest {
     private static final NodeId LEADER = new NodeId(1);
     private static final NodeId OTHER = new NodeId(2);
 
-    private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> new NodeCluster(its, Rules.ALL));
+    private final ClusterRun<NodeProcess> run = new ClusterRun<>(1, its -> {
+        its.useShards(1, 1);
+        return new NodeCluster(its, Rules.ALL);
+    });
     private final ControlPlaneView<NodeProcess> view = new ControlPlaneView<>(run.fleet());
 
     @Test
