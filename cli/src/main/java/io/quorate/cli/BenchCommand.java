@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
             CoresCommand.class,
+            LargeCommand.class,
             ElasticCommand.class,
             OverloadCommand.class,
             RegionsCommand.class,

@@ -1,0 +1,146 @@
+package io.quorate.bench.large;
+
+import static io.quorate.bench.figures.Figures.figure;
+
+import io.quorate.bench.figures.FigureTable;
+import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Machine;
+import io.quorate.bench.load.KeySpace;
+import io.quorate.bench.load.LoadGenerator;
+import io.quorate.bench.load.LoadPlan;
+import io.quorate.bench.load.LoadResult;
+import io.quorate.bench.load.Request;
+import io.quorate.bench.load.Share;
+import io.quorate.bench.load.Workload;
+import io.quorate.bench.peer.Durability;
+import io.quorate.bench.peer.ServerCommand;
+import io.quorate.bench.peer.ServerProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Fills a server, and then gives it as many reads as writes of random keys. The servers run one after the other: in
+/// turns each would catch up on its compactions, and hide a decline.
+public final class LargeBenchmark {
+    private static final int CONNECTIONS = 50;
+    private static final int PIPELINE = 16;
+    private static final int VALUE_BYTES = 100;
+    private static final int WINDOW_COUNT = 20;
+
+    /// Least rate of the last quarter beside the first. Such a decline is within the noise of a long run.
+    private static final double STEADY = 0.9;
+
+    /// Memory of Kvrocks beside its block cache: four write buffers of 64 MiB, and the process.
+    private static final long KVROCKS_OTHER_BYTES = 384L << 20;
+
+    private final LargeOptions options;
+    private final KeySpace keys;
+    private final PrintStream out;
+
+    public LargeBenchmark(LargeOptions options, PrintStream out) {
+        this.options = options;
+        this.out = out;
+        keys = KeySpace.of(options.keyCount());
+    }
+
+    /// @return true if Quorate has no errors, does not decline, and is level with Kvrocks if that is installed
+    public boolean run() throws IOException, InterruptedException {
+        out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), options.folder()));
+        out.println(options.keyCount() + " keys with values of " + VALUE_BYTES + " bytes, " + CONNECTIONS
+                + " connections with pipelines of " + PIPELINE + ", no syncs. Each server has "
+                + options.memoryBytes() / 1_000_000 + " MB, and the page cache of this machine.");
+        List<LongRun> runs = new ArrayList<>();
+        runs.add(measure(ServerCommand.quorate(options.launcher()).withMemory(options.memoryBytes())));
+        if (ServerCommand.isInstalled("kvrocks")) {
+            long cacheMebibytes = (options.memoryBytes() - KVROCKS_OTHER_BYTES) >> 20;
+            runs.add(measure(
+                    ServerCommand.KVROCKS.with(List.of("--rocksdb.block_cache_size", Long.toString(cacheMebibytes)))));
+        } else {
+            out.println("kvrocks: left out; put it on the path (micromamba create -p DIR -c conda-forge kvrocks)");
+        }
+        return report(runs);
+    }
+
+    private LongRun measure(ServerCommand command) throws IOException {
+        try (var server = ServerProcess.start(command, Durability.BUFFERED, options.folder())) {
+            out.println(server.version() + " (" + command + ")");
+            Request write = Request.set(VALUE_BYTES);
+            out.println("  fill: "
+                    + LoadGenerator.fill(server.address(), keys, write, CONNECTIONS, PIPELINE, 0)
+                            .summary());
+            long writtenBefore = writtenBytes(server);
+            long residentBytes = 0;
+            List<LoadResult> windows = new ArrayList<>();
+            for (int window = 1; window <= WINDOW_COUNT; window++) {
+                var plan = new LoadPlan(
+                        List.of(Share.all(server.address(), keys)),
+                        keys,
+                        Workload.mixed(Request.get(), write, 0.5),
+                        CONNECTIONS,
+                        PIPELINE,
+                        Duration.ZERO,
+                        options.length().dividedBy(WINDOW_COUNT),
+                        window);
+                windows.add(LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE));
+                residentBytes = Math.max(residentBytes, server.residentBytes());
+                out.println("  " + window + ": " + windows.getLast().summary());
+            }
+            return new LongRun(
+                    command.name(),
+                    windows,
+                    sizeOf(server.data().toFile()),
+                    writtenBytes(server) - writtenBefore,
+                    residentBytes);
+        }
+    }
+
+    private static long writtenBytes(ServerProcess server) throws IOException {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/" + server.pid() + "/io"))) {
+            return lines.filter(line -> line.startsWith("write_bytes:"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
+        }
+    }
+
+    /// A file that a compaction deletes meanwhile counts as empty.
+    private static long sizeOf(File file) {
+        File[] within = file.listFiles();
+        return within == null
+                ? file.length()
+                : Stream.of(within).mapToLong(LargeBenchmark::sizeOf).sum();
+    }
+
+    private boolean report(List<LongRun> runs) {
+        var table = new FigureTable(
+                "server",
+                "/s",
+                "last quarter / first",
+                "p99 ms",
+                "MB on disk",
+                "bytes written a request",
+                "MB resident",
+                "errors");
+        for (LongRun run : runs) {
+            table.add(List.of(
+                    run.server(),
+                    Figures.rate(run.perSecond()),
+                    figure("%.2f", run.lastOverFirst()),
+                    Figures.millis(run.p99Micros()),
+                    figure("%.0f", run.diskBytes() / 1e6),
+                    figure("%.0f", run.writtenBytesPerRequest()),
+                    figure("%.0f", run.residentBytes() / 1e6),
+                    Long.toString(run.errorCount())));
+        }
+        out.println("\n" + table.text());
+        LongRun own = runs.getFirst();
+        double ratio = own.perSecond() / runs.getLast().perSecond();
+        if (runs.size() > 1) out.println("Quorate is at " + figure("%.2f", ratio) + " x Kvrocks; the target is 1.");
+        return own.errorCount() == 0 && own.lastOverFirst() >= STEADY && ratio >= 1;
+    }
+}
