@@ -131,8 +131,7 @@ final class ClusterPorts {
             throws StartException {
         Configuration configuration = ports.configuration();
         boolean isAlone = isClusterOfOne(configuration, storage);
-        // Also after other nodes have joined, the same settings must start the node.
-        if (isAlone || configuration.count(Keys.SHARDS) > 1 && isGivenNoNodes(configuration)) {
+        if (isAlone) {
             configuration = asClusterOfOne(ports);
             ports = new Ports(configuration, ports.plain(), ports.tls());
         }
@@ -190,15 +189,12 @@ final class ClusterPorts {
         }
     }
 
-    /// True if a node that knows of no other nodes has several shards, or is to have them.
+    /// True if a node is given several shards but no other nodes, also after some have joined it. Or if it has several
+    /// shards, and knows of no other nodes.
     static boolean isClusterOfOne(Configuration configuration, Storage storage) {
-        return Math.max(configuration.count(Keys.SHARDS), storage.shards().size()) > 1
-                && isGivenNoNodes(configuration)
-                && storage.formerPeers().isEmpty();
-    }
-
-    private static boolean isGivenNoNodes(Configuration configuration) {
-        return configuration.get(Keys.JOIN).isBlank() && configuration.get(Keys.EXPECT) == 0;
+        if (!configuration.get(Keys.JOIN).isBlank() || configuration.get(Keys.EXPECT) > 0) return false;
+        return configuration.count(Keys.SHARDS) > 1
+                || storage.shards().size() > 1 && storage.formerPeers().isEmpty();
     }
 
     /// The settings with which a node forms a cluster by itself.

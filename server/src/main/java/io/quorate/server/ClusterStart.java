@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Standing;
 import io.quorate.core.identity.ShardId;
+import io.quorate.core.table.TableName;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.ClusterShards;
 import io.quorate.server.config.Configuration;
@@ -85,18 +86,36 @@ final class ClusterStart {
     /// The setting `durability` of a cluster of one is the option of its table `default`.
     private void withDurability(ShardHost first, Runnable then) {
         Configuration settings = hosts.configuration();
-        if (!ClusterPorts.isClusterOfOne(settings, hosts.node.storage()) || !settings.has(Keys.DURABILITY)) {
+        Storage data = hosts.node.storage();
+
+        if (!ClusterPorts.isClusterOfOne(settings, data)
+                || !settings.has(Keys.DURABILITY) && !data.formerPeers().isEmpty()) {
             then.run();
             return;
         }
         first.run("TABLE ALTER default durability=" + settings.print(Keys.DURABILITY), reply -> {
-            if (!(reply instanceof Reply.Error(String why))) {
+            if (!(reply instanceof Reply.Error(String why)) || isRelocatingWith(settings)) {
                 then.run();
                 return;
             }
             ports.waitFor("table default has yet to get the durability of the settings: " + why);
             first.schedule(RETRY_NANOS, () -> withDurability(first, then));
         });
+    }
+
+    /// True if the table has the durability of the settings, and refuses changes for as long as its keys move.
+    private boolean isRelocatingWith(Configuration settings) {
+        return shards.get(ShardId.FIRST)
+                .node()
+                .metadata()
+                .tables()
+                .find(TableName.DEFAULT)
+                .filter(entry -> entry.isRelocating()
+                        && entry.table()
+                                .durability()
+                                .name()
+                                .equals(settings.get(Keys.DURABILITY).name()))
+                .isPresent();
     }
 
     private ShardHost make(int number, Users users) {

@@ -57,6 +57,21 @@ class ThreadsTest {
         }
     }
 
+    @Test
+    void aClusterOfOneSyncsAgainWithoutItsSetting(@TempDir Path folder) throws Exception {
+        List<String> ports = ports();
+        for (String setting : List.of("durability=buffered", "maxclients=100")) {
+            List<String> settings = new ArrayList<>(ports);
+            settings.addAll(List.of("shards=2", setting));
+            try (var node = RunningNode.start(folder, settings.toArray(String[]::new));
+                    var client = serving(node)) {
+                assertThat(client.call("TABLE", "LIST"))
+                        .asString()
+                        .contains(setting.startsWith("durability") ? setting : "durability=fsync");
+            }
+        }
+    }
+
     private static List<String> ports() throws IOException {
         List<String> settings = new ArrayList<>();
         for (String key : List.of("port", "direct-port", "peer-port")) settings.add(key + "=" + FreePorts.next());
@@ -136,10 +151,15 @@ class ThreadsTest {
             String id = String.valueOf(listener.call("CLIENT", "ID"));
             listener.call("SUBSCRIBE", "__redis__:invalidate");
             clients.get(1).call("CLIENT", "TRACKING", "ON", "REDIRECT", id);
+            List<Object> earlier = new ArrayList<>();
             for (String key : List.of("t1", "t2", "t3", "t4", "t5", "t6")) {
                 clients.get(1).call("GET", key);
                 clients.get(2).call("SET", key, "x");
-                assertThat(listener.receive()).isEqualTo(List.of("message", "__redis__:invalidate", List.of(key)));
+                // A cluster may name an earlier key again.
+                Object wanted = List.of("message", "__redis__:invalidate", List.of(key));
+                for (Object got = listener.receive(); !wanted.equals(got); got = listener.receive())
+                    assertThat(got).isIn(earlier);
+                earlier.add(wanted);
             }
         }
 

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -61,6 +62,9 @@ public final class DataFolder implements AutoCloseable {
 
     /// Name of the file with users.
     public static final String ACCOUNTS = "ACCOUNTS";
+
+    /// An empty file among the rows of each further shard. It tells a new shard from one whose files were deleted.
+    private static final String SHARD_MARK = "SHARD";
 
     private static final String FORMAT = "FORMAT";
     private static final String NEW_FORMAT = "FORMAT.new";
@@ -205,6 +209,9 @@ public final class DataFolder implements AutoCloseable {
         for (int shard = 1; shard < count; shard++) {
             Files.createDirectories(homeOf(folder, shard).resolve("log"));
             Files.createDirectories(homeOf(folder, shard).resolve("rows"));
+            Path mark = homeOf(folder, shard).resolve("rows").resolve(SHARD_MARK);
+            if (Files.notExists(mark)) Files.createFile(mark);
+            sync(homeOf(folder, shard).resolve("rows"));
             sync(homeOf(folder, shard));
         }
         if (count > 1) sync(folder.resolve(SHARDS));
@@ -212,9 +219,12 @@ public final class DataFolder implements AutoCloseable {
 
     /// Has every later start need the files of so many shards. Durable when the call returns.
     public synchronized void needsShards(int count) throws IOException {
-        if (count <= shardCount()) return;
+        if (count > shardCount()) writeShardCount(count);
+        if (count > 1) raise(NEWEST_VERSION);
+    }
+
+    private void writeShardCount(int count) throws IOException {
         makeShards(count);
-        raise(NEWEST_VERSION);
         Path file = folder.resolve(SHARD_COUNT + ".new");
         Files.writeString(
                 file,
@@ -228,15 +238,17 @@ public final class DataFolder implements AutoCloseable {
 
     /// A shard that began anew would have forgotten its promises to leaders.
     ///
-    /// @throws UnusableStoreException if the folders of a shard that the node needs are missing
+    /// @throws UnusableStoreException if the files of a shard that the node needs are missing
     public void requireShards() throws IOException, UnusableStoreException {
-        for (int shard = shardCount() - 1; shard > 0; shard--) {
-            for (Path part : List.of(log(shard), rows(shard))) {
-                if (Files.isDirectory(part)) continue;
-                throw new UnusableStoreException(
-                        part
-                                + " is missing, which has data of this node: put it back, or start with an empty data folder and run `quorate node replace`");
-            }
+        List<Path> parts = new ArrayList<>();
+        if ((FORMAT_WORDS + NEWEST_VERSION).equals(format())) parts.add(folder.resolve(SHARD_COUNT));
+        for (int shard = shardCount() - 1; shard > 0; shard--)
+            parts.addAll(List.of(log(shard), rows(shard), rows(shard).resolve(SHARD_MARK)));
+        for (Path part : parts) {
+            if (Files.exists(part)) continue;
+            throw new UnusableStoreException(
+                    part + " is missing, so this node may have lost data: put it back, or start with an empty data"
+                            + " folder and run `quorate node replace`");
         }
     }
 

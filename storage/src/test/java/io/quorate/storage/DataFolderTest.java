@@ -117,7 +117,7 @@ class DataFolderTest {
         }
         assertThat(temp.resolve("FORMAT")).hasContent("quorate data 8");
         assertThat(temp.resolve("shards/2/log")).isEmptyDirectory();
-        assertThat(temp.resolve("shards/2/rows")).isEmptyDirectory();
+        assertThat(temp.resolve("shards/2/rows")).isDirectory();
     }
 
     @Test
@@ -135,13 +135,16 @@ class DataFolderTest {
     void aMissingFolderOfAShardIsRefused() throws Exception {
         try (DataFolder folder = DataFolder.open(temp)) {
             folder.needsShards(3);
-            for (Path part : new Path[] {folder.log(1), folder.rows(2)}) {
-                Files.delete(part);
+            Path away = temp.resolve("away");
+            for (Path part :
+                    new Path[] {folder.log(1), folder.rows(2), folder.rows(1).resolve("SHARD"), temp.resolve("SHARDS")
+                    }) {
+                Files.move(part, away);
                 assertThatThrownBy(folder::requireShards)
                         .isInstanceOf(UnusableStoreException.class)
                         .hasMessageContaining(part + " is missing")
                         .hasMessageContaining("put it back");
-                Files.createDirectory(part);
+                Files.move(away, part);
             }
         }
     }

@@ -75,7 +75,7 @@ class RejoiningTest {
 
         folder.requireShards();
         assertThat(folder.shardCount()).isEqualTo(2);
-        assertThat(folder.rows(1)).isEmptyDirectory();
+        assertThat(folder.rows(1).toFile().list()).containsExactly("SHARD");
         try (DataFolder former = DataFolder.open(aside)) {
             former.requireShards();
             assertThat(former.shardCount()).isEqualTo(2);

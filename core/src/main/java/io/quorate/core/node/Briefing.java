@@ -34,7 +34,7 @@ record Briefing(
             Optional.empty(),
             0,
             List.of(),
-            Map.of(),
+            Collections.emptyMap(),
             OptionalLong.empty(),
             new PeerClocks(0, List.of()),
             Distances.NONE,

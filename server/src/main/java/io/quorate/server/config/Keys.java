@@ -45,7 +45,7 @@ public final class Keys {
                 When a write is acknowledged. `fsync`: after it is synced, so that it survives a loss of power. \
                 `buffered`: after it is handed to the operating system, so that it survives a crash of the \
                 process; it is synced at most 1 s later. In a cluster durability is an option of each table, and \
-                this key must keep its default.\
+                this key must keep its default, except in a [cluster of one](../operate/cores.md#a-single-node).\
                 """);
 
     public static final Key<String> NAME = fixed("name", new Text("a name"), "", """

@@ -30,6 +30,10 @@ public final class ShardThreads {
     private final List<Mailbox> mailboxes = new ArrayList<>();
     private final Consumer<Throwable> bugs;
     private final AtomicReference<@Nullable Halt> halt = new AtomicReference<>();
+    /// Orders to stand still that their threads have not reached yet.
+    private final AtomicInteger unheardCount = new AtomicInteger();
+
+    private volatile boolean hasTimedOut;
 
     /// @param loops at least one; the shards are dealt to them in turn
     /// @param bugs receives exceptions that mail has thrown, on any of the threads
@@ -126,12 +130,13 @@ public final class ShardThreads {
         int own = shard % loops.size();
         Halt other = halt.get();
         if (loops.size() == 1 || other != null && other.owner == own) return work.get();
+        if (hasTimedOut && unheardCount.get() > 0) throw busy(); // or a client that polls would keep all shards still
         var mine = new Halt(own);
         while ((other = halt.compareAndExchange(null, mine)) != null) other.standStill();
         try {
             for (int thread = 0; thread < loops.size(); thread++) if (thread != own) stop(thread, mine);
-            if (!mine.awaitOthers())
-                throw new Refusal("TRYAGAIN a shard of this node is busy, or stuck: nothing was done");
+            hasTimedOut = !mine.awaitOthers();
+            if (hasTimedOut) throw busy();
             return work.get();
         } finally {
             halt.set(null);
@@ -139,8 +144,14 @@ public final class ShardThreads {
         }
     }
 
+    private static Refusal busy() {
+        return new Refusal("TRYAGAIN a shard of this node is busy, or stuck: nothing was done");
+    }
+
     private void stop(int thread, Halt its) {
+        unheardCount.incrementAndGet();
         hand(loops.get(thread), () -> {
+            unheardCount.decrementAndGet();
             for (int shard = thread; shard < count(); shard += loops.size()) takeMail(shard);
             its.standStill();
         });
