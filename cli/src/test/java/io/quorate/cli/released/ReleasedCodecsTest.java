@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.Versioned;
 import io.quorate.core.log.MessageCodec;
+import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.wire.ByteSink;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -146,12 +147,7 @@ class ReleasedCodecsTest {
     @MethodSource("levels")
     void olderProgramsSkipTheShardNumberOfAFrame(int level) throws Exception {
         var frame = new ByteSink(64);
-        call(
-                accessible(Class.forName(CORE + "node.transport.ShardNumber")
-                        .getDeclaredMethod("put", int.class, ByteSink.class)),
-                null,
-                0,
-                frame);
+        ShardNumber.FIRST.put(frame);
         frame.putBytes(new byte[] {(byte) FIRST_PASSENGER, 0, 0, 0, 1, 7});
         try (URLClassLoader old = program(level)) {
             List<Object> received = new ArrayList<>();
