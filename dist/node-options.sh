@@ -129,8 +129,8 @@ node_options() {
     jvm="$jvm -Dio.netty.leakDetection.level=disabled"
     # The classes of a start would otherwise cause a full collection.
     jvm="$jvm -XX:MetaspaceSize=64m"
-    # Less inlining shortens the time that a new node compiles, and makes the node no slower.
-    jvm="$jvm -XX:FreqInlineSize=120 -XX:InlineSmallCode=800"
+    # Less inlining shortens the time that a new node compiles. The stages of a request must still fit the limit.
+    jvm="$jvm -XX:FreqInlineSize=240 -XX:InlineSmallCode=800"
     # With enough memory, malloc uses large blocks again instead of returning them to the system: the page faults of
     # new blocks take a twentieth of a write's processor time.
     if [ "$memory" -ge 2048 ]; then

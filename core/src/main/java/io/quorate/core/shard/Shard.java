@@ -256,6 +256,11 @@ public final class Shard {
         scheduler.receive(connection, arguments, Address.ANY);
     }
 
+    /// True if [#expect] saves more time than it takes.
+    public boolean gainsFromHints() {
+        return partitions.isAlone() && partitions.all().iterator().next().rows().exceedProcessorCache();
+    }
+
     /// Prepares a single node for requests that a client has sent behind the present one. Only a hint.
     ///
     /// @param hashes [Key#hashOfHead] of their first arguments, which are mostly keys; overwritten

@@ -22,6 +22,9 @@ final class RowCache {
     /// Most memory that a cache may take, bytes. A place has 31 bits.
     static final long BYTES_MAX = 8L << 30;
 
+    /// The last-level cache of a usual server's processor.
+    static final long PROCESSOR_CACHE_BYTES = 32L << 20;
+
     /// Largest chunk. A single row may fill a chunk.
     private static final int CHUNK_BYTES_MAX = 4 << 20;
     /// Smallest chunk, unless the cache would have fewer than [#CHUNKS_MIN].

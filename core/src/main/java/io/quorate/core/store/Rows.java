@@ -127,6 +127,11 @@ public final class Rows {
         if (!cache.has(partition, key) && overlay.get(key) == null) store.expect(partition, key);
     }
 
+    /// True if so many rows are cached that a lookup mostly waits for memory.
+    public boolean exceedProcessorCache() {
+        return cache.bytes() > RowCache.PROCESSOR_CACHE_BYTES;
+    }
+
     /// Loads the cached ones of some rows into the processor's cache, all at once: see [RowCache#prefetch].
     ///
     /// @param hashes the hash codes of their keys; overwritten

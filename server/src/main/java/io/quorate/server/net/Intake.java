@@ -98,8 +98,7 @@ final class Intake {
                 take(request);
                 throttle.took(connection.busyCount());
                 if (!input.hasMore() || !mayGoOn() || !throttle.lets()) break;
-                if (takenCount++ % PipelineKeys.REQUESTS_MAX == 0
-                        && shard.partitions().isAlone())
+                if (takenCount++ % PipelineKeys.REQUESTS_MAX == 0 && shard.gainsFromHints())
                     clients.pipelineKeys().announce(input, connection.database(), shard);
             }
             throttle.spend(0, input.consumed() - counted);

@@ -54,7 +54,7 @@ public final class ReplyEncoder {
     /// Adds a reply after the earlier ones.
     public void add(Reply reply) {
         waiting.add(reply);
-        waitingBytes += weight(reply);
+        waitingBytes += reply instanceof Reply.Bulk value ? weight(value) : weight(reply);
         if (reply instanceof Reply.Shared shared) sharedBytes += othersBytes(shared);
     }
 
@@ -105,6 +105,10 @@ public final class ReplyEncoder {
                 currentBytes = 0;
                 Reply next = waiting.poll();
                 if (next == null) return;
+                if (next instanceof Reply.Bulk value && writeWhole(value, out, end)) {
+                    waitingBytes -= weight(value);
+                    continue;
+                }
                 currentBytes = waiting.isEmpty() ? waitingBytes : weight(next);
                 if (next instanceof Reply.Shared shared) sharedBytes -= othersBytes(shared);
                 begin(next, out, end);
@@ -201,6 +205,23 @@ public final class ReplyEncoder {
         if (!elements.isEmpty()) open.push(elements.iterator());
     }
 
+    /// Writes the commonest reply straight into the buffer's array, without the checks of three calls of the buffer.
+    ///
+    /// @return false if nothing is written, because there is no array or too little room
+    private boolean writeWhole(Reply.Bulk value, ByteBuf out, int end) {
+        int room = Math.min(end - out.writerIndex(), out.writableBytes());
+        if (value.length() > room - HEADER_BYTES_MAX || !out.hasArray()) return false;
+        byte[] array = out.array();
+        int at = out.arrayOffset() + out.writerIndex();
+        for (int i = fillHeader('$', value.length()); i < HEADER_BYTES_MAX; i++) array[at++] = header[i];
+        System.arraycopy(value.bytes(), value.offset(), array, at, value.length());
+        at += value.length();
+        array[at++] = '\r';
+        array[at++] = '\n';
+        out.writerIndex(at - out.arrayOffset());
+        return true;
+    }
+
     private void beginBulk(Reply.Bulk value, ByteBuf out, int end) {
         writeHeader('$', value.length(), out);
         beginBytes(value.bytes(), value.offset(), value.length(), out, end);
@@ -268,6 +289,12 @@ public final class ReplyEncoder {
     }
 
     private void writeHeader(char type, long number, ByteBuf out) {
+        int at = fillHeader(type, number);
+        out.writeBytes(header, at, HEADER_BYTES_MAX - at);
+    }
+
+    /// Puts a line at the end of [#header], and returns its start.
+    private int fillHeader(char type, long number) {
         int at = HEADER_BYTES_MAX;
         header[--at] = '\n';
         header[--at] = '\r';
@@ -279,14 +306,14 @@ public final class ReplyEncoder {
         } while (rest != 0);
         if (number < 0) header[--at] = '-';
         header[--at] = (byte) type;
-        out.writeBytes(header, at, HEADER_BYTES_MAX - at);
+        return at;
     }
 
     /// Estimated size of a reply in memory.
     public static long weight(Reply reply) {
         return switch (reply) {
             case Reply.Simple line -> REPLY_OVERHEAD_BYTES + line.text().length(); // long for a monitor
-            case Reply.Bulk value -> REPLY_OVERHEAD_BYTES + (long) value.length();
+            case Reply.Bulk value -> weight(value);
             case Reply.Verbatim verbatim ->
                 REPLY_OVERHEAD_BYTES + 2L * verbatim.text().length();
             case Reply.Array array -> weight(array.elements());
@@ -300,6 +327,10 @@ public final class ReplyEncoder {
             case Reply.Sequence sequence -> weight(sequence.replies());
             default -> REPLY_OVERHEAD_BYTES;
         };
+    }
+
+    private static long weight(Reply.Bulk value) {
+        return REPLY_OVERHEAD_BYTES + (long) value.length();
     }
 
     private static long weight(List<Reply> elements) {

@@ -94,6 +94,27 @@ class ReplyEncoderTest {
     }
 
     @Test
+    void stringsAreTheSameBytesWhateverRoomTheBufferHas() {
+        for (int room = 1; room < 300; room++) {
+            var encoder = new ReplyEncoder();
+            var expected = new StringBuilder();
+            for (int length : new int[] {0, 9, 10, 100, 1, 250}) {
+                encoder.add(Reply.bulk("v".repeat(length)));
+                expected.append("$" + length + "|" + "v".repeat(length) + "|");
+            }
+            var all = new StringBuilder();
+            while (!encoder.isIdle()) {
+                ByteBuf out = Unpooled.buffer(room);
+                encoder.write(out, 150);
+                assertThat(out.readableBytes()).isLessThan(160);
+                all.append(out.toString(ISO_8859_1));
+            }
+            assertThat(all.toString().replace("\r\n", "|")).isEqualTo(expected.toString());
+            assertThat(encoder.waitingBytes()).isZero();
+        }
+    }
+
+    @Test
     void millionsOfElementsBecomeBytesOnlyAsThereIsRoom() {
         int[] made = {0};
         var elements = new AbstractList<Reply>() {
