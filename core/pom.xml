@@ -15,7 +15,7 @@
 
   <properties>
     <!-- LibrariesStoryTest holds three nodes, each with several copies of 34 MiB of libraries. -->
-    <quorate.test.flags>-Xmx1500m</quorate.test.flags>
+    <quorate.test.flags>${quorate.brief.flags} -Xms512m -Xmx1500m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quorate.test.flags>
   </properties>
 
   <build>

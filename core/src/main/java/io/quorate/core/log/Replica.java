@@ -469,6 +469,7 @@ public final class Replica {
     }
 
     private void promise(long epoch, Optional<ProcessId> to) {
+        if (receipt.precedesRebuild(epoch)) receipt.giveUp();
         leadership.beginAnew();
         promise.give(epoch, to);
         following.beginAnew();
@@ -491,7 +492,8 @@ public final class Replica {
         }
         leadership.ledBy(from);
         following.heard();
-        if (retirement.isUnderWay()) return Reception.RETIRING;
+        // An installation cannot be given up. It would replace what is appended meanwhile.
+        if (retirement.isUnderWay() || receipt.precedesRebuild(append.epoch())) return Reception.RETIRING;
         if (precedesRebuild(append.epoch()) && following.contradictsCommitted(append.entries())) return dropOldCopy();
         if (following.append(append)) following.commit(append.committed());
         else peers.send(from, following.mismatch(append.epoch()));
@@ -557,7 +559,7 @@ public final class Replica {
         }
 
         /// A snapshot contains committed entries only, so it stays valid if a newer epoch was promised since it
-        /// was accepted.
+        /// was accepted. After a rebuild it is an old copy like any other.
         @Override
         public void installed(Coverage coverage, long epoch) {
             goOnFrom(coverage);

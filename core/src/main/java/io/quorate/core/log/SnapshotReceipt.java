@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
@@ -80,6 +81,15 @@ final class SnapshotReceipt {
     /// True if something of the snapshot has arrived in this epoch since the last call of [#tick].
     boolean isComing(long inEpoch) {
         return snapshot != null && epoch == inEpoch && (wasHeard || graceTicks > 0 && !isAskedAgain);
+    }
+
+    /// True if the snapshot was accepted before a rebuild that precedes an epoch: the log of that epoch may lack its
+    /// entries.
+    boolean precedesRebuild(long inEpoch) {
+        return sender != null
+                && snapshot != null
+                && Lineage.endsBetween(epoch, inEpoch)
+                && rules.hold(Rule.REBUILD_DROPS_OLD_COPY);
     }
 
     /// Handles an offer in the promised epoch.

@@ -51,7 +51,7 @@ public interface Snapshots {
     /// @param then runs once the new state survives a loss of power; a crash before that leaves the old state
     void install(Runnable then);
 
-    /// Drops what was received.
+    /// Drops what was received. A chunk that is being written is not reported.
     void discard();
 
     /// Drops the state.

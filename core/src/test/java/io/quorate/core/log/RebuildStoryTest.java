@@ -73,4 +73,49 @@ class RebuildStoryTest implements RuleStories {
         rebuildAtOne(1, new NodeId(3));
         assertThat(cluster.node(3).applied).containsExactly("epoch 1", "a", "epoch " + REBUILT);
     }
+
+    @Test
+    @Needs(Rule.REBUILD_DROPS_OLD_COPY)
+    void aSnapshotWhoseLastChunkIsBeingWrittenDoesNotReplaceTheRebuiltLog() {
+        rebuildWhileThreeTakesAnOldSnapshot(3);
+    }
+
+    @Test
+    @Needs(Rule.REBUILD_DROPS_OLD_COPY)
+    void aSnapshotThatIsBeingInstalledDoesNotReplaceTheRebuiltLog() {
+        rebuildWhileThreeTakesAnOldSnapshot(4);
+    }
+
+    /// @param writtenCount how many of the snapshot's four chunks are on disk at the rebuild
+    private void rebuildWhileThreeTakesAnOldSnapshot(int writtenCount) {
+        StoryNode three = cluster.node(3);
+        cluster.lead(1, 5);
+        cluster.isolate(3);
+        cluster.node(5).write("a");
+        cluster.settle();
+        cluster.isolate(1);
+        cluster.node(5).write("b").write("c");
+        cluster.tickAndSettle();
+        cluster.node(5).truncate();
+        cluster.heal();
+        cluster.isolate(1);
+        three.state.beSlow();
+        cluster.tickAndSettle();
+        for (int i = 0; i < writtenCount; i++) {
+            three.work();
+            cluster.settle();
+        }
+        assertThat(three.state.receivedCount()).isEqualTo(writtenCount);
+        assertThat(three.state.isBusy()).isTrue();
+
+        cluster.heal();
+        cluster.isolate(2, 4, 5);
+        rebuildAtOne(1, new NodeId(3));
+        while (three.state.isBusy()) {
+            three.work();
+            cluster.tickAndSettle();
+        }
+        cluster.tickAndSettle();
+        assertThat(three.applied).containsExactly("epoch 1", "a", "epoch " + REBUILT);
+    }
 }

@@ -156,6 +156,7 @@ final class StoryState implements Snapshots {
 
     @Override
     public void discard() {
+        work.clear();
         receipt = Optional.empty();
     }
 
