@@ -92,7 +92,9 @@
          libraries, and Netty allocates its memory through Unsafe. Without the flags, JDK 25 prints warnings, or
          Netty works without Unsafe. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quorate.jvm.flags>
-    <quorate.test.flags>-Xmx768m</quorate.test.flags>
+    <!-- Most tests run their code too briefly for the optimizing compiler to pay off. -->
+    <quorate.brief.flags>-Xmx768m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</quorate.brief.flags>
+    <quorate.test.flags>${quorate.brief.flags} -XX:+UseSerialGC</quorate.test.flags>
   </properties>
 
   <dependencyManagement>

@@ -13,6 +13,11 @@
   <name>Quorate cli</name>
   <description>The quorate command</description>
 
+  <properties>
+    <!-- ClassArchive writes the archive. A process with another class path ignores it. -->
+    <quorate.test.flags>${quorate.brief.flags} "-XX:SharedArchiveFile=${project.build.directory}/class-archive/node.jsa" -Xlog:cds*=off -Xlog:aot*=off</quorate.test.flags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

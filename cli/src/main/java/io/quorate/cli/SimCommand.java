@@ -14,6 +14,7 @@ import io.quorate.cli.seeds.Storm;
 import io.quorate.core.rule.Rule;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -51,6 +52,15 @@ final class SimCommand implements Callable<Integer> {
 
         @Option(names = "--seeds", paramLabel = "N", description = "Run N new seeds on all cores.")
         private @Nullable Integer seeds;
+
+        @Option(
+                names = "--storms",
+                paramLabel = "P=N",
+                split = ",",
+                converter = ProfileName.class,
+                description = "Like --seeds for several profiles in turn, such as log=500,all=25. One process"
+                        + " compiles the code once for all.")
+        private @Nullable Map<Profile, Integer> storms;
 
         @Option(
                 names = "--mutations",
@@ -183,6 +193,7 @@ final class SimCommand implements Callable<Integer> {
             new FailoverTable(what.failover, Progress.isTerminal(), out).run();
             return 0;
         }
+        if (what.storms != null) return storm(what.storms, out) ? 0 : 1;
         if (what.explore || what.exploreMutations) return explore(new Explorer(out)) ? 0 : 1;
         boolean isGood = what.mutations
                 ? new MutationTable(profile, Progress.isTerminal(), out).run()
@@ -191,6 +202,27 @@ final class SimCommand implements Callable<Integer> {
                         : Replay.run(profile, Objects.requireNonNull(what.seed), Optional.ofNullable(without), out);
         out.flush();
         return isGood ? 0 : 1;
+    }
+
+    private boolean storm(Map<Profile, Integer> seedCounts, PrintWriter out) throws InterruptedException {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--profile"))
+            throw new ParameterException(
+                    spec.commandLine(), "--profile: " + profile + " (--storms names its profiles)");
+        seedCounts.forEach((each, count) -> {
+            if (count < 1) {
+                throw new ParameterException(
+                        spec.commandLine(), "--storms: " + each + "=" + count + " (must be at least 1)");
+            }
+        });
+        boolean isGood = true;
+        for (Map.Entry<Profile, Integer> storm : seedCounts.entrySet()) {
+            out.println(storm.getValue() + " fresh seeds of the profile " + storm.getKey());
+            boolean isPassed = new Storm(storm.getKey(), storm.getValue(), Progress.isTerminal(), out).run();
+            out.println(isPassed ? "storm passed" : "storm failed");
+            out.flush();
+            isGood &= isPassed;
+        }
+        return isGood;
     }
 
     /// With a rule switched off, a violation is expected; the exit status is still 1.

@@ -61,6 +61,18 @@ class MainTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "--storms log=0, log=0 (must be at least 1)",
+        "--storms logs=1, profile: logs (must be one of",
+        "--storms log=1 --profile log, --storms names its profiles"
+    })
+    void stormsThatCannotRunAreRefused(String options, String why) {
+        Run wrong = run(("sim " + options).split(" "));
+        assertThat(wrong.status()).isEqualTo(2);
+        assertThat(wrong.err()).contains(why);
+    }
+
+    @ParameterizedTest
     @CsvSource({"--nodes 0, 1 to 9", "--nodes 10, 1 to 9", "--port 60000 --nodes 3, 1 to 55533"})
     void aClusterThatCannotBeIsRefused(String options, String bound) {
         Run wrong = run(("dev " + options).split(" "));

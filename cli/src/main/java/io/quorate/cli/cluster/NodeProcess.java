@@ -113,7 +113,7 @@ public final class NodeProcess {
         var flags =
                 new ArrayList<>(List.of("-Xmx" + heap, "-Xmn80m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
         flags.add("-Dio.netty.leakDetection.level=disabled");
-        // Inlining and large pages as in dist/node-options.sh.
+        // As in dist/node-options.sh, with less inlining: several nodes compile on the same cores.
         flags.addAll(List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800"));
         if (hasLargePages()) flags.add("-XX:+UseTransparentHugePages");
         for (String given : ManagementFactory.getRuntimeMXBean().getInputArguments()) {

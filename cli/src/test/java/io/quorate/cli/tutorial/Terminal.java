@@ -1,6 +1,7 @@
 package io.quorate.cli.tutorial;
 
 import io.quorate.cli.Main;
+import io.quorate.cli.node.ClassArchive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,17 +31,16 @@ final class Terminal implements AutoCloseable {
         screen = folder.resolve("foreground");
         // A separate temporary folder, because other terminals find `dev` by it, and other clusters may run on this
         // machine.
-        var command = List.of(
+        var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Djava.io.tmpdir=" + folder,
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1", // runs only for seconds
-                "-Xmx256m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName());
+                "-Xmx256m"));
+        command.addAll(ClassArchive.flags());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         Path quorate = folder.resolve("quorate");
         Files.writeString(quorate, "#!/bin/sh\nexec '" + String.join("' '", command) + "' \"$@\"\n");
         Files.setPosixFilePermissions(quorate, PosixFilePermissions.fromString("rwx------"));

@@ -1,0 +1,83 @@
+package io.quorate.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// An archive of a node's loaded classes, which takes two fifths off the start of each process. The slow tests start
+/// hundreds. It is written before the first of them, to the file that the pom names among the JVM's flags.
+public final class ClassArchive implements BeforeAllCallback {
+    private static final String FLAG = "-XX:SharedArchiveFile=";
+
+    private static boolean isWritten;
+
+    /// JVM flags with which a process uses the archive; none outside Maven. The nodes of a cluster inherit them.
+    public static List<String> flags() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> flag.startsWith(FLAG) || flag.startsWith("-Xlog:"))
+                .toList();
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        if (context.getTags().contains("slow")) writeOnce();
+    }
+
+    private static synchronized void writeOnce() throws IOException {
+        if (isWritten) return;
+        isWritten = true;
+        for (String flag : flags()) {
+            if (flag.startsWith(FLAG)) write(Path.of(flag.substring(FLAG.length())));
+        }
+    }
+
+    private static void write(Path archive) throws IOException {
+        Path folder = archive.toAbsolutePath().resolve("..").normalize();
+        delete(folder);
+        Files.createDirectories(folder);
+        packClassPath(folder);
+        // The empty flag selects the JDK's own archive, on which the new one builds.
+        List<String> flags = List.of(FLAG, "-XX:ArchiveClassesAtExit=" + archive);
+        try (var node = NodeProcess.start(folder.resolve("data"), flags)) {
+            node.terminate();
+            node.awaitEnd();
+            assertThat(archive).as(node.output()).exists();
+        }
+    }
+
+    /// Replaces the folders in the class path of new processes by jars: the JVM archives classes of jars only.
+    private static void packClassPath(Path folder) {
+        List<String> jars = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (entry.isEmpty()) continue;
+            if (!Files.isDirectory(Path.of(entry))) {
+                jars.add(entry);
+                continue;
+            }
+            String jar = folder.resolve(jars.size() + ".jar").toString();
+            int status = ToolProvider.findFirst("jar")
+                    .orElseThrow()
+                    .run(System.out, System.err, "--create", "--no-compress", "--file", jar, "-C", entry, ".");
+            assertThat(status).as("jar of " + entry).isZero();
+            jars.add(jar);
+        }
+        System.setProperty("java.class.path", String.join(File.pathSeparator, jars));
+    }
+
+    private static void delete(Path folder) throws IOException {
+        if (!Files.exists(folder)) return;
+        try (var files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
+        }
+    }
+}
