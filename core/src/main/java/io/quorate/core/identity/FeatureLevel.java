@@ -15,7 +15,7 @@ package io.quorate.core.identity;
 /// | 4 | the third | the additions whose constants below are 4 |
 /// | 5 | the fourth | the additions whose constants below are 5 |
 /// | 6 to 8 | the fifth | the additions whose constants below are 6 to 8 |
-/// | 9 | the sixth | several shards |
+/// | 9 | the sixth | several shards, read indexes for followers |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -91,6 +91,9 @@ public final class FeatureLevel {
     /// Nodes have several shards. A new cluster has this level; others are raised once all their nodes run more than
     /// one.
     public static final int SHARDS = 9;
+
+    /// The level of nodes that give their followers read indexes. No cluster is raised for it.
+    public static final int READ_INDEXES = 9;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

@@ -205,6 +205,15 @@ public final class Replica {
         ledger.acknowledged(log.positionAt(offset));
     }
 
+    /// Takes the commit offset of the promised epoch's leader, which has come in another message than an append.
+    ///
+    /// @return true if this log is known to match the leader's up to there
+    public boolean commitAsFollower(long offset) {
+        if (!leadership.isFollowing() || isStateChanging()) return false;
+        following.commit(offset);
+        return following.committable(offset) == offset;
+    }
+
     // ---- Truncation ----
     //
     // To recycle segments of the journal, its owner repeats these steps: (1) make the state durable; (2) tell each

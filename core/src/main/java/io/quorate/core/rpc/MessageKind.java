@@ -37,7 +37,9 @@ public enum MessageKind {
     /// The partitions that nodes send to an object store.
     UPLOADS(143),
     /// The figures of nodes, for the console.
-    REPORTS(144);
+    REPORTS(144),
+    /// Read indexes, for reads on followers.
+    READ_INDEXES(145);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

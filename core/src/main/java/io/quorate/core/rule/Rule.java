@@ -498,7 +498,18 @@ public enum Rule {
     /// The routes of two shards of a process have different names.
     ROUTE_NAMES_ITS_SHARD(Part.SHARD, "let each shard count its routes from 1"),
     /// A node with a stuck shard sends no heartbeats.
-    STUCK_SHARD_STOPS_HEARTBEATS(Part.SHARD, "go on sending heartbeats while a shard is stuck");
+    STUCK_SHARD_STOPS_HEARTBEATS(Part.SHARD, "go on sending heartbeats while a shard is stuck"),
+
+    /// A leader gives a read index only while its whole log is committed.
+    READ_INDEX_IS_END(Part.FOLLOWER_READ, "give the commit offset as read index while later entries exist"),
+    /// A follower reads only the state at the read index.
+    FOLLOWER_IS_AT_READ_INDEX(Part.FOLLOWER_READ, "read a copy that lacks the read index"),
+    /// A leader gives no read index while transactions hold rows of the partition.
+    READ_INDEX_AWAITS_HOLDS(Part.FOLLOWER_READ, "give a read index beside a prepared transaction"),
+    /// A leader gives no read index to a follower that knows other tables.
+    READ_INDEX_NAMES_TABLES(Part.FOLLOWER_READ, "give a read index to a follower with other tables"),
+    /// A linearizable read that meets an expired key on a follower goes to the leader.
+    FOLLOWER_SHOWS_NO_EXPIRY(Part.FOLLOWER_READ, "show a key as expired on a follower, without a record");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -548,7 +559,10 @@ public enum Rule {
         OVERLOAD,
 
         /// Several shards in a node.
-        SHARD
+        SHARD,
+
+        /// Linearizable reads on followers.
+        FOLLOWER_READ
     }
 
     private final Part part;

@@ -146,6 +146,14 @@ public final class NodeRuntime {
                 .transactions()
                 .network()
                 .join(self, node.shard(), partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
+        shard.shard()
+                .followerReads()
+                .join(
+                        self,
+                        node.shard(),
+                        other -> node.distances().isLocal(other)
+                                && node.replicas().level(other) >= FeatureLevel.READ_INDEXES,
+                        node.replicas()::carry);
         node.tables()
                 .probeWith((table, then) -> PrefixScan.begin(
                         router.open().orElseThrow(), map, node.metadata().level(), table, then));

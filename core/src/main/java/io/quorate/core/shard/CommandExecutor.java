@@ -143,6 +143,9 @@ final class CommandExecutor {
         RowSource source = request.source();
         if (source != null) return source.begin();
         Partition partition = request.target().partition();
+        Request.Confirmed confirmed = request.confirmed();
+        if (confirmed != null)
+            return partition.beginReading(request.fetched(), request.shownOffset(), confirmed.time());
         if (!request.readsNewest()) return partition.beginReading(request.fetched(), request.shownOffset());
         // Beside a long script nothing may write, be it only the deletion of an expired key that WATCH has found.
         boolean mayWrite = !longScript.keeps(request.target().number()) || longScript.isOf(request.connection());
@@ -233,6 +236,8 @@ final class CommandExecutor {
             features.spanning.requests.release(request); // the script that has the place may wait for these holds
             return new Verdict.Wait(WaitReason.SCRIPT);
         }
+        if (features.followerReads.leavesToLeader(request, execution.transaction(), reply))
+            return shard.scheduler().delay(request, WaitReason.TURN, 0);
         Verdict verdict = features.pieces.takePlace(request, reply);
         if (verdict.goesOn()) verdict = features.blocking.remote().awaitPresence(request, execution, reply);
         if (verdict.goesOn()) verdict = committer.commit(request, execution, reply, beganNanos);

@@ -21,6 +21,7 @@ import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.pieces.Pieces;
 import io.quorate.core.shard.range.RangeCommands;
+import io.quorate.core.shard.readindex.FollowerReads;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
@@ -49,6 +50,7 @@ final class Features {
     final CausalRequests causal;
     final Receipts receipts;
     final Forwarding forwarding;
+    final FollowerReads followerReads;
     final ReplicaCounts replicaCounts;
     final ScatterGather scatter;
     final BlockingRequests blocking;
@@ -82,6 +84,7 @@ final class Features {
         causal = new CausalRequests(shard);
         receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);
         forwarding = new Forwarding(shard, leaders);
+        followerReads = new FollowerReads(shard, storage.keyEvents());
         replicaCounts = new ReplicaCounts(shard.partitions(), forwarding);
         scatter = new ScatterGather(shard, forwarding, causal, storage.memory().readBytesMax());
         blocking = new BlockingRequests(shard, forwarding);

@@ -105,6 +105,8 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         else
             request.show(request.mayBeStale() ? log.shownOffset(request.target().demand()) : PartitionLog.NEWEST);
         if (!request.readsNewest() && !hasSpan(request)) request.show(PartitionLog.NEWEST);
+        if (request.readsNewest()) verdict = features.followerReads.confirm(request);
+        if (!verdict.goesOn()) return verdict;
         if (request.readsNewest()) {
             Reply refusal = refusal(request);
             if (refusal != null) {

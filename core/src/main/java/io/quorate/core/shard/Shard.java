@@ -31,6 +31,7 @@ import io.quorate.core.shard.partition.RowStats;
 import io.quorate.core.shard.partition.StoreFeed;
 import io.quorate.core.shard.partition.Sweep;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.readindex.FollowerReads;
 import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
@@ -380,6 +381,10 @@ public final class Shard {
     /// The waits of tables with `commit-wait`.
     public CommitWait commitWait() {
         return features.commitWait;
+    }
+
+    public FollowerReads followerReads() {
+        return features.followerReads;
     }
 
     /// The transactions over several partitions.

@@ -28,6 +28,7 @@ public final class Transaction extends RowTransaction {
     private long missCount;
     private long expiredCount;
     private long expiredFieldCount;
+    private boolean hasMetExpired;
 
     /// The writes that have deleted keys past their deadlines.
     private long expiryWriteCount;
@@ -237,7 +238,14 @@ public final class Transaction extends RowTransaction {
     ///
     /// @param millis milliseconds since 1970
     public boolean isPast(long millis) {
-        return millis < nowMillis;
+        if (millis >= nowMillis) return false;
+        hasMetExpired = true;
+        return true;
+    }
+
+    /// True if [#isPast] has found a time that has passed.
+    public boolean hasMetExpired() {
+        return hasMetExpired;
     }
 
     /// True if the transaction may delete fields of a hash that nobody has asked it to change.

@@ -208,9 +208,15 @@ public final class Partition {
 
     /// As above, for a transaction that holds the rows that it uses. Its scans also find strays.
     public Transaction beginHolding(Fetched fetched) {
+        return new Transaction(rows, fetched, nextTime(), rules)
+                .noting(keyEvents)
+                .sparing(held);
+    }
+
+    /// Hands out the hybrid time of a run on the newest state.
+    public long nextTime() {
         long wallMillis = checkedMillis();
-        long time = rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
-        return new Transaction(rows, fetched, time, rules).noting(keyEvents).sparing(held);
+        return rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
     }
 
     /// Begins a run of a read-only request on the state up to an offset.
@@ -218,6 +224,11 @@ public final class Partition {
     /// @param offset not below the offset that the store contains
     public Transaction beginReading(Fetched fetched, long offset) {
         long time = env.isClockChecked() ? clock.now(env.wallMillis()) : clock.peek(env.wallMillis());
+        return beginReading(fetched, offset, time);
+    }
+
+    /// As above, at a given hybrid time.
+    public Transaction beginReading(Fetched fetched, long offset, long time) {
         return Transaction.reading(rows, fetched, time, offset, rules).owning(ownership.filter());
     }
 

@@ -109,6 +109,23 @@ public interface PartitionLog {
         return NEWEST;
     }
 
+    /// The leader that a follower asks for a read index; null if this copy is none, or would hardly get one now.
+    default @Nullable NodeId leaderToAsk() {
+        return null;
+    }
+
+    /// The end of this leader's log, if all of it is committed, and a follower makes a majority with it; else 0.
+    default long readIndexFor(NodeId follower) {
+        return 0;
+    }
+
+    /// Takes a read index as the commit offset.
+    ///
+    /// @return true if this copy still follows that epoch, and its state ends exactly there
+    default boolean reaches(long epoch, long readIndex) {
+        return false;
+    }
+
     /// Offset up to which the store may apply the log: committed, and synced here. The store must not be ahead
     /// of what survives a loss of power.
     long settledOffset();

@@ -158,6 +158,11 @@ public interface Partitions {
     /// This node's copy of a partition's log; one that refuses everything if there is none.
     PartitionLog logOf(int partition);
 
+    /// This node's copy of a partition in a cluster; one that refuses everything if there is none.
+    default Partition copyOf(int partition) {
+        throw new IllegalStateException("a single node has one partition");
+    }
+
     /// True on a single node.
     default boolean isAlone() {
         return true;

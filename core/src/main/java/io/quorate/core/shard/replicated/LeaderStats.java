@@ -8,7 +8,7 @@ import io.quorate.core.table.TableFigures;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Figures of a partition's tables, measured while this node leads: for `TABLE EXPLAIN`.
+/// Figures of a partition's tables, measured while this node leads, or reads at a read index: for `TABLE EXPLAIN`.
 public final class LeaderStats {
     private final ShardEnv env;
     private final SlotMap map;

@@ -143,12 +143,14 @@ final class PartitionReplies {
     /// Answers a request that was run on the committed state, at once.
     void answerShown(Request request, Reply reply) {
         long shown = request.shownOffset() == Long.MAX_VALUE ? state.offset() : request.shownOffset();
+        Request.Confirmed confirmed = request.confirmed();
+        if (confirmed != null) figures.answered(request.target(), false, confirmed.askedNanos());
         gate.answer(request.connection(), got(request, PendingReply.released(reply), shown, List.of()));
     }
 
     private PendingReply got(Request request, PendingReply reply, long seen, List<NodeId> acknowledgedBy) {
         Target target = request.target();
-        boolean isShown = !request.readsNewest();
+        boolean isShown = !request.readsNewest() && request.confirmed() == null;
         boolean isLinearizable = !isShown
                 && target.demand().ack() != Ack.LEADER
                 && (target.mayWrite() || target.demand().isLinearizable());

@@ -2,6 +2,7 @@ package io.quorate.core.shard.replicated;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Interim;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.Reign;
@@ -179,6 +180,29 @@ final class ReplicatedLog implements AcknowledgingLog {
         if (reign == null || !reign.isServing()) return state.isReadable() ? Long.MAX_VALUE : NEWEST;
         if (!standstill.isCutOff(env.monotonicNanos()) || demand.ack() == Ack.LEADER) return NEWEST;
         return Math.max(replica.log().committed(), reign.held(Ack.MAJORITY, demand.isSynced()));
+    }
+
+    @Override
+    public @Nullable NodeId leaderToAsk() {
+        boolean hasWritesUnderWay = replica.log().synced() < replica.log().end().offset();
+        if (replica.reign() != null || interim.isOpen() || hasWritesUnderWay || !state.isReadable()) return null;
+        return replica.leader().filter(leader -> !leader.equals(replica.node())).orElse(null);
+    }
+
+    @Override
+    public long readIndexFor(NodeId follower) {
+        Reign reign = replica.reign();
+        if (reign == null || !isAllApplied() && rules.hold(Rule.READ_INDEX_IS_END)) return 0;
+        Assignment assignment = reign.assignment();
+        return assignment.majority() <= 2 && assignment.replicas().contains(follower) ? state.offset() : 0;
+    }
+
+    @Override
+    public boolean reaches(long epoch, long readIndex) {
+        if (replica.promised() != epoch) return false;
+        if (state.offset() < readIndex) touch.run();
+        boolean isAtIndex = replica.commitAsFollower(readIndex) && state.offset() == readIndex;
+        return state.isReadable() && (isAtIndex || !rules.hold(Rule.FOLLOWER_IS_AT_READ_INDEX));
     }
 
     @Override

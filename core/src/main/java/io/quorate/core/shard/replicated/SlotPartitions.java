@@ -221,6 +221,11 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public Partition copyOf(int partition) {
+        return get(partition);
+    }
+
+    @Override
     public boolean isAlone() {
         return false;
     }

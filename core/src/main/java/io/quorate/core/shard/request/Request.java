@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Features keep their own state in [attachments][#state].
 public final class Request {
+    /// The leader's word that a follower's state was its own after a request had arrived.
+    ///
+    /// @param time the leader's hybrid time then
+    /// @param askedNanos when the follower asked, by its monotonic clock
+    public record Confirmed(long time, long askedNanos) {}
 
     private final Connection connection;
     private final Command command;
@@ -29,6 +34,7 @@ public final class Request {
     private @Nullable Target target;
     private Attachments attachments = Attachments.NONE;
     private long shownOffset = PartitionLog.NEWEST;
+    private @Nullable Confirmed confirmed;
     private long seed;
     private long spentNanos;
     private long stamp;
@@ -141,6 +147,18 @@ public final class Request {
 
     public void show(long offset) {
         shownOffset = offset;
+        confirmed = null;
+    }
+
+    /// Has a linearizable request read this follower's state.
+    public void show(Confirmed state) {
+        shownOffset = Long.MAX_VALUE;
+        confirmed = state;
+    }
+
+    /// Null unless a linearizable request reads this follower's state.
+    public @Nullable Confirmed confirmed() {
+        return confirmed;
     }
 
     /// True if the request runs on the leader's newest state.

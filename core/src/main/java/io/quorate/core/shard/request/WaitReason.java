@@ -4,7 +4,7 @@ package io.quorate.core.shard.request;
 public enum WaitReason {
     /// Rows that are read from the store.
     ROWS(true),
-    /// The next leader of the partition, for a limited time.
+    /// The next leader of the partition, or a read index of the present one, for a limited time.
     LEADER(true),
     /// Room in the commit log, or in the memory for records that the store lacks.
     ROOM(false),

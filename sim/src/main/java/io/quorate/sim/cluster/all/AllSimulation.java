@@ -129,6 +129,8 @@ public final class AllSimulation {
         for (Rule rule : Rule.of(Rule.Part.REGION)) tests.put(rule, "RegionStoryTest.aStoryFailsWithoutItsRule");
         for (Rule rule : Rule.of(Rule.Part.OVERLOAD)) tests.put(rule, "OverloadStoryTest.aStoryFailsWithoutItsRule");
         for (Rule rule : Rule.of(Rule.Part.SHARD)) tests.put(rule, "ShardStoryTest.aStoryFailsWithoutItsRule");
+        for (Rule rule : Rule.of(Rule.Part.FOLLOWER_READ))
+            tests.put(rule, "FollowerReadStoryTest.aStoryFailsWithoutItsRule");
         return tests;
     }
 
