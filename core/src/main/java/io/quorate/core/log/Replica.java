@@ -435,7 +435,7 @@ public final class Replica {
             }
             case Message.Tail tail -> {
                 if (!leadership.isTakingOver(tail.epoch())) yield Reception.NOT_TAKING_OVER;
-                if (retirement.isUnderWay()) yield Reception.RETIRING;
+                if (!takesEntries(tail.epoch())) yield Reception.RETIRING;
                 following.fetched(tail);
                 goOnWithTakeover();
                 yield Reception.TAKEN;
@@ -501,12 +501,16 @@ public final class Replica {
         }
         leadership.ledBy(from);
         following.heard();
-        // An installation cannot be given up. It would replace what is appended meanwhile.
-        if (retirement.isUnderWay() || receipt.precedesRebuild(append.epoch())) return Reception.RETIRING;
+        if (!takesEntries(append.epoch())) return Reception.RETIRING;
         if (precedesRebuild(append.epoch()) && following.contradictsCommitted(append.entries())) return dropOldCopy();
         if (following.append(append)) following.commit(append.committed());
         else peers.send(from, following.mismatch(append.epoch()));
         return Reception.TAKEN;
+    }
+
+    /// The installation of a snapshot from before a rebuild cannot be given up, and would replace newer entries.
+    private boolean takesEntries(long epoch) {
+        return !retirement.isUnderWay() && !(receipt.isInstalling() && receipt.precedesRebuild(epoch));
     }
 
     private Reception pull(NodeId from, Message.Pull pull) {
@@ -561,6 +565,9 @@ public final class Replica {
     private final class ReceiptOwner implements SnapshotReceipt.Owner {
         @Override
         public boolean isWanted(Coverage coverage) {
+            boolean isOldCopy =
+                    Lineage.endsBetween(coverage.last().epoch(), log.history().epochAt(log.committed()));
+            if (isOldCopy && rules.hold(Rule.REBUILD_DROPS_OLD_COPY)) return false;
             boolean isNewer = coverage.last().offset() > log.committed();
             return (isNewer || !rules.hold(Rule.SNAPSHOT_IS_NEWER))
                     && leadership.reign() == null

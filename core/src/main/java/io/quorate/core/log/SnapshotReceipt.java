@@ -83,12 +83,10 @@ final class SnapshotReceipt {
         return snapshot != null && epoch == inEpoch && (wasHeard || graceTicks > 0 && !isAskedAgain);
     }
 
-    /// True if the snapshot was accepted before a rebuild that precedes an epoch: the log of that epoch may lack its
-    /// entries.
+    /// True if the snapshot ends before a rebuild that precedes an epoch: the log of that epoch may lack its entries.
     boolean precedesRebuild(long inEpoch) {
-        return sender != null
-                && snapshot != null
-                && Lineage.endsBetween(epoch, inEpoch)
+        return snapshot != null
+                && Lineage.endsBetween(snapshot.coverage().last().epoch(), inEpoch)
                 && rules.hold(Rule.REBUILD_DROPS_OLD_COPY);
     }
 

@@ -86,6 +86,26 @@ class RebuildStoryTest implements RuleStories {
         rebuildWhileThreeTakesAnOldSnapshot(4);
     }
 
+    @Test
+    @Needs(Rule.REBUILD_DROPS_OLD_COPY)
+    void aSnapshotFromBeforeTheRebuildIsRefusedInAnyEpoch() {
+        commitWithoutOneAndTwo();
+        cluster.heal();
+        cluster.isolate(1, 2);
+        cluster.node(5).write("c");
+        cluster.tickAndSettle();
+        var old = new Snapshot(
+                new SnapshotId(cluster.node(5).self(), 1), cluster.node(5).state.coverage());
+        cluster.heal();
+        cluster.isolate(3, 4, 5);
+        rebuildAtOne(1, new NodeId(2));
+
+        cluster.deliver(5, 2, new Message.Offer(REBUILT, old));
+        cluster.heal();
+        assertThat(cluster.under(2, 5, Message.Fetch.class)).isEmpty();
+        assertThat(cluster.node(2).applied).containsExactly("epoch 1", "a", "epoch " + REBUILT);
+    }
+
     /// @param writtenCount how many of the snapshot's four chunks are on disk at the rebuild
     private void rebuildWhileThreeTakesAnOldSnapshot(int writtenCount) {
         StoryNode three = cluster.node(3);
