@@ -37,6 +37,14 @@ class ThreadsTest {
     }
 
     @Test
+    void moreShardsThanTheHeapHasRoomForAreRefusedWithoutATrace(@TempDir Path folder) {
+        assertThatThrownBy(() -> RunningNode.start(folder, "shards=64").close())
+                .isInstanceOf(StartException.class)
+                .hasMessageContainingAll("shards: 64", "QUORATE_MEMORY");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
     void aSingleNodeKeepsItsKeysWhenItGainsShards(@TempDir Path folder) throws Exception {
         int keyCount = 500;
         List<String> settings = ports();

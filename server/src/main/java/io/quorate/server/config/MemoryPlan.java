@@ -47,7 +47,10 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
 
     private static final int WRITE_BUFFER_SHARE = 48;
 
-    /// Heap that a shard needs at least: that of the smallest node.
+    /// Heap below which a shard, with its buffers, leaves too little for requests.
+    private static final long SHARD_HEAP_BYTES_NEEDED = 32 * MIB;
+
+    /// Heap for each shard of a new cluster: that of the smallest node.
     private static final long SHARD_HEAP_BYTES_MIN = 128 * MIB;
 
     /// The plan of this process. Without a start script the heap is assumed to be two fifths of the memory.
@@ -174,6 +177,11 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     /// The number of shards of a new cluster: one for every two processors, as far as the heap has room.
     public int shardCount(int processorCount) {
         return Math.clamp(Math.min(processorCount / 2, heapBytes / SHARD_HEAP_BYTES_MIN), 1, ShardId.COUNT_MAX);
+    }
+
+    /// The most shards that may be asked for.
+    public int shardCountMax() {
+        return Math.clamp(heapBytes / SHARD_HEAP_BYTES_NEEDED, 1, ShardId.COUNT_MAX);
     }
 
     /// True if the size of the row cache is not the plan's. Such a cache does not shrink.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
+import io.quorate.server.client.RespClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,29 @@ class PipelinesTest {
             }
             socket.shutdownOutput();
             assertThat(socket.getInputStream().readAllBytes()).isEqualTo(bytes(expected.toString()));
+        }
+    }
+
+    /// With so many rows in its cache, a node looks ahead at the keys of a pipeline.
+    @Test
+    void aPipelineOverALargeCacheIsAnsweredInOrder() throws Exception {
+        start("rows.cache-bytes=96mb", "rows.backlog-bytes=8mb", "durability=buffered");
+        int count = 12_000;
+        String padding = "v".repeat(4_000);
+        try (var client = new RespClient(node.port())) {
+            for (String pass : List.of("SET", "GET", "GET")) {
+                for (int first = 0; first < count; first += 100) {
+                    List<Integer> keys =
+                            IntStream.range(first, first + 100).boxed().toList();
+                    client.send(keys.stream()
+                            .map(key -> pass.equals("SET")
+                                    ? new String[] {pass, "k" + key, key + padding}
+                                    : new String[] {pass, "k" + key})
+                            .toList());
+                    for (int key : keys)
+                        assertThat(client.receive()).isEqualTo(pass.equals("SET") ? "OK" : key + padding);
+                }
+            }
         }
     }
 
