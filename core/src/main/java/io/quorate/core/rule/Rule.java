@@ -506,8 +506,10 @@ public enum Rule {
     FOLLOWER_IS_AT_READ_INDEX(Part.FOLLOWER_READ, "read a copy that lacks the read index"),
     /// A leader gives no read index while transactions hold rows of the partition.
     READ_INDEX_AWAITS_HOLDS(Part.FOLLOWER_READ, "give a read index beside a prepared transaction"),
-    /// A leader gives no read index to a follower that knows other tables.
-    READ_INDEX_NAMES_TABLES(Part.FOLLOWER_READ, "give a read index to a follower with other tables"),
+    /// A leader gives no read index while a waiting client is about to take data.
+    READ_INDEX_AWAITS_WAITERS(Part.FOLLOWER_READ, "show on a follower what a waiter is about to take"),
+    /// A leader gives no read index to a follower that knows other metadata, such as tables or users.
+    READ_INDEX_NAMES_METADATA(Part.FOLLOWER_READ, "give a read index to a follower with other metadata"),
     /// A linearizable read that meets an expired key on a follower goes to the leader.
     FOLLOWER_SHOWS_NO_EXPIRY(Part.FOLLOWER_READ, "show a key as expired on a follower, without a record");
 

@@ -36,6 +36,7 @@ import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.readindex.ClusterFacts;
 import io.quorate.core.shard.replicated.ReplicatedPartition;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
@@ -149,10 +150,12 @@ public final class NodeRuntime {
         shard.shard()
                 .followerReads()
                 .join(
-                        self,
-                        node.shard(),
-                        other -> node.distances().isLocal(other)
-                                && node.replicas().level(other) >= FeatureLevel.READ_INDEXES,
+                        new ClusterFacts(
+                                self,
+                                node.shard(),
+                                other -> node.distances().isLocal(other)
+                                        && node.replicas().level(other) >= FeatureLevel.READ_INDEXES,
+                                () -> node.metadata().index()),
                         node.replicas()::carry);
         node.tables()
                 .probeWith((table, then) -> PrefixScan.begin(

@@ -84,10 +84,11 @@ final class Features {
         causal = new CausalRequests(shard);
         receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);
         forwarding = new Forwarding(shard, leaders);
-        followerReads = new FollowerReads(shard, storage.keyEvents());
+
         replicaCounts = new ReplicaCounts(shard.partitions(), forwarding);
         scatter = new ScatterGather(shard, forwarding, causal, storage.memory().readBytesMax());
         blocking = new BlockingRequests(shard, forwarding);
+        followerReads = new FollowerReads(shard, storage.keyEvents(), blocking::isAnyTaking);
         locks = new Locks(shard, blocking);
         commitWait = new CommitWait(shard);
         spanning = new Transactions(shard, storage, watches, blocking, scatter, commitWait, observer::prepareFor);

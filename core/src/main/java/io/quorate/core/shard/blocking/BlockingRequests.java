@@ -132,7 +132,7 @@ public final class BlockingRequests implements PartitionObserver {
     /// Holds any request up while a waiter is about to take the data of one of its keys: the waiter reads rows first,
     /// or its client's node is asked.
     public Verdict holdUp(Request request) {
-        if (checks.isEmpty() && !keyWaits.isAnyReading()) return CONTINUE;
+        if (!isAnyTaking()) return CONTINUE;
         BlockingState state = BlockingState.of(request);
         List<Key> keys = request.isExec()
                 ? MultiState.writtenKeys(request)
@@ -141,6 +141,11 @@ public final class BlockingRequests implements PartitionObserver {
                 checks.holdsUp(request, keys) || !state.hasGivenWay && keyWaits.holdsUp(request.connection(), keys);
         state.hasGivenWay |= isHeld;
         return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
+    }
+
+    /// True while a waiter is about to take data, which other requests must not see meanwhile.
+    public boolean isAnyTaking() {
+        return !checks.isEmpty() || keyWaits.isAnyReading();
     }
 
     /// Learns that any request waits for a reason; null if it has run or ended.

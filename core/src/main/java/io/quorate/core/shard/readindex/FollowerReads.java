@@ -5,8 +5,6 @@ import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.ProcessId;
-import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
@@ -22,8 +20,8 @@ import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Transaction;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Runs linearizable reads on a follower's own copy, which takes one round trip. A forwarded read takes two.
@@ -36,6 +34,9 @@ public final class FollowerReads {
 
     /// With more replicas, a leader and a follower are no majority.
     private static final int REPLICAS_MAX = 3;
+
+    /// Reads of a connection that are forwarded after one of a pipeline.
+    private static final int PIPELINED_READS = 64;
 
     /// Keeps a question small.
     private static final int KEY_BYTES_MAX = 512;
@@ -56,27 +57,27 @@ public final class FollowerReads {
 
     /// The state of a connection.
     private static final class Habit {
-        /// True if its last read was one of a pipeline.
-        private boolean isPipelining;
+        /// Number of its next reads that are taken for parts of pipelines.
+        private int pipelinedCount;
     }
 
     private final ShardContext shard;
     private final KeyEvents events;
+    private final BooleanSupplier isAnyTaking;
 
     /// Null on a single node.
     private @Nullable ReadIndexes indexes;
 
-    public FollowerReads(ShardContext shard, KeyEvents events) {
+    /// @param isAnyTaking true while a blocking command is about to take data that reads must not see
+    public FollowerReads(ShardContext shard, KeyEvents events, BooleanSupplier isAnyTaking) {
+        this.isAnyTaking = isAnyTaking;
         this.shard = shard;
         this.events = events;
     }
 
     /// Connects this shard to those of other nodes.
-    ///
-    /// @param isNear true for the nodes that answer such questions, and quickly: a refusal adds a round trip
-    public void join(
-            ProcessId process, ShardId self, Predicate<NodeId> isNear, Function<PeerService, PeerChannel> carriage) {
-        indexes = new ReadIndexes(shard, process, self, isNear, carriage);
+    public void join(ClusterFacts cluster, Function<PeerService, PeerChannel> carriage) {
+        indexes = new ReadIndexes(shard, cluster, isAnyTaking, carriage);
     }
 
     /// Has a request that needs the leader wait for a read index, and then shows it this copy. It goes on unchanged
@@ -100,6 +101,7 @@ public final class FollowerReads {
                 request.state(PROGRESS, () -> new Progress(request.target().version(), now));
         var wish = new ReadIndexes.Wish(request.target().number(), keys.getFirst(), index -> {
             asked.index = index;
+            notePipeline(request.connection());
             shard.scheduler().wake(request, null);
         });
         return new Verdict.Wait(WaitReason.LEADER, () -> asking.ask(leader, wish));
@@ -110,6 +112,7 @@ public final class FollowerReads {
         Command command = request.command();
         return request.connection().kind() == Connection.Kind.PLAIN
                 && target.demand().isLinearizable()
+                && !target.demand().mayLease() // the leader then needs no round
                 && !target.mayBeStale()
                 && !target.isCausal()
                 && command.is(Command.Flag.READONLY)
@@ -122,13 +125,18 @@ public final class FollowerReads {
     }
 
     /// A read that waits holds up those behind it, while forwarded ones are under way together. The first of a pipeline
-    /// is known only by the read before it.
+    /// is known only by earlier ones.
     private static boolean isInPipeline(Connection connection) {
         Habit habit = connection.state(HABIT, Habit::new);
-        boolean was = habit.isPipelining;
-        habit.isPipelining =
-                connection.heldCount() > 0 || !connection.incoming().isEmpty();
-        return was || habit.isPipelining;
+        notePipeline(connection);
+        if (habit.pipelinedCount == 0) return false;
+        habit.pipelinedCount--;
+        return true;
+    }
+
+    private static void notePipeline(Connection connection) {
+        if (connection.heldCount() > 0 || !connection.incoming().isEmpty())
+            connection.state(HABIT, Habit::new).pipelinedCount = PIPELINED_READS;
     }
 
     private static boolean isAtIndex(Request request, Progress progress) {

@@ -1,7 +1,6 @@
 package io.quorate.core.shard.readindex;
 
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
@@ -19,16 +18,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// Asks leaders for a [ReadIndex], and answers followers.
 ///
 /// One question to a leader is under way at a time. It serves all reads that arrived before it left.
 ///
 /// ```
-/// question: | 0 | id | index of the tables | count | partition | key | partition | key | ...
+/// question: | 0 | id | index of the metadata | count | partition | key | partition | key | ...
 /// answer:   | 1 | id | count | read index | read index | ...
 /// ```
 final class ReadIndexes implements PeerService {
@@ -50,6 +49,8 @@ final class ReadIndexes implements PeerService {
         private boolean isAsked;
 
         private long silentUntilNanos;
+        /// The metadata by which the first of [#next] was admitted and routed.
+        private long metadataIndex;
 
         Leader(long nowNanos) {
             silentUntilNanos = nowNanos;
@@ -57,22 +58,21 @@ final class ReadIndexes implements PeerService {
     }
 
     private final ShardContext shard;
-    private final ShardId self;
-    private final Predicate<NodeId> isNear;
+    private final ClusterFacts cluster;
+    private final BooleanSupplier isAnyTaking;
     private final PeerChannel channel;
     private final PeerCalls<List<ReadIndex>> calls;
     private final Map<NodeId, Leader> leaders = new TreeMap<>();
 
     ReadIndexes(
             ShardContext shard,
-            ProcessId process,
-            ShardId self,
-            Predicate<NodeId> isNear,
+            ClusterFacts cluster,
+            BooleanSupplier isAnyTaking,
             Function<PeerService, PeerChannel> carriage) {
         this.shard = shard;
-        this.self = self;
-        this.isNear = isNear;
-        calls = new PeerCalls<>(process.start(), shard.env(), PATIENCE_NANOS);
+        this.cluster = cluster;
+        this.isAnyTaking = isAnyTaking;
+        calls = new PeerCalls<>(cluster.process().start(), shard.env(), PATIENCE_NANOS);
         channel = carriage.apply(this);
     }
 
@@ -97,13 +97,16 @@ final class ReadIndexes implements PeerService {
     /// True if a leader is likely to answer at once.
     boolean mayAsk(NodeId node, long nowNanos) {
         Leader leader = leaders.get(node);
-        return (leader == null || nowNanos - leader.silentUntilNanos >= 0) && isNear.test(node);
+        return (leader == null || nowNanos - leader.silentUntilNanos >= 0)
+                && cluster.isNear().test(node);
     }
 
     /// Asks a leader with the next question. The wish gets [ReadIndex#NONE] if no answer comes.
     void ask(NodeId node, Wish wish) {
         Leader leader =
                 leaders.computeIfAbsent(node, _ -> new Leader(shard.env().monotonicNanos()));
+        if (leader.next.isEmpty())
+            leader.metadataIndex = cluster.metadataIndex().getAsLong();
         leader.next.add(wish);
         if (leader.isAsked) return;
         leader.isAsked = true;
@@ -114,8 +117,11 @@ final class ReadIndexes implements PeerService {
         leader.isAsked = !leader.next.isEmpty();
         if (!leader.isAsked) return;
         List<Wish> wishes = takeNext(leader);
+        long metadataIndex = leader.metadataIndex;
         List<ReadIndex> given = new ArrayList<>(wishes.size());
-        calls.call(List.of(self.on(node)), (to, id) -> channel.send(to, sink -> putQuestion(id, wishes, sink)))
+        calls.call(
+                        List.of(cluster.shard().on(node)),
+                        (to, id) -> channel.send(to, sink -> putQuestion(id, metadataIndex, wishes, sink)))
                 .onAnswer((_, indexes) -> given.addAll(indexes))
                 .onEnd(_ -> {
                     if (given.size() != wishes.size()) {
@@ -135,10 +141,10 @@ final class ReadIndexes implements PeerService {
         return wishes;
     }
 
-    private void putQuestion(RequestId id, List<Wish> wishes, ByteSink sink) {
+    private static void putQuestion(RequestId id, long metadataIndex, List<Wish> wishes, ByteSink sink) {
         sink.putByte(QUESTION);
         id.encode(sink);
-        sink.putVarint(shard.partitions().tablesIndex());
+        sink.putVarint(metadataIndex);
         sink.putVarint(wishes.size());
         for (Wish wish : wishes) {
             sink.putInt(wish.partition());
@@ -158,10 +164,12 @@ final class ReadIndexes implements PeerService {
     private void answer(ShardId follower, RequestId id, ByteSource question) {
         Partitions partitions = shard.partitions();
         partitions.takeTimes();
-        // With other tables, the follower may look for a key in a partition that no longer has it.
-        boolean hasSameTables = question.getVarint() == partitions.tablesIndex()
-                || !shard.rules().hold(Rule.READ_INDEX_NAMES_TABLES);
-        boolean mayGive = hasSameTables && shard.lifecycle().isServing();
+        // With other metadata, the follower may look in the wrong partition, or admit a user who has lost the right.
+        boolean knowsTheSame = question.getVarint() == cluster.metadataIndex().getAsLong()
+                || !shard.rules().hold(Rule.READ_INDEX_NAMES_METADATA);
+        boolean mayGive = knowsTheSame
+                && shard.lifecycle().isServing()
+                && !(isAnyTaking.getAsBoolean() && shard.rules().hold(Rule.READ_INDEX_AWAITS_WAITERS));
         int count = question.getCount(Integer.BYTES + 1);
         List<ReadIndex> indexes = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -46,7 +46,8 @@ class FollowerReadStoryTest {
             case FOLLOWER_IS_AT_READ_INDEX -> rules -> aFollowerWithoutAWriteShowsIt(rules, "fsync");
             case READ_INDEX_IS_END -> rules -> aFollowerWithoutAWriteShowsIt(rules, "buffered");
             case READ_INDEX_AWAITS_HOLDS -> FollowerReadStoryTest::aDecidedTransactionIsSeenWhole;
-            case READ_INDEX_NAMES_TABLES -> FollowerReadStoryTest::aFollowerThatLacksATableDoesNotDenyItsKeys;
+            case READ_INDEX_AWAITS_WAITERS -> FollowerReadStoryTest::anElementForAWaiterIsNotSeen;
+            case READ_INDEX_NAMES_METADATA -> FollowerReadStoryTest::aFollowerThatLacksATableDoesNotDenyItsKeys;
             case FOLLOWER_SHOWS_NO_EXPIRY -> FollowerReadStoryTest::anExpiryIsLoggedBeforeItIsShown;
             default -> throw new IllegalArgumentException(rule + " has no story");
         };
@@ -102,6 +103,25 @@ class FollowerReadStoryTest {
         var body = new ByteSource(message.frame());
         body.skip(HEADER_BYTES);
         return TxnCodec.decode(body) instanceof TxnMessage.Finish;
+    }
+
+    /// The leader pops only once the waiter's node has said that the client is still there.
+    private static void anElementForAWaiterIsNotSeen(Rules rules) {
+        Story story = story(rules, 1);
+        SimNode<NodeProcess> leader = leaderOf(story, "jobs");
+        SimNode<NodeProcess> waiter = follower(story, "jobs");
+        send(story, waiter, "BLPOP jobs 0");
+        story.pass(1);
+        Runnable presence = story.run
+                .fleet()
+                .network()
+                .hold(it -> it.to().equals(waiter.id()) && it.protocol() == WireMessage.Protocol.ROUTE);
+        story.askAt(leader, "RPUSH jobs x");
+        story.run.runUntil(story.run.nowNanos() + 50 * MILLI);
+
+        story.run.after(50 * MILLI, presence);
+        SimNode<NodeProcess> third = node(story, node -> !node.equals(leader) && !node.equals(waiter));
+        assertThat(Replies.number(story.askAt(third, "LLEN jobs"))).isZero();
     }
 
     private static void aFollowerThatLacksATableDoesNotDenyItsKeys(Rules rules) {
