@@ -1,7 +1,7 @@
 /// Linearizable reads from a follower's own copy, at a read index of the leader. Begin at [FollowerReads].
 ///
-/// May use `command`, `identity`, `partition`, `rpc`, `rule`, `shard.hold`, `shard.multi`, `shard.partition`,
-/// `shard.request`, `store`, `wire`.
+/// May use `command`, `identity`, `rpc`, `rule`, `shard.env`, `shard.hold`, `shard.multi`, `shard.partition`,
+/// `shard.request`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.shard.readindex;
 
