@@ -13,6 +13,11 @@
   <name>Quorate server</name>
   <description>A node: network, Redis protocol, shards, configuration, metrics, administration</description>
 
+  <properties>
+    <!-- Tests run scripts on their own thread. A node's threads have large stacks, too. -->
+    <quorate.test.flags>${quorate.brief.flags} -XX:+UseSerialGC -Xss8m</quorate.test.flags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
