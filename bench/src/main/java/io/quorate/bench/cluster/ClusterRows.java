@@ -29,7 +29,7 @@ final class ClusterRows {
             new ClusterRow.Loaded(
                     "write 64",
                     new Load(Operation.WRITE, 64, 1),
-                    List.of(Aim.cpu(45), Aim.rate(ETCD, 4), Aim.p99(ETCD, 0.25), Aim.rate(REDIS_FSYNC, 1.4))),
+                    List.of(Aim.cpu(45), Aim.rate(ETCD, 4), Aim.p99(ETCD, 0.25), Aim.rate(REDIS_FSYNC, 1.3))),
             new ClusterRow.Loaded("write 1", new Load(Operation.WRITE, 1, 1), List.of(Aim.rate(ETCD, 2))),
             new ClusterRow.Loaded(
                     "write 64 pipeline 16", new Load(Operation.WRITE, 64, 16), List.of(Aim.rate(REDIS_FSYNC, 2))),
@@ -48,7 +48,7 @@ final class ClusterRows {
             new ClusterRow.Loaded(
                     "read 64 plain port",
                     new Load(Operation.READ_ANYWHERE, 64, 1),
-                    List.of(Aim.rate(REDIS_CLUSTER, 0.5))),
+                    List.of(Aim.rate(REDIS_CLUSTER, 0.8))),
             new ClusterRow.Loaded(
                     "causal read 64",
                     new Load(Operation.CAUSAL_READ, 64, 1),

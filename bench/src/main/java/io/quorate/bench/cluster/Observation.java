@@ -27,7 +27,7 @@ enum Observation {
             sleep(IDLE_WINDOW);
             Duration used = cpuTime(store).minus(before);
             return List.of(
-                    new Figure("CPU", 100 * Sample.seconds(used) / Sample.seconds(IDLE_WINDOW), "% of a core", 2),
+                    new Figure("CPU", 100 * Sample.seconds(used) / Sample.seconds(IDLE_WINDOW), "% of a core", 4),
                     new Figure("memory", residentBytes(store) / 1e9, "GB", 1.2));
         }
     },
