@@ -208,6 +208,8 @@ final class SimCommand implements Callable<Integer> {
         if (spec.commandLine().getParseResult().hasMatchedOption("--profile"))
             throw new ParameterException(
                     spec.commandLine(), "--profile: " + profile + " (--storms names its profiles)");
+        if (spec.findOption("--storms").stringValues().size() > 2 * seedCounts.size())
+            throw new ParameterException(spec.commandLine(), "--storms: a profile is named twice");
         seedCounts.forEach((each, count) -> {
             if (count < 1) {
                 throw new ParameterException(

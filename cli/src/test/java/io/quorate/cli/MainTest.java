@@ -64,6 +64,7 @@ class MainTest {
     @CsvSource({
         "--storms log=0, log=0 (must be at least 1)",
         "--storms logs=1, profile: logs (must be one of",
+        "'--storms log=1,log=2', a profile is named twice",
         "--storms log=1 --profile log, --storms names its profiles"
     })
     void stormsThatCannotRunAreRefused(String options, String why) {
