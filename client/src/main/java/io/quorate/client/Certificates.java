@@ -1,11 +1,16 @@
 package io.quorate.client;
 
 import io.lettuce.core.SslOptions;
+import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /// The certificates and the key of a client, as PEM text. Settings carry the text and not the names of files, so they
@@ -47,14 +52,29 @@ public record Certificates(
         List<X509Certificate> trusted =
                 authorities == null ? List.of() : parsed("'authorities'", () -> Pem.certificates(authorities));
         List<X509Certificate> own = chain == null ? List.of() : parsed("'chain'", () -> Pem.certificates(chain));
-        var privateKey = key == null ? null : parsed("'key'", () -> Pem.key(key, own.get(0)));
+        var keys = key == null ? null : keyManagers(parsed("'key'", () -> Pem.key(key, own.get(0))), own);
         return SslOptions.builder()
                 .jdkSslProvider()
                 .sslContext(context -> {
                     if (!trusted.isEmpty()) context.trustManager(trusted);
-                    if (privateKey != null) context.keyManager(privateKey, own);
+                    if (keys != null) context.keyManager(keys);
                 })
                 .build();
+    }
+
+    /// Made once for all connections. Lettuce would make it for each, and a key store spends thousands of hashes on
+    /// the password of a key.
+    private static KeyManagerFactory keyManagers(PrivateKey key, List<X509Certificate> chain) {
+        try {
+            var store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            store.setKeyEntry("own", key, new char[0], chain.toArray(new X509Certificate[0]));
+            var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            managers.init(store, new char[0]);
+            return managers;
+        } catch (GeneralSecurityException | IOException refused) {
+            throw new IllegalArgumentException("'chain' and 'key' cannot be used: " + refused.getMessage(), refused);
+        }
     }
 
     private static <T> T parsed(Object source, Supplier<T> parser) {
