@@ -25,6 +25,15 @@ async function isWhole(page) {
   await card(page, 'Health').getByRole('listitem').first().waitFor({ state: 'detached' });
 }
 
+/** Whether a request has been timed. A node that is too busy to say answers with 503. */
+async function hasLatencies() {
+  const response = await fetch(`${address}api/v1/history`);
+  const history = await response.json();
+  if (response.status === 503) return false;
+  assert.equal(response.status, 200, history.error);
+  return history['p99-ms'].some(Boolean);
+}
+
 afterEach(async () => {
   for (const context of browser.contexts()) await context.close();
   assert.deepEqual(faults.splice(0), []);
@@ -67,7 +76,7 @@ test('a killed node and its recovery are seen at the printed address, and at its
   await isWhole(own);
   assert.equal(await page.locator('canvas').count(), 3);
   redis(2, 'SET timed request');
-  while (!(await (await fetch(`${address}api/v1/history`)).json())['p99-ms'].some(Boolean));
+  while (!(await hasLatencies()));
   await shoot(own, 'dark');
 
   await lab('kill n1', addressOf(2));
