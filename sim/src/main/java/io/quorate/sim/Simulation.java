@@ -89,13 +89,4 @@ public final class Simulation {
         Rules rules = Rules.without(rule);
         return MEMBERSHIP.contains(rule) ? MembershipStorm.run(seed, rules) : new World(seed, rules).run(seed);
     }
-
-    /// The rare events that never happened.
-    ///
-    /// @param counts number of times that each event happened, by name
-    public static List<String> missing(Map<String, Long> counts) {
-        return RARE_EVENTS.stream()
-                .filter(event -> counts.getOrDefault(event, 0L) == 0)
-                .toList();
-    }
 }

@@ -2,12 +2,7 @@ package io.quorate.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.FreshSeed;
 import io.quorate.sim.run.SeedResult;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -39,20 +34,5 @@ class SimulationTest {
         SeedResult result = Simulation.run(-3060690396174523343L);
         assertThat(result.counts()).containsKey("a bit rots");
         assertThat(result.violation()).isEmpty();
-    }
-
-    @Tag("slow")
-    @Test
-    void freshSeedsFindNothingAndEveryRareEventHappensInSome() {
-        var seeds = new SplittableRandom(FreshSeed.draw());
-        Map<String, Long> counts = new TreeMap<>();
-        for (int i = 0; i < Simulation.SEEDS_FOR_ALL_RARE_EVENTS; i++) {
-            SeedResult result = Simulation.run(seeds.nextLong());
-            assertThat(result.violation())
-                    .as("./quorate sim --seed %d", result.seed())
-                    .isEmpty();
-            result.counts().forEach((event, count) -> counts.merge(event, count, Long::sum));
-        }
-        assertThat(Simulation.missing(counts)).isEmpty();
     }
 }

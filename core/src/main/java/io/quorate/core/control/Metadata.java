@@ -190,12 +190,12 @@ public record Metadata(
     /// True if a process may lead a partition in an epoch: the epoch must be the newest, and have been given to
     /// this very process. A restarted node must not continue in the epoch of its former process.
     public boolean leads(ProcessId process, PartitionId partition, long epoch, Rules rules) {
-        return placements.find(partition).stream()
-                .filter(state -> state.epoch() == epoch)
-                .flatMap(state -> state.leader().stream())
-                .anyMatch(leader -> rules.hold(Rule.EPOCH_NAMES_ONE_PROCESS)
-                        ? leader.equals(process)
-                        : leader.node().equals(process.node()));
+        var state = placements.find(partition).orElse(null);
+        if (state == null || state.epoch() != epoch || state.leader().isEmpty()) return false;
+        ProcessId leader = state.leader().get();
+        return rules.hold(Rule.EPOCH_NAMES_ONE_PROCESS)
+                ? leader.equals(process)
+                : leader.node().equals(process.node());
     }
 
     /// The shard that has a partition, on every node with a copy; the first for `system` and for unknown partitions.

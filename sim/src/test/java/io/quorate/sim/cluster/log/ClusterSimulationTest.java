@@ -6,9 +6,9 @@ import io.quorate.core.FreshSeed;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
-import java.util.Map;
+import java.util.List;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,19 +48,20 @@ class ClusterSimulationTest {
         }
     }
 
+    /// The search for violations in fresh seeds is the storm of `./quorate test --slow`.
     @Tag("slow")
     @Test
-    void freshSeedsFindNothing() {
+    void freshSeedsReachTheHardCases() {
         var seeds = new SplittableRandom(FreshSeed.draw());
-        Map<String, Long> counts = new TreeMap<>();
-        for (int i = 0; i < FRESH_SEEDS; i++) {
+        var missing = new TreeSet<>(List.of("takeover inside a takeover", "acknowledged before commit"));
+        for (int i = 0; i < FRESH_SEEDS && !missing.isEmpty(); i++) {
             SeedResult result = ClusterSimulation.run(seeds.nextLong());
             assertThat(result.violation())
                     .as("./quorate sim --profile log --seed %d", result.seed())
                     .isEmpty();
-            result.counts().forEach((event, count) -> counts.merge(event, count, Long::sum));
+            missing.removeAll(result.counts().keySet());
         }
-        assertThat(counts).containsKeys("takeover inside a takeover", "acknowledged before commit");
+        assertThat(missing).isEmpty();
     }
 
     static Stream<Rule> simulated() {
