@@ -49,6 +49,10 @@ record Application(String name, Task task, List<String> command) {
             new Application("Redisson", Task.MESSAGES, java("RedissonCounters.java")),
             new Application("Spring Session", Task.MESSAGES, java("SpringSessions.java")));
 
+    boolean isJava() {
+        return command.getLast().endsWith(".java");
+    }
+
     private static List<String> java(String script) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", Packages.JARS + "/*", script);

@@ -17,20 +17,25 @@ final class Applications implements AutoCloseable {
     /// @param port port of the node that they use
     /// @param otherPort port of a node for the second server of an application; the same if there is only one node
     /// @param more further arguments of the scripts
-    static Applications start(List<Application> which, int port, int otherPort, String... more) throws IOException {
+    static Applications start(List<Application> which, int port, int otherPort, String... more)
+            throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(Integer.toString(port)));
         arguments.addAll(List.of(more));
         var applications = new Applications();
         try {
-            for (Application each : which) {
-                applications.running.add(
-                        new RunningApplication(each, Packages.installed("applications"), arguments, otherPort));
-            }
+            // A JVM that starts beside a dozen busy applications takes several times as long.
+            for (Application each : which) if (each.isJava()) applications.add(each, arguments, otherPort);
+            applications.awaitDone(1);
+            for (Application each : which) if (!each.isJava()) applications.add(each, arguments, otherPort);
             return applications;
-        } catch (IOException failure) {
+        } catch (IOException | InterruptedException | RuntimeException | AssertionError failure) {
             applications.close();
             throw failure;
         }
+    }
+
+    private void add(Application application, List<String> arguments, int otherPort) throws IOException {
+        running.add(new RunningApplication(application, Packages.installed("applications"), arguments, otherPort));
     }
 
     /// Waits until each application has done so much more than now.

@@ -2,6 +2,10 @@ package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.Main;
+import io.quorate.server.QuorateCluster;
+import io.quorate.server.StartException;
+import io.quorate.server.client.RespClient;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -48,10 +52,36 @@ public final class ClassArchive implements BeforeAllCallback {
         packClassPath(folder);
         // The empty flag selects the JDK's own archive, on which the new one builds.
         List<String> flags = List.of(FLAG, "-XX:ArchiveClassesAtExit=" + archive);
-        try (var node = NodeProcess.start(folder.resolve("data"), flags)) {
+        try (var node = NodeProcess.run(Training.class, flags, folder.toString())) {
+            node.awaitLine(line -> line.contains("node.ready") && line.contains("data=" + folder + "/data"));
             node.terminate();
             node.awaitEnd();
             assertThat(archive).as(node.output()).exists();
+        }
+    }
+
+    /// Loads the classes of a cluster at work, and then those of `quorate start`.
+    static final class Training {
+        private static final int KEYS = 200;
+
+        private Training() {}
+
+        public static void main(String[] arguments) throws IOException, StartException {
+            Path folder = Path.of(arguments[0]);
+            try (var cluster = QuorateCluster.start(3, folder.resolve("cluster"));
+                    var client = new RespClient(cluster.port(0))) {
+                for (int key = 0; key < KEYS; key++) {
+                    client.ask("SET", "text" + key, "value");
+                    client.ask("GET", "text" + key);
+                    client.ask("INCR", "counter" + key);
+                }
+                client.ask("SCAN", "0");
+                client.ask("NODE", "REPORT");
+                cluster.stop(1);
+                cluster.start(1);
+            }
+
+            Main.main(new String[] {"start", "--port", "0", "--admin-port", "0", "--data", folder + "/data"});
         }
     }
 

@@ -64,6 +64,11 @@ public final class NodeProcess implements AutoCloseable {
 
     /// Starts any `quorate` command.
     public static NodeProcess run(List<String> flags, String... words) throws IOException {
+        return run(Main.class, flags, words);
+    }
+
+    /// Starts another program with the flags of a node.
+    static NodeProcess run(Class<?> main, List<String> flags, String... words) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
@@ -73,7 +78,7 @@ public final class NodeProcess implements AutoCloseable {
                 "-Xmx256m"));
         command.addAll(ClassArchive.flags());
         command.addAll(flags);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(words));
         return new NodeProcess(command);
     }
