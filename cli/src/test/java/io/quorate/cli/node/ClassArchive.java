@@ -18,15 +18,21 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// An archive of a node's loaded classes, which takes two fifths off the start of each process. The slow tests start
+/// The JVM's ahead-of-time cache of a node's classes, which about halves the start of each process. The slow tests
+/// start
 /// hundreds. It is written before the first of them, to the file that the pom names among the JVM's flags.
 public final class ClassArchive implements BeforeAllCallback {
-    private static final String FLAG = "-XX:SharedArchiveFile=";
+    private static final String FLAG = "-XX:AOTCache=";
 
     private static boolean isWritten;
+    private static volatile boolean isTraining;
 
     /// JVM flags with which a process uses the archive; none outside Maven. The nodes of a cluster inherit them.
     public static List<String> flags() {
+        return isTraining ? List.of() : given();
+    }
+
+    private static List<String> given() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> flag.startsWith(FLAG) || flag.startsWith("-Xlog:"))
                 .toList();
@@ -40,8 +46,13 @@ public final class ClassArchive implements BeforeAllCallback {
     private static synchronized void writeOnce() throws IOException {
         if (isWritten) return;
         isWritten = true;
-        for (String flag : flags()) {
-            if (flag.startsWith(FLAG)) write(Path.of(flag.substring(FLAG.length())));
+        isTraining = true;
+        try {
+            for (String flag : given()) {
+                if (flag.startsWith(FLAG)) write(Path.of(flag.substring(FLAG.length())));
+            }
+        } finally {
+            isTraining = false;
         }
     }
 
@@ -50,11 +61,10 @@ public final class ClassArchive implements BeforeAllCallback {
         delete(folder);
         Files.createDirectories(folder);
         packClassPath(folder);
-        // The empty flag selects the JDK's own archive, on which the new one builds.
-        List<String> flags = List.of(FLAG, "-XX:ArchiveClassesAtExit=" + archive);
+        List<String> flags = List.of("-XX:AOTCacheOutput=" + archive);
         try (var node = NodeProcess.run(Training.class, flags, folder.toString())) {
             node.awaitLine(line -> line.contains("node.ready") && line.contains("data=" + folder + "/data"));
-            node.terminate();
+            node.terminateWithOutput(); // the JVM writes the cache at its end, and dies of a closed pipe
             node.awaitEnd();
             assertThat(archive).as(node.output()).exists();
         }

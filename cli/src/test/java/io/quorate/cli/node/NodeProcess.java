@@ -135,6 +135,11 @@ public final class NodeProcess implements AutoCloseable {
         process.destroy();
     }
 
+    /// As [#terminate], but the pipes stay open.
+    void terminateWithOutput() {
+        process.toHandle().destroy();
+    }
+
     /// Waits until the process has ended by itself.
     ///
     /// @return its exit status
