@@ -308,6 +308,13 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     @Override
+    public byte[] layout() {
+        return halted(() -> new ClusterLayout(
+                        first().node().metadata(), List.copyOf(first().node().voters())))
+                .encode();
+    }
+
+    @Override
     public void rearrange(Rearrangement wish, Consumer<MemberRequests.Outcome> then) {
         node.members().ask(wish, then);
     }

@@ -68,6 +68,13 @@ final class MemberCommands {
                 .subcommand(named("report", 2, "Returns this node's view of its cluster, in JSON.")
                         .complexity("O(N) where N is the number of partitions")
                         .does(_ -> Reply.bulk(cluster().report())))
+                .subcommand(named(
+                                "layout",
+                                2,
+                                "Returns members, tables and replicas in the binary form that quorate plan reads.")
+                        .flags(ADMIN, NOSCRIPT)
+                        .complexity("O(N) where N is the number of partitions")
+                        .does(_ -> Reply.bulk(cluster().layout())))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("node", execution.argument(1))));
     }
 

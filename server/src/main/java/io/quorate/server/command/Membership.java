@@ -15,6 +15,9 @@ public interface Membership {
     /// The cluster as this node sees it, in JSON.
     String report();
 
+    /// The reply to `NODE LAYOUT`.
+    byte[] layout();
+
     /// The name of a node, or its identity if the node is unknown.
     String nameOf(NodeId node);
 
