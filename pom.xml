@@ -30,6 +30,7 @@
     <module>doctor</module>
     <module>client</module>
     <module>cli</module>
+    <module>tools</module>
     <module>jobs</module>
     <module>examples/packages/java</module>
     <module>examples/daily-report</module>

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 ///
 /// The `order` of each option is below the default of -1. It puts them first in the help, with room for
 /// `--admin-port` before the login.
-final class AskedNode {
+public final class AskedNode {
     static final int ADMIN_PORT_ORDER = -3;
 
     @Option(names = "--host", order = -5, paramLabel = "H", description = "Address of any node (default: 127.0.0.1).")
@@ -26,14 +26,14 @@ final class AskedNode {
     @CommandLine.Mixin
     private TlsOptions tls;
 
-    ClientPort port() {
+    public ClientPort port() {
         return new ClientPort(host, port, new Access(login.user(), login.password(), tls.context()));
     }
 
     /// The failure to report when no node listens.
     ///
     /// @param asked the addresses that were tried
-    static IOException unreachable(String asked, ConnectException cause) {
+    public static IOException unreachable(String asked, ConnectException cause) {
         return new IOException("no node answers at " + asked + " (--port is a node's port for clients)", cause);
     }
 }

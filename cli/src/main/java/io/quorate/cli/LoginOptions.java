@@ -7,7 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /// The options that name a user and the password.
-final class LoginOptions {
+public final class LoginOptions {
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
     private CommandLine.Model.CommandSpec spec;
 
@@ -25,7 +25,7 @@ final class LoginOptions {
     private @Nullable String file;
 
     /// Empty for the default user.
-    String user() {
+    public String user() {
         return user;
     }
 
@@ -35,7 +35,7 @@ final class LoginOptions {
     }
 
     /// Empty if there is none.
-    String password() {
+    public String password() {
         if (file != null && password != null) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--password and --password-file are both given (must be only one)");

@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
 import java.security.Security;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -56,16 +56,20 @@ public final class Main implements Runnable {
     ///
     /// Reading the annotations of every command, and loading the classes in them, would delay the start of a
     /// node by a tenth of a second.
-    static CommandLine commandLine(String... args) {
+    public static CommandLine commandLine(String... args) {
         var line = new CommandLine(new Main());
         Optional<Subcommand> asked = args.length == 0 ? Optional.empty() : Subcommand.find(args[0]);
-        asked.ifPresentOrElse(
-                subcommand -> subcommand.addTo(line),
-                () -> Arrays.stream(Subcommand.values()).forEach(each -> each.addTo(line)));
+        asked.ifPresentOrElse(subcommand -> subcommand.addTo(line), () -> addAll(line));
         line.setOverwrittenOptionsAllowed(true); // a script may pass its own settings first, then those of its caller
         line.setParameterExceptionHandler(Main::refuse);
         line.setExecutionExceptionHandler(Main::fail);
         return line;
+    }
+
+    private static void addAll(CommandLine line) {
+        for (Subcommand each : Subcommand.values()) each.addTo(line);
+        for (Extension each : ServiceLoader.load(Extension.class))
+            each.commands().forEach(line::addSubcommand);
     }
 
     @Override

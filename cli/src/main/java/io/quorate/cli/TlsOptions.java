@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options of a connection with TLS, with the names that redis-cli gives them.
-final class TlsOptions {
+public final class TlsOptions {
     @Option(names = "--tls", description = "Connect with TLS.")
     private boolean isOn;
 
@@ -40,7 +40,7 @@ final class TlsOptions {
     }
 
     /// The context; empty for plain text. A file is enough, so that a forgotten `--tls` sends no password in clear.
-    Optional<SSLContext> context() {
+    public Optional<SSLContext> context() {
         return isOn || hasFiles() ? Optional.of(read()) : Optional.empty();
     }
 }

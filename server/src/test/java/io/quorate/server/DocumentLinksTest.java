@@ -36,7 +36,7 @@ class DocumentLinksTest {
 
     private static final List<String> MODULES = List.of(
             "core", "storage", "verify", "sim", "mutants", "server", "bench", "doctor", "client", "spark", "cli",
-            "jobs");
+            "tools", "jobs");
 
     private record Link(Path from, Path to, String heading) {}
 

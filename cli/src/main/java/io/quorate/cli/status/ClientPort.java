@@ -32,13 +32,8 @@ public record ClientPort(String host, int port, Access access) implements Cluste
     }
 
     /// Sends a request whose reply has any form.
-    @Nullable
-    Object reply(String... request) throws IOException {
-        var address = InetSocketAddress.createUnresolved(host, port);
-        try (var client =
-                new RespClient(address, ANSWER_MILLIS_MAX, access.tls().orElse(null))) {
-            if (!access.user().isEmpty()) client.call("AUTH", bytes(access.user()), bytes(access.password()));
-            else if (access.hasLogin()) client.call("AUTH", bytes(access.password()));
+    public @Nullable Object reply(String... request) throws IOException {
+        try (var client = connect(ANSWER_MILLIS_MAX)) {
             String[] words = new String[request.length];
             for (int i = 0; i < words.length; i++) words[i] = bytes(request[i]);
             return client.call(words);
@@ -48,6 +43,22 @@ public record ClientPort(String host, int port, Access access) implements Cluste
             throw new IOException(words(error) + hint, refused);
         } catch (SSLException failure) {
             throw new IOException(this + ": " + TlsFailure.of(failure), failure);
+        }
+    }
+
+    /// Connects and logs in.
+    ///
+    /// @param answerMillis longest wait for the connection and for a reply
+    public RespClient connect(int answerMillis) throws IOException {
+        var address = InetSocketAddress.createUnresolved(host, port);
+        var client = new RespClient(address, answerMillis, access.tls().orElse(null));
+        try {
+            if (!access.user().isEmpty()) client.call("AUTH", bytes(access.user()), bytes(access.password()));
+            else if (access.hasLogin()) client.call("AUTH", bytes(access.password()));
+            return client;
+        } catch (IOException failure) {
+            client.close();
+            throw failure;
         }
     }
 

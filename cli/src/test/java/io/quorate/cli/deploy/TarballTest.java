@@ -65,6 +65,12 @@ class TarballTest {
     }
 
     @Test
+    void aScenarioRunsFromAJarThatNodesDoNotLoad() throws Exception {
+        assertThat(release.quorate("scenario", "lost-reply").output()).contains("Passed: ");
+        assertThat(release.home().resolve("lib")).isDirectoryNotContaining("glob:**/quorate-tools*");
+    }
+
+    @Test
     void aJobWithoutSparkNamesBothWaysToGetIt() throws Exception {
         assertThat(batch("sql", "SELECT 1").refusal())
                 .contains("SPARK_HOME", "batch fetch-spark")

@@ -40,7 +40,7 @@ public final class SimDisk implements Disk {
     private Life life;
 
     /// Longest time of an operation without faults.
-    private final long latencyNanosMax;
+    private long latencyNanosMax;
     /// End of the time in which the disk is slow.
     private long slowUntilNanos;
     /// True if there is no room for another file.
@@ -66,6 +66,11 @@ public final class SimDisk implements Disk {
         this.chance = chance;
         this.trace = trace;
         this.latencyNanosMax = chance.between(50_000, 5_000_000);
+    }
+
+    /// Replaces the drawn latency.
+    public void answerWithin(long nanos) {
+        latencyNanosMax = nanos;
     }
 
     // ---- Faults ----

@@ -57,7 +57,7 @@ public final class SimStore implements OrderedStore {
     private SortedMap<Integer, Applied> marks = new TreeMap<>();
     private long batchCount;
 
-    private final double coldness;
+    private double coldness;
     private long latencyNanosMax;
     private boolean isFull;
     /// Time at which the last flush completes; flushes complete in order.
@@ -92,6 +92,12 @@ public final class SimStore implements OrderedStore {
         life = newLife;
         flushedAtNanos = 0;
         failsNext = false;
+    }
+
+    /// Replaces the drawn latency, and has all rows in memory.
+    public void answerWithin(long nanos) {
+        coldness = 0;
+        latencyNanosMax = nanos;
     }
 
     /// Makes the next batch or flush fail.

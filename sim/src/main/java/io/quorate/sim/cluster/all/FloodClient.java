@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A connection that takes its turns in an [AdmissionQueue], as those of the server do.
-final class FloodClient implements Client {
+public final class FloodClient implements Client {
     private final NodeProcess process;
     private final Connection connection;
     private final AdmissionQueue.Place place;
@@ -26,7 +26,7 @@ final class FloodClient implements Client {
     ///
     /// @param user for the queue alone
     /// @param then takes each reply
-    FloodClient(NodeProcess process, AdmissionQueue queue, String user, Consumer<Reply> then) {
+    public FloodClient(NodeProcess process, AdmissionQueue queue, String user, Consumer<Reply> then) {
         this.process = process;
         this.then = then;
         connection = process.connect(this, Connection.Kind.PLAIN);
@@ -37,7 +37,7 @@ final class FloodClient implements Client {
     }
 
     /// Sends a pipeline, on the thread of the process.
-    void send(List<String> lines) {
+    public void send(List<String> lines) {
         if (input.isEmpty()) place.received();
         input.addAll(lines);
         readOn();
@@ -53,6 +53,12 @@ final class FloodClient implements Client {
                                     .toArray(byte[][]::new));
             place.took(connection.busyCount());
         }
+    }
+
+    /// Ends the connection, on the thread of the process.
+    public void close() {
+        place.leave();
+        process.shard(connection).disconnect(connection);
     }
 
     /// True if all requests are answered.

@@ -237,6 +237,11 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         return run.isClean();
     }
 
+    /// The first violation; empty if the run is clean.
+    public Optional<String> violation() {
+        return run.violation();
+    }
+
     /// Ends the run with a violation.
     public void violate(String what) {
         run.violate(what);

@@ -53,10 +53,10 @@ public final class SimNetwork {
     private final Receiver receiver;
 
     /// Longest delay of a frame without faults.
-    private final long delayNanosMax;
+    private long delayNanosMax;
     /// True if a link keeps the order of its frames, as a TCP connection does; connections that are opened again do
     /// not.
-    private final boolean isOrdered;
+    private boolean isOrdered;
 
     private final Map<Link, Long> lastArrivals = new TreeMap<>();
     /// The links that are cut, each with the number of frames that it can still hold.
@@ -97,6 +97,12 @@ public final class SimNetwork {
 
     WireAudit audit() {
         return audit;
+    }
+
+    /// Replaces the drawn delay, and keeps the order of each link's frames.
+    public void deliverWithin(long nanos) {
+        delayNanosMax = nanos;
+        isOrdered = true;
     }
 
     /// Adds a receiver of each message that is sent.

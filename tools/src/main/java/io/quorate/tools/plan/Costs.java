@@ -1,0 +1,93 @@
+package io.quorate.tools.plan;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The processor time of requests, from the rows of benchmarks.
+final class Costs {
+    /// The rows that matter.
+    enum Row {
+        SINGLE_READ("GET 64", 11.2),
+        SINGLE_SYNCED("SET fsync 64", 13.5),
+        SINGLE_BUFFERED("SET buffered 64", 14.0),
+        READ("read 64 plain port", 30),
+        SYNCED("write 64", 104),
+        BUFFERED("buffered write 64", 77);
+
+        private final String title;
+
+        /// The figure in docs/reference/performance.md.
+        private final double published;
+
+        Row(String title, double published) {
+            this.title = title;
+            this.published = published;
+        }
+
+        String title() {
+            return title;
+        }
+    }
+
+    private static final String COLUMN = "CPU s/M";
+    private static final long BYTES_MAX = 64 << 20;
+
+    private final Map<Row, Double> measured = new EnumMap<>(Row.class);
+
+    /// Reads the output of `bench single` and `bench cluster`, as text or as Markdown.
+    Costs(List<Path> files) throws IOException {
+        for (Path file : files) {
+            if (Files.isDirectory(file))
+                throw new IOException(file + " is a folder (--bench takes the output of quorate bench)");
+            byte[] bytes;
+            try (InputStream in = Files.newInputStream(file)) {
+                bytes = in.readNBytes((int) BYTES_MAX);
+            }
+            boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
+            if (read(new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)) > 0) continue;
+            throw new IOException(
+                    file + " has none of these rows of `quorate bench single` and `quorate bench cluster`: "
+                            + Stream.of(Row.values()).map(Row::title).collect(Collectors.joining(", ")));
+        }
+    }
+
+    /// @return the number of rows that were found
+    private int read(String text) {
+        List<String> heads = List.of();
+        int count = 0;
+        for (String line : text.lines().toList()) {
+            List<String> cells =
+                    List.of(line.replaceAll("^[\\s|\uFEFF]+|[\\s|]+$", "").split(" *\\| *| {2,}|\t", -1));
+            if (cells.contains(COLUMN)) heads = cells;
+            // Of a single node, Quorate has the last such column; of a cluster, a line of its own.
+            int column = heads.lastIndexOf(COLUMN);
+            if (column < 0
+                    || cells.size() <= column
+                    || heads.contains("store") && !cells.get(1).equals("quorate")) continue;
+            for (Row row : Row.values()) {
+                if (!row.title.equals(cells.getFirst()) || !cells.get(column).matches("[0-9]{1,6}(\\.[0-9]+)?"))
+                    continue;
+                measured.put(row, Double.parseDouble(cells.get(column)));
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /// Microseconds of all nodes for one request.
+    double micros(Row row) {
+        return measured.getOrDefault(row, row.published);
+    }
+
+    boolean isMeasured(Row row) {
+        return measured.containsKey(row);
+    }
+}

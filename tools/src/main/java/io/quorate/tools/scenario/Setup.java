@@ -1,0 +1,25 @@
+package io.quorate.tools.scenario;
+
+import java.util.Map;
+import java.util.Objects;
+
+/// The choices for one run of a scenario.
+///
+/// @param remedy the number of the run; 0 for the one without a remedy
+/// @param option the words that set this run apart
+record Setup(long seed, Map<Knob, Long> knobs, int remedy, String option) {
+    long get(Knob knob) {
+        return Objects.requireNonNull(knobs.get(knob));
+    }
+
+    boolean hasRemedy() {
+        return remedy > 0;
+    }
+
+    /// Three nodes with the table `t`.
+    Stage stage(String tableOptions) {
+        var stage = new Stage(seed, 3);
+        stage.create(tableOptions);
+        return stage;
+    }
+}

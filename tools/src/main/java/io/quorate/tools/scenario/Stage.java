@@ -1,0 +1,311 @@
+package io.quorate.tools.scenario;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.control.Change;
+import io.quorate.core.control.Founding;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Placement;
+import io.quorate.core.control.Rearrangement;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.User;
+import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.table.Preset;
+import io.quorate.core.table.TableName;
+import io.quorate.sim.cluster.control.ControlPlaneView;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.tools.report.Figure;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A simulated cluster with right clocks, a local network, fast disks, and no faults but those that the caller adds.
+/// Nodes are numbered from 1, and all times are simulated nanoseconds.
+public final class Stage {
+    public static final long MILLI = 1_000_000;
+    public static final long SECOND = 1_000 * MILLI;
+
+    /// Longer than a node takes to refuse a request.
+    private static final long TIMEOUT = 10 * SECOND;
+
+    private static final long PATIENCE = 600 * SECOND;
+    private static final long LOOK_NANOS = 50_000;
+    private static final long NETWORK_NANOS = 200_000;
+    private static final long DISK_NANOS = 500_000;
+    private static final long STORE_NANOS = 100_000;
+    private static final int PARTITIONS = 16;
+
+    private final ClusterRun<NodeProcess> run;
+    private final ControlPlaneView<NodeProcess> view;
+    private int openCount;
+
+    public Stage(long seed, int nodeCount) {
+        this(seed, Collections.nCopies(nodeCount, ""), 0, NodeConfig.DEFAULT);
+    }
+
+    /// @param regions the region of each node; empty for none
+    /// @param distance the round trip between two regions
+    Stage(long seed, List<String> regions, long distance, NodeConfig config) {
+        run = new ClusterRun<>(seed, its -> {
+            its.useShards(1, 1);
+            its.spread(id -> regions.get((int) id.value() - 1), distance);
+            List<Newcomer> founders = IntStream.range(0, regions.size())
+                    .mapToObj(i -> Draws.inRegion(Draws.newcomer(new NodeId(i + 1L), 1), regions.get(i)))
+                    .toList();
+            Change.Formed formed = Founding.formed(
+                    its.chance().next(),
+                    new Partitioning(PARTITIONS),
+                    founders,
+                    Preset.STRONG.table(TableName.DEFAULT));
+            return new NodeCluster(
+                    its,
+                    Rules.ALL,
+                    formed,
+                    new NodeCluster.Clocks(0, true, config.leaseTerms()),
+                    RouteConfig.DEFAULT,
+                    _ -> config);
+        });
+        view = new ControlPlaneView<>(run.fleet());
+        run.fleet().network().deliverWithin(NETWORK_NANOS);
+        for (SimNode<NodeProcess> node : run.fleet().nodes()) {
+            node.machine().heal();
+            node.disk().answerWithin(DISK_NANOS);
+            node.machine().store().answerWithin(STORE_NANOS);
+            node.clocks().setSpeed(0);
+            run.start(node);
+        }
+        awaitServing();
+    }
+
+    // ---- The cluster ----
+
+    /// Creates the table `t`, and waits until its replicas and leaders are in place.
+    public void create(String options) {
+        ask(1, "TABLE CREATE t " + options);
+        await(() -> NodeCluster.isOpen(run.fleet(), "t"));
+        await(() -> NodeCluster.unfinished(run.fleet()).any().isEmpty());
+        pass(SECOND);
+    }
+
+    public Metadata metadata() {
+        return view.newest();
+    }
+
+    /// The partition of a key of `t`, which has leaders.
+    PartitionState partitionOf(String key) {
+        Metadata now = metadata();
+        Placement placement = now.placements()
+                .of(now.tables().find("t").orElseThrow().table().placement())
+                .orElseThrow();
+        return placement
+                .partitions()
+                .get(placement.spans().numberOf(HashSlot.of(key.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    public int leaderOf(String key) {
+        return (int) partitionOf(key).leader().orElseThrow().node().value();
+    }
+
+    /// A key of `t` with a certain leader.
+    String keyLedBy(IntPredicate isMeant) {
+        return IntStream.range(0, HashSlot.COUNT)
+                .mapToObj(i -> "t:" + i)
+                .filter(key -> isMeant.test(leaderOf(key)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The node that decides on failovers.
+    int controller() {
+        await(() -> view.controller().isPresent());
+        return (int) view.controller().orElseThrow().id().value();
+    }
+
+    /// The next node; after the last one, the first.
+    public int after(int node) {
+        return node % run.fleet().nodes().size() + 1;
+    }
+
+    SimNode<NodeProcess> node(int number) {
+        return run.fleet().find(new NodeId(number)).orElseThrow();
+    }
+
+    ClusterRun<NodeProcess> run() {
+        return run;
+    }
+
+    /// Sets the silence after which the replicas of a node are rebuilt.
+    public void repairAfter(long nanos) {
+        node(1).running().node().members().ask(new Rearrangement.RepairAfter(nanos / MILLI), _ -> {});
+        await(() -> metadata().members().repairAfterMillis().isPresent());
+    }
+
+    // ---- Faults ----
+
+    /// Lets the messages to and from a node take longer.
+    void delay(int node, long nanos) {
+        run.fleet().network().distance(new NodeId(node), nanos);
+    }
+
+    void cutOff(int node) {
+        run.fleet().cutOff(new NodeId(node), true, true);
+    }
+
+    void heal() {
+        run.fleet().network().healCuts();
+    }
+
+    /// Takes a node's power. Unlike after `kill -9`, the others notice only its silence.
+    public void crash(int node) {
+        run.losePower(node(node));
+    }
+
+    /// Crashes the leader of a key.
+    ///
+    /// @return the time until a write is acknowledged again
+    long failover(String key) {
+        int leader = leaderOf(key);
+        long crashed = now();
+        crash(leader);
+        List<Answer> writes = new ArrayList<>();
+        for (; Answer.doneCount(writes) == 0; pass(20 * MILLI)) {
+            if (now() > crashed + PATIENCE)
+                throw new IllegalStateException("no failover for " + Figure.nanos(PATIENCE));
+            send(after(leader), writes::add, "INCR " + key);
+        }
+        return now() - crashed;
+    }
+
+    public void start(int node) {
+        run.start(node(node));
+    }
+
+    // ---- Time ----
+
+    public long now() {
+        return run.nowNanos();
+    }
+
+    public void pass(long nanos) {
+        run.runUntil(now() + nanos);
+        checkClean();
+    }
+
+    void awaitServing() {
+        await(view::isServing);
+    }
+
+    /// Waits until no client waits.
+    public void awaitAnswers() {
+        await(() -> openCount == 0, LOOK_NANOS);
+    }
+
+    public void await(BooleanSupplier isSo) {
+        await(isSo, 10 * MILLI);
+    }
+
+    private void await(BooleanSupplier isSo, long lookNanos) {
+        if (run.await(isSo, PATIENCE, lookNanos)) return;
+        checkClean();
+        throw new IllegalStateException("the simulated cluster has stood still for " + Figure.nanos(PATIENCE));
+    }
+
+    private void checkClean() {
+        run.violation().ifPresent(what -> {
+            throw new IllegalStateException("the simulator has found a violation: " + what);
+        });
+    }
+
+    // ---- Clients ----
+
+    /// Sends requests on a new connection to the plain port, and waits for the replies.
+    Answer ask(int node, String... lines) {
+        List<Answer> answers = new ArrayList<>();
+        send(node, answers::add, lines);
+        await(() -> !answers.isEmpty(), LOOK_NANOS);
+        return answers.getFirst();
+    }
+
+    /// Repeats requests until they are done.
+    Answer insist(int node, String... lines) {
+        for (long until = now() + PATIENCE; ; pass(100 * MILLI)) {
+            Answer answer = ask(node, lines);
+            if (answer.isDone() || now() > until) return answer;
+        }
+    }
+
+    /// As [#ask], without waiting.
+    ///
+    /// @param lines a request each, with blanks between its words
+    public void send(int node, Consumer<Answer> then, String... lines) {
+        var call = new Call(lines.length, then);
+        node(node).process().ifPresentOrElse(process -> call.begin(process, lines), () -> run.after(0, call::end));
+        run.after(TIMEOUT, call::end);
+    }
+
+    private final class Call implements Client {
+        private final long sentNanos = now();
+        private final List<Reply> replies = new ArrayList<>();
+        private final int requestCount;
+        private final Consumer<Answer> then;
+        private Runnable close = () -> {};
+        private boolean isOver;
+
+        Call(int requestCount, Consumer<Answer> then) {
+            this.requestCount = requestCount;
+            this.then = then;
+            openCount++;
+        }
+
+        void begin(NodeProcess process, String... lines) {
+            process.life().after(0, () -> {
+                Connection connection = process.connect(this, Connection.Kind.PLAIN);
+                close = () ->
+                        process.life().after(0, () -> process.shard(connection).disconnect(connection));
+                for (String line : lines) {
+                    byte[][] words = Stream.of(line.split(" ", -1))
+                            .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                            .toArray(byte[][]::new);
+                    process.shard(connection).receive(connection, words);
+                }
+            });
+        }
+
+        @Override
+        public void reply(Reply reply) {
+            if (isOver) return;
+            replies.add(reply);
+            if (replies.size() == requestCount) run.after(0, this::end);
+        }
+
+        @Override
+        public User user() {
+            return User.DEFAULT;
+        }
+
+        void end() {
+            if (isOver) return;
+            isOver = true;
+            openCount--;
+            close.run();
+            then.accept(new Answer(List.copyOf(replies), replies.size() == requestCount, now() - sentNanos));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.tools.verify;
+
+import io.quorate.tools.report.Figure;
+import io.quorate.verify.durability.Durability;
+import io.quorate.verify.durability.Loss;
+import io.quorate.verify.history.Call;
+import io.quorate.verify.history.History;
+import io.quorate.verify.history.Outcome;
+import io.quorate.verify.model.Register;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Durability: each key is written once, and all are read at the end.
+final class Entries implements Workload {
+    private static final int KEYS_AT_ONCE = 200;
+    private static final int DRAWN = 8;
+
+    private final String prefix;
+    private final History<Register.Operation, Register.Result> history = new History<>();
+    private final AtomicInteger count = new AtomicInteger();
+    private final Map<String, String> found = new LinkedHashMap<>();
+    private int readCount;
+
+    Entries(String prefix) {
+        this.prefix = prefix + "entry";
+    }
+
+    @Override
+    public String name() {
+        return "durability";
+    }
+
+    @Override
+    public void step(Session session) throws IOException {
+        String value = Integer.toString(count.getAndIncrement());
+        session.record(history, prefix + value, new Register.Write(value), () -> {
+            session.ask("SET", prefix + value, value);
+            return new Register.Done();
+        });
+    }
+
+    @Override
+    public Finding check(Session session) throws IOException {
+        long began = session.now();
+        while (readCount < count.get()) {
+            List<String[]> reads = IntStream.range(readCount, Math.min(count.get(), readCount + KEYS_AT_ONCE))
+                    .mapToObj(number -> new String[] {"GET", prefix + number})
+                    .toList();
+            for (Object value : session.askAll(reads)) {
+                if (value != null) found.put(prefix + readCount, value.toString());
+                readCount++;
+            }
+        }
+        List<Loss> losses = Durability.ofRegisters(history, found);
+        if (losses.isEmpty()) return Finding.holds("every acknowledged write is there");
+        List<Call<?, ?>> lost = losses.stream()
+                .<Call<?, ?>>mapMulti((loss, sink) -> {
+                    if (loss instanceof Loss.LostWrite write) sink.accept(write.acknowledged());
+                })
+                .sorted(Comparator.comparingLong(Call::invoked))
+                .toList();
+        String summary = lost.isEmpty()
+                ? ""
+                : lost.size() + " acknowledged writes are lost, from "
+                        + Figure.seconds(lost.getFirst().invoked() / 1e6) + " to "
+                        + Figure.seconds(lost.getLast().invoked() / 1e6) + " after the start\n";
+        List<Call<?, ?>> culprits = lost.stream().limit(DRAWN).toList();
+        List<Call<?, ?>> drawn = new ArrayList<>(culprits);
+        long ended = session.now();
+        for (Call<?, ?> write : culprits.subList(0, Math.min(1, culprits.size()))) {
+            drawn.add(new Call<>(
+                    session.number(),
+                    write.key(),
+                    new Register.Read(),
+                    began,
+                    new Outcome.Completed<>(ended, new Register.Found(Optional.ofNullable(found.get(write.key()))))));
+        }
+        return new Finding(
+                Finding.Verdict.VIOLATED,
+                summary + losses.stream().limit(DRAWN).map(Loss::toString).collect(Collectors.joining("\n")),
+                drawn,
+                culprits);
+    }
+
+    @Override
+    public Stream<String> keys() {
+        return IntStream.range(0, count.get()).mapToObj(number -> prefix + number);
+    }
+}

@@ -1,0 +1,86 @@
+package io.quorate.tools.verify;
+
+import io.quorate.verify.history.Call;
+import io.quorate.verify.history.History;
+import io.quorate.verify.linearizability.Linearizability;
+import io.quorate.verify.linearizability.Verdict;
+import io.quorate.verify.model.Register;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Linearizability: clients read and write the same key. The key changes after some successes, which keeps each
+/// search short and lets a key outlast an outage. In the end all keys are read once more.
+final class Registers implements Workload {
+    private static final int OPERATIONS_OF_A_KEY = 60;
+    private static final int DRAWN = 12;
+
+    private final String prefix;
+    private final History<Register.Operation, Register.Result> history = new History<>();
+    private final AtomicInteger count = new AtomicInteger();
+
+    private final AtomicInteger successCount = new AtomicInteger();
+    private int readCount;
+
+    Registers(String prefix) {
+        this.prefix = prefix + "register";
+    }
+
+    @Override
+    public String name() {
+        return "linearizability";
+    }
+
+    @Override
+    public void step(Session session) throws IOException {
+        String key = prefix + successCount.get() / OPERATIONS_OF_A_KEY;
+        if (ThreadLocalRandom.current().nextBoolean()) {
+            read(session, key);
+        } else {
+            String value = Integer.toString(count.getAndIncrement());
+            session.record(history, key, new Register.Write(value), () -> {
+                session.ask("SET", key, value);
+                return new Register.Done();
+            });
+        }
+        successCount.incrementAndGet();
+    }
+
+    private void read(Session session, String key) throws IOException {
+        session.record(
+                history,
+                key,
+                new Register.Read(),
+                () -> new Register.Found(
+                        Optional.ofNullable(session.ask("GET", key)).map(Object::toString)));
+    }
+
+    @Override
+    public Finding check(Session session) throws IOException {
+        for (; readCount <= successCount.get() / OPERATIONS_OF_A_KEY; readCount++) read(session, prefix + readCount);
+        return switch (Linearizability.check(new Register(), history)) {
+            case Verdict.Linearizable _ -> Finding.holds("one order explains all reads and writes");
+            case Verdict.Undecided undecided -> Finding.undecided(undecided.toString());
+            case Verdict.Violation found -> {
+                List<Call<?, ?>> drawn = new ArrayList<>(found.order()
+                        .subList(
+                                Math.max(0, found.order().size() - DRAWN),
+                                found.order().size()));
+                found.left().stream().limit(DRAWN).forEach(drawn::add);
+                drawn.add(found.unexplained());
+                yield new Finding(Finding.Verdict.VIOLATED, found.toString(), drawn, List.of(found.unexplained()));
+            }
+        };
+    }
+
+    @Override
+    public Stream<String> keys() {
+        return IntStream.rangeClosed(0, successCount.get() / OPERATIONS_OF_A_KEY)
+                .mapToObj(number -> prefix + number);
+    }
+}

@@ -1,0 +1,138 @@
+package io.quorate.tools.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.typesafe.config.Config;
+import io.quorate.bench.figures.FigureTable;
+import io.quorate.server.QuorateCluster;
+import io.quorate.server.client.RespClient;
+import io.quorate.sim.cluster.moves.ScaleTrial;
+import io.quorate.tools.Run;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PlanTest {
+    private static double share(Config grown, int row) {
+        return grown.getConfigList("placements").get(row).getDouble("moved-share");
+    }
+
+    @Test
+    void growthMakesTheCopiesThatTheControllerMakes() {
+        List<ScaleTrial.Step> steps = new ArrayList<>();
+        new ScaleTrial(10, 64, () -> 0).run(steps::add);
+
+        Config grown = Run.json("plan grow --nodes 10 --to 11 --zones 3 --data 1gib");
+
+        assertThat(grown.getInt("new-copies")).isEqualTo(steps.get(1).copyCount());
+        assertThat(share(grown, 0)).isCloseTo(grown.getInt("new-copies") / 192.0, within(1e-9));
+        assertThat(share(grown, 1)).isCloseTo(1 / 11.0, within(1e-9));
+        assertThat(share(grown, 2)).isCloseTo(10 / 11.0, within(1e-9));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "n3, false, false",
+        "n2 n3, true, true",
+        "n3 n=1, true, true",
+        "n3 ack=all, true, false",
+        "n2 n3 ack=all, true, false",
+        "n3 ack=leader, false, true",
+        "n2 n3 AS available, false, true",
+        "n3 replication=quorum w=3 r=1, true, false",
+        "z1 --nodes 9 --zones 3, false, false",
+        "z1 --nodes 8 --zones 2, true, true",
+        "eu --nodes 9 --regions eu;us;ap survive=region, false, false",
+        "eu --nodes 9 --regions eu;us;ap leader-region=eu survive=zone, true, true",
+        "us --nodes 9 --regions eu;us;ap leader-region=eu survive=zone, false, false"
+    })
+    void aLossStopsTheTablesThatNeedTheLostNodes(String words, boolean stops, boolean losesData) {
+        Config table = Run.json("plan lose " + words.replace(';', ','))
+                .getConfigList("tables")
+                .getFirst();
+        assertThat(List.of(table.getBoolean("stops"), table.getBoolean("loses-data")))
+                .containsExactly(stops, losesData);
+    }
+
+    @Test
+    void aSmallLoadNeedsOneNode() {
+        assertThat(Run.of("plan size --reads 5k --writes 500 --data 10gib").out())
+                .contains("one node is enough");
+        assertThat(Run.of("plan size --reads 5k --data 2tib").out()).doesNotContain("one node is enough");
+        assertThat(Run.of("plan size --writes 5k --request-bytes 1mib").out()).doesNotContain("one node is enough");
+    }
+
+    @Test
+    void nodesThatHoldNothingOfATableDoNotHelp() {
+        String load = "plan size --writes 200k --regions eu,us,ap ";
+        assertThat(Run.json(load + "leader-region=eu survive=zone").getInt("nodes"))
+                .isEqualTo(3 * Run.json(load + "n=3").getInt("nodes"));
+        assertThat(Run.json(load + "partition=one").getBoolean("fits")).isFalse();
+    }
+
+    @Test
+    void theSizeFollowsABenchmark(@TempDir Path folder) throws IOException {
+        var table = new FigureTable("row", "store", "/s", "p50/p99/p99.9 us", "CPU s/M");
+        table.add(List.of("write 64", "quorate", "10.0k [9.00k-11.0k]", "1/2/3", "200.0"));
+        table.add(List.of("write 64", "etcd", "2.00k", "1/2/3", "900.0"));
+        List<Path> files = List.of(
+                Files.writeString(folder.resolve("text"), table.text()),
+                Files.writeString(
+                        folder.resolve("markdown"), table.markdown().replace("\n", "\r\n"), StandardCharsets.UTF_16));
+        for (Path file : files) {
+            // 20 busy cores are half of ten nodes, and one more may fail.
+            assertThat(Run.json("plan size --writes 100k --cores 4 --bench", file.toString())
+                            .getInt("nodes"))
+                    .isEqualTo(11);
+        }
+        Path other = Files.writeString(folder.resolve("other"), "no table");
+        assertThat(Run.of("plan size --writes 1 --bench", other.toString()).err())
+                .contains("has none of these rows");
+    }
+
+    @Test
+    void aWriteIsPaidOnceForEachFurtherRegion() {
+        String load =
+                "plan size --writes 1024 --reads 1m --request-bytes 1mib --price 2 --regions eu,us,ap leader-region=eu ";
+        assertThat(Run.json(load + "survive=zone").getDouble("monthly-cost")).isZero();
+        assertThat(Run.json(load + "survive=region").getDouble("monthly-cost"))
+                .isCloseTo(2 * 2 * Hazard.YEAR / 12, within(1.0));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunningClusterIsAskedForItsPlacement(@TempDir Path folder) throws Exception {
+        try (var cluster = QuorateCluster.start(3, folder);
+                var client = new RespClient(cluster.port(0))) {
+            client.call("TABLE", "CREATE", "single", "n=1");
+            client.call("TABLE", "CREATE", "carts", "AS", "available");
+            String port = " --port " + cluster.port(1);
+            long held = ((List<?>) Objects.requireNonNull(client.call("TABLE", "PARTITIONS", "single")))
+                    .stream()
+                            .filter(part -> part.toString().contains("replicas, [n3]"))
+                            .count();
+
+            List<? extends Config> tables = Run.json("plan lose n3" + port).getConfigList("tables");
+
+            assertThat(tables)
+                    .extracting(table -> table.getString("table") + " " + table.getInt("lose-all-keys"))
+                    .containsExactly("carts 0", "default 0", "single " + held);
+            assertThat(held).isPositive();
+            assertThat(share(Run.json("plan grow --to 4 --new-zone" + port), 0)).isCloseTo(0.25, within(0.02));
+            assertThat(Run.json("plan year --years 20" + port).getConfigList("figures"))
+                    .hasSize(18);
+            assertThat(Run.json("plan size --reads 1k" + port).getInt("nodes-given"))
+                    .isEqualTo(3);
+        }
+    }
+}
