@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +63,7 @@ final class QuorateServers implements Servers {
             boolean isOther = String.valueOf(refused.getMessage()).contains("unknown command");
             throw isOther ? new IOException(first + " is no node of Quorate: add --redis", refused) : refused;
         }
+        refuseSeveralStores();
         try {
             addMembers(ClusterReport.ask(first));
         } catch (IOException alone) {
@@ -75,6 +78,24 @@ final class QuorateServers implements Servers {
         }
         notes.add("Nodes: " + nodes.stream().map(ClientPort::toString).collect(Collectors.joining(", ")) + ".");
         return notes;
+    }
+
+    /// In another store the tables are missing, and the keys would stay in its table `default`.
+    private void refuseSeveralStores() throws IOException {
+        Set<String> stores = new HashSet<>();
+        for (ClientPort node : nodes) {
+            try (RespClient client = answering(node)) {
+                switch (client.ask("NODE", "REPORT")) {
+                    case String said -> stores.add(ClusterReport.ask(() -> said).cluster());
+                    case RespClient.Refused(String why)
+                    when why.contains("does not belong") -> stores.add(node.toString());
+                    case null, default -> {}
+                }
+            } catch (IOException silent) {
+                // A node that is down cannot be asked.
+            }
+        }
+        if (stores.size() > 1) throw new IOException(nodes + " are not nodes of one cluster: verify one at a time");
     }
 
     private ClientPort firstAlive() throws IOException {
@@ -173,7 +194,7 @@ final class QuorateServers implements Servers {
                         each + " stands still, and may yet carry out some writes: when it is back, delete the keys "
                                 + table + "*.");
             } catch (IOException ended) {
-                // Its requests have ended with it.
+                // The requests to a process end with the process.
             }
         }
         return warnings;

@@ -16,9 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Convergence: clients add to sets. In the end all replicas must show the same members: each that was acknowledged,
-/// and
-/// none that was refused.
+/// Convergence: clients add to sets. In the end all replicas must show the same members: all acknowledged ones,
+/// and no refused one.
 final class Sets implements Workload {
     private static final int MEMBERS_OF_A_SET = 200;
     private static final int DRAWN = 8;
@@ -56,15 +55,15 @@ final class Sets implements Workload {
     @Override
     public Finding check(Session session) throws IOException {
         Map<ClientPort, Set<String>> views = new LinkedHashMap<>();
-        List<ClientPort> silent = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
         for (ClientPort replica : servers.replicas()) {
             try (RespClient client = replica.connect(Servers.ANSWER_MILLIS)) {
                 views.put(replica, additionsAt(client));
             } catch (IOException failure) {
-                silent.add(replica);
+                silent.add(replica + " (" + failure.getMessage() + ")");
             }
         }
-        if (views.isEmpty()) throw new IOException("no replica answers");
+        if (views.isEmpty()) throw new IOException("no replica answers: " + silent);
         if (views.values().stream().distinct().count() > 1)
             throw new IOException("the replicas at " + views.keySet() + " still differ");
         Set<String> found = views.values().iterator().next();
@@ -81,7 +80,7 @@ final class Sets implements Workload {
                     List.of(),
                     List.of());
         if (missing.isEmpty() && views.size() == 1 && servers.isReplicated())
-            throw new IOException("only one replica answers, so none can be compared");
+            throw new IOException("only one replica answers, so none can be compared; silent: " + silent);
         if (missing.isEmpty())
             return Finding.holds("replicas that show the same members: " + views.size()
                     + (silent.isEmpty() ? "" : "; no answer from " + silent));
@@ -98,8 +97,7 @@ final class Sets implements Workload {
                 drawn);
     }
 
-    /// True if a read with the table's own promise misses an addition, too. The nodes that were asked may all be
-    /// behind.
+    /// True if a read with the table's own promise misses an addition, too: all asked nodes may be behind.
     private static boolean isConfirmed(Session session, Call<String, String> missing) throws IOException {
         return Servers.texts(session.ask("SMEMBERS", missing.key())).stream()
                 .map(Sets::addition)

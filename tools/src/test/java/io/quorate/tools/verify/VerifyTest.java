@@ -181,6 +181,21 @@ class VerifyTest {
     }
 
     @Test
+    void addressesOfTwoStoresAreRefusedBeforeAnyWrite() throws Exception {
+        try (var one = QuorateCluster.start(1, folder.resolve("a"));
+                var other = QuorateCluster.start(1, folder.resolve("b"))) {
+            List<ClientPort> both = at(one.port(0), other.port(0));
+
+            Run run = Run.of(
+                    "verify --seconds 1 --address " + both.getFirst() + "," + both.getLast() + " --report",
+                    folder.resolve("page").toString());
+
+            assertThat(run.err()).contains("are not nodes of one cluster");
+            assertThat(both.getLast().reply("DBSIZE")).isEqualTo(0L);
+        }
+    }
+
+    @Test
     void tooFewOperationsAreUndecided() throws Exception {
         try (var redis = RedisServer.startFromPath(folder)) {
             Path page = folder.resolve("report.html");
