@@ -18,9 +18,8 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// The JVM's ahead-of-time cache of a node's classes, which about halves the start of each process. The slow tests
-/// start
-/// hundreds. It is written before the first of them, to the file that the pom names among the JVM's flags.
+/// The JVM's ahead-of-time cache of a node's classes, for the hundreds of processes that the slow tests start. The
+/// cache is written before the first of them, to the file that the pom names among the JVM's flags.
 public final class ClassArchive implements BeforeAllCallback {
     private static final String FLAG = "-XX:AOTCache=";
 

@@ -55,7 +55,7 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
                 .toList();
     }
 
-    /// One of the tables that share partitions, for all partitions.
+    /// The first table of each placement. Tables that share a placement share its partitions.
     List<Table> owners() {
         Set<Integer> seen = new TreeSet<>();
         return tables().stream()

@@ -131,7 +131,7 @@ final class Session implements AutoCloseable {
         try {
             if (client != null) client.close();
         } catch (IOException gone) {
-            // It is closed anyway.
+            // The socket is closed despite the error.
         }
         client = null;
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// One run: prepares its keys, lets the clients work at a bounded rate, checks, and cleans up.
+/// A run of `verify`: set-up, work at a bounded rate, checks, and clean-up.
 final class Verification {
     /// Fewer successful operations of a workload prove nothing.
     static final int OPERATIONS_MIN = 100;

@@ -34,7 +34,7 @@ public final class VerifyCommand extends ReportCommand {
     /// The histories are kept in memory.
     private static final int OPERATIONS_MAX = 1_000_000;
 
-    /// One operation a second for each client.
+    /// The lowest rate, at which each client sends an operation a second.
     private static final int RATE_MIN = 12;
 
     private static final int UNDECIDED = 3;
