@@ -20,9 +20,6 @@ final class DiskReads implements AutoCloseable {
     /// A scan of more rows than this takes some ten milliseconds.
     private static final int SHORT_SCAN_ROWS_MAX = 10_000;
 
-    /// Longest key or value that a scan reads through its own buffer.
-    private static final int COPIED_BYTES_MAX = 1_024;
-
     /// Rows that a scan reads before it gives way: some ten microseconds.
     private static final int ROWS_PER_YIELD = 8;
 
@@ -32,6 +29,7 @@ final class DiskReads implements AutoCloseable {
     private final RocksDB db;
     private final Garbage garbage;
     private final ReadOptions ordinary = new ReadOptions();
+    private final ReadOptions uncached = new ReadOptions().setFillCache(false);
 
     /// @param garbage is told of the dead rows that scans step over
     DiskReads(RocksDB db, Garbage garbage) {
@@ -50,13 +48,27 @@ final class DiskReads implements AutoCloseable {
         return value == null ? OrderedStore.ABSENT : value;
     }
 
-    /// Reads the block of a row into the block cache.
-    void cache(Run run, RowKey key) {
+    /// Reads a row for [ExpectedRows]. The block of a long value goes into the block cache instead.
+    ///
+    /// @return the value, [OrderedStore#ABSENT] or [OrderedStore#NOT_RESIDENT]
+    byte[] expected(Run run, RowKey key) {
         try {
+            byte[] room = new byte[ExpectedRows.VALUE_BYTES_MAX];
+            int length = db.get(uncached, run.keyOf(key), room);
+            if (length == RocksDB.NOT_FOUND) return OrderedStore.ABSENT;
+            if (length <= room.length) return Arrays.copyOf(room, length);
             Page _ = prefix(run, key);
         } catch (RocksDBException failure) {
             // Reported to the request that reads the row.
         }
+        return OrderedStore.NOT_RESIDENT;
+    }
+
+    /// The page that a scan of one row's prefix gives for a value or [OrderedStore#ABSENT].
+    static Page prefixOf(RowKey key, byte[] value) {
+        if (OrderedStore.isAbsent(value)) return Page.NOTHING;
+        byte[] prefix = Arrays.copyOf(value, Math.min(value.length, Scan.PREFIX_BYTES));
+        return new Page(List.of(new Page.Row(key, prefix, value.length)), Optional.empty());
     }
 
     /// The rows of a scan, all as of one moment: an iterator reads a snapshot.
@@ -88,14 +100,11 @@ final class DiskReads implements AutoCloseable {
         iterator.seek(run.keyOf(scan.from()));
         int seen = 0;
         long bytes = 0;
-        // An array that native code allocates costs more than a copy from this one.
-        byte[] room = new byte[COPIED_BYTES_MAX];
+        var copier = new RowCopier();
         for (; iterator.isValid() && seen < scan.rowCountMax() && !scan.isFull(bytes); seen++) {
             if (seen % ROWS_PER_YIELD == 0) giveWay(scan, startNanos);
-            int keyLength = iterator.key(room);
-            byte[] key = keyLength <= room.length ? Arrays.copyOf(room, keyLength) : iterator.key();
-            int valueLength = iterator.value(room);
-            byte[] value = valueLength <= room.length ? Arrays.copyOf(room, valueLength) : iterator.value();
+            byte[] key = copier.key(iterator);
+            byte[] value = copier.value(iterator);
             bytes += run.prefix().length + scan.keep(run.rowOf(key), value, rows);
             iterator.next();
             if (rows.size() == scan.filter().keptCountMax()) break;
@@ -152,5 +161,6 @@ final class DiskReads implements AutoCloseable {
     @Override
     public void close() {
         ordinary.close();
+        uncached.close();
     }
 }

@@ -37,6 +37,7 @@ final class MemoryReads implements AutoCloseable {
     private final RocksDB db;
     private final Garbage garbage;
     private final LookedPages looked = new LookedPages();
+    private final RowCopier copier = new RowCopier();
     private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final ReadOptions withFiles = new ReadOptions();
     /// The neighbours of a head row are random keys: its block is not worth a place in the block cache.
@@ -151,8 +152,8 @@ final class MemoryReads implements AutoCloseable {
             List<Page.Row> rows = new ArrayList<>();
             long bytes = 0;
             for (iterator.seek(run.keyOf(scan.from())); iterator.isValid(); iterator.next()) {
-                byte[] key = iterator.key();
-                byte[] value = iterator.value();
+                byte[] key = copier.key(iterator);
+                byte[] value = copier.value(iterator);
                 scan.keep(run.rowOf(key), value, rows);
                 bytes += key.length + (long) value.length;
                 // Stops here: the step to the next row may pass any number of deleted ones.

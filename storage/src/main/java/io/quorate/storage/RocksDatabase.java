@@ -23,6 +23,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.HyperClockCache;
+import org.rocksdb.IndexSearchType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Logger;
 import org.rocksdb.Options;
@@ -39,6 +40,10 @@ final class RocksDatabase implements AutoCloseable {
 
     /// Bits of Bloom filter for each row: a false positive rate of about 1 %.
     private static final double FILTER_BITS_PER_ROW = 10;
+    /// Most variation of the gaps between the keys of an index that is searched by interpolation, as their standard
+    /// deviation over their mean.
+    private static final double UNIFORM_VARIATION = 0.5;
+
     /// Files in level 0 at which writes stop until compaction catches up. A read may have to search each of them.
     static final int LEVEL_0_FILES_MAX = 24;
     /// Bytes or files in level 0 at which it is compacted. Each compaction rewrites the whole next level, so it should
@@ -282,6 +287,9 @@ final class RocksDatabase implements AutoCloseable {
                 // Indexes and filters stay in memory, outside the cache, at about two bytes a row: if they were
                 // evicted, no read could be answered on the shard's thread.
                 .setCacheIndexAndFilterBlocks(false)
+                // Heads begin with hashes, so their places in an index can be estimated.
+                .setIndexSearchType(IndexSearchType.kAuto)
+                .setUniformCvThreshold(UNIFORM_VARIATION)
                 .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash);
         return withInsertHints()
                 .setCreateIfMissing(true)

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -48,8 +49,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private static final int WAITING_WRITES_MAX = 1 << 16;
     /// Threads for rows that are expected: a disk answers several reads at once as fast as one.
     private static final int AHEAD_THREADS = 4;
-    /// Expected rows that may be queued. Further ones would be read too late to help.
-    private static final int WAITING_AHEAD_MAX = 4_096;
+
     /// The partition whose rows are written without a prefix: that of a single node.
     private static final int PLAIN_PARTITION = 0;
     /// A filter takes at most this part of the heap: 24 MiB of 768, for 25 million rows.
@@ -60,6 +60,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final Executor shard;
     private final MemoryReads memoryReads;
     private final DiskReads diskReads;
+    private final ExpectedRows expected;
     private final DiskWrites diskWrites;
     private final AbsenceFilter tokens;
     private final AbsenceFilter keys;
@@ -109,8 +110,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         compactions = new Compactions(database.db(), folder, garbage, diskWrites::flush);
         waitingReadsMax = config.waitingReadsMax();
         readers = threads("rows-read", config.readerCount(), waitingReadsMax);
-        ahead = threads("rows-ahead", AHEAD_THREADS, WAITING_AHEAD_MAX);
-        ahead.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        ahead = threads("rows-ahead", AHEAD_THREADS, ExpectedRows.COUNT_MAX);
+        expected = new ExpectedRows(ahead, diskReads::expected);
         longScans = threads("rows-scan", 1, waitingReadsMax);
         bulkScans = threads(
                 "rows-bulk", Math.max(1, Runtime.getRuntime().availableProcessors() / 2 / storeCount), waitingReadsMax);
@@ -226,7 +227,8 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         Run run = runs.get(partition);
         AbsenceFilter filter = KeptRows.isOnce(key) ? tokens : keys;
         if (run == null || filter.lacks(key)) return ABSENT;
-        byte[] value = memoryReads.get(run, key);
+        byte[] value = expected.get(run, key);
+        if (value == null) value = memoryReads.get(run, key);
         if (OrderedStore.isAbsent(value)) filter.missed(key);
         return value;
     }
@@ -240,20 +242,41 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     @Override
     public void expect(int partition, RowKey key) {
         Run run = runs.get(partition);
-        if (run != null) ahead.execute(() -> diskReads.cache(run, key));
+        if (run != null && !keys.lacks(key)) expected.expect(run, key);
     }
 
     @Override
     public void fetch(int partition, RowKey key, Consumer<Fetched<byte[]>> then) {
         Run run = runs.get(partition);
-        read(readers, () -> run == null ? ABSENT : diskReads.row(run, key), then);
+        Runnable anew = () -> read(readers, () -> run == null ? ABSENT : diskReads.row(run, key), then);
+        join(run, key, value -> then.accept(new Fetched.Value<>(value)), anew);
     }
 
     @Override
     public void fetch(int partition, Scan scan, Consumer<Fetched<Page>> then) {
         Run run = runs.get(partition);
         Executor thread = scan.filter().isBulk() ? bulkScans : DiskReads.isLong(scan) ? longScans : readers;
-        read(thread, () -> run == null ? new Page(List.of(), Optional.empty()) : diskReads.page(run, scan), then);
+        Runnable anew = () -> read(thread, () -> run == null ? Page.NOTHING : diskReads.page(run, scan), then);
+        RowKey key = scan.from();
+        if (!scan.isPrefixOfOneRow()) anew.run();
+        else join(run, key, value -> then.accept(new Fetched.Value<>(DiskReads.prefixOf(key, value))), anew);
+    }
+
+    /// Waits for the read of an expected row.
+    ///
+    /// @param anew runs instead of `then` if there is no such read, or if it gives no value
+    @SuppressWarnings("FutureReturnValueIgnored") // a bug is thrown on the shard's thread
+    private void join(@Nullable Run run, RowKey key, Consumer<byte[]> then, Runnable anew) {
+        CompletableFuture<byte[]> reading = run == null ? null : expected.take(run, key);
+        if (reading == null) {
+            anew.run();
+            return;
+        }
+        reading.whenComplete((_, _) -> tell(() -> {
+            byte[] value = reading.join();
+            if (OrderedStore.isNotResident(value)) anew.run();
+            else then.accept(value);
+        }));
     }
 
     @Override
@@ -298,9 +321,10 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         });
     }
 
-    /// Drops cached pages before it reports the outcome, so that nobody reads rows from before the change.
+    /// Drops cached pages and rows before it reports the outcome, so that nobody reads rows from before the change.
     private void changed(Outcome outcome, Consumer<Outcome> then) {
         memoryReads.changed();
+        expected.clear();
         then.accept(outcome);
     }
 

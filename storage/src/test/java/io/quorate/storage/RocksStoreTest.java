@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -39,6 +40,42 @@ class RocksStoreTest {
                     .isTrue();
             assertThat(answerOf(driver.fetch("k500"))).hasSize(100);
             assertThat(driver.store.get(0, key("k500"))).hasSize(100);
+        }
+    }
+
+    @Test
+    void expectedRowsAreAnsweredAsOthersAre() throws UnusableStoreException {
+        try (var driver = new StoreDriver(folder)) {
+            var values = Map.of("empty", new byte[0], "short", new byte[100], "long", new byte[5_000]);
+            long lsn = 0;
+            for (var each : values.entrySet()) driver.apply(++lsn, put(each.getKey(), each.getValue()));
+            values.forEach((name, value) -> {
+                driver.store.expect(0, key(name));
+                assertThat(driver.read(name)).isEqualTo(value).isNotSameAs(OrderedStore.ABSENT);
+                driver.store.expect(0, key(name));
+                assertThat(answerOf(driver.fetch(name))).isEqualTo(value).isNotSameAs(OrderedStore.ABSENT);
+                driver.store.expect(0, key(name));
+                Page.Row row =
+                        answerOf(driver.fetch(Scan.prefixOf(key(name)))).rows().getFirst();
+                assertThat(row.length()).isEqualTo(value.length);
+                assertThat(row.value()).hasSize(Math.min(value.length, Scan.PREFIX_BYTES));
+            });
+            driver.store.expect(0, key("none"));
+            assertThat(driver.read("none")).isSameAs(OrderedStore.ABSENT);
+            driver.store.expect(0, key("none"));
+            assertThat(answerOf(driver.fetch(Scan.prefixOf(key("none")))).rows())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void anExpectedRowIsNeverOlderThanTheLastBatch() throws UnusableStoreException {
+        try (var driver = new StoreDriver(folder)) {
+            for (byte version = 1; version < 100; version++) {
+                driver.store.expect(0, key("k"));
+                driver.apply(version, put("k", new byte[] {version}));
+                assertThat(driver.read("k")).containsExactly(version);
+            }
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param deadCount tombstones and overwritten versions that the scan has stepped over, roughly
 public record Page(List<Row> rows, Optional<RowKey> next, long deadCount) {
     /// The page of a range without rows.
-    static final Page NOTHING = new Page(List.of(), Optional.empty());
+    public static final Page NOTHING = new Page(List.of(), Optional.empty());
 
     /// A page whose scan has met no dead rows.
     public Page(List<Row> rows, Optional<RowKey> next) {
