@@ -17,7 +17,8 @@ import org.rocksdb.Slice;
 /// filter of each write buffer and each level.
 ///
 /// A scan fills a Bloom filter with the stored rows. It begins between two batches: it finds the rows of the earlier
-/// ones, and the writer adds those of the later ones. Until the scan has ended, RocksDB is asked.
+/// ones, and the writer adds those of the later ones. Until the scan has ended, the former filter answers if both
+/// fit the memory of the largest one; else RocksDB is asked.
 ///
 /// A scan begins only after lookups in vain have cost as much as it will. A Bloom filter cannot forget, so a full one
 /// is replaced in the same way. A filter that spares no lookups is dropped.
@@ -98,6 +99,9 @@ final class AbsenceFilter {
         volatile boolean hasEnded;
         volatile boolean isUsed = true;
 
+        /// The full filter that answers until the scan has ended; null if there is none.
+        volatile @Nullable Generation former;
+
         Generation(long capacity, long scannedBytes) {
             this.scannedBytes = scannedBytes;
             bits = new BloomWords(capacity);
@@ -145,7 +149,8 @@ final class AbsenceFilter {
     /// True if no partition has a row. For the shard's thread.
     boolean lacks(RowKey row) {
         Generation generation = present;
-        if (generation == null || !generation.isWhole || !scope.has(row.bytes(), 0, row.bytes().length)) return false;
+        if (generation != null && !generation.isWhole) generation = generation.former;
+        if (generation == null || !scope.has(row.bytes(), 0, row.bytes().length)) return false;
         if (generation.bits.mayHave(spread(row.hashCode()))) return false;
         if (!generation.isUsed) generation.isUsed = true;
         return true;
@@ -168,7 +173,10 @@ final class AbsenceFilter {
         Generation generation = present;
         int end = row.keyFrom() + row.keyLength();
         if (generation == null || row.isDeleted() || !scope.has(row.keyBytes(), row.keyFrom(), end)) return;
-        if (generation.bits.add(spread(RowKey.hashOf(row.keyBytes(), row.keyFrom(), end)))) generation.addedCount++;
+        long hash = spread(RowKey.hashOf(row.keyBytes(), row.keyFrom(), end));
+        if (generation.bits.add(hash)) generation.addedCount++;
+        Generation former = generation.former;
+        if (former != null) former.bits.add(hash);
         if (++generation.writtenCount < generation.bits.capacity() / GROWTH || !generation.hasEnded) return;
         if (!generation.isUsed) present = null;
         generation.isUsed = false;
@@ -193,9 +201,12 @@ final class AbsenceFilter {
         price = Math.max(rowCount / ROWS_PER_MISS, bytes / BYTES_PER_MISS);
         if (missCount < price) return;
         missCount = 0;
-        present = null; // its memory may be needed for the next one
+        long capacity = Math.clamp(GROWTH * rowCount, capacityMin, capacityMax);
+        if (former != null && (!former.isWhole || former.bits.capacity() + capacity > capacityMax)) former = null;
+        if (former == null) present = null; // its memory may be needed for the next one
         if (rowCount > capacityMax) return;
-        var next = new Generation(Math.clamp(GROWTH * rowCount, capacityMin, capacityMax), bytes);
+        var next = new Generation(capacity, bytes);
+        next.former = former;
         present = next;
         threads.scanner().execute(() -> fill(next, runs));
     }
@@ -216,6 +227,7 @@ final class AbsenceFilter {
         } catch (RocksDBException failure) {
             // Reported to the request whose row lies in the damaged block: this filter answers nothing.
         } finally {
+            generation.former = null;
             generation.hasEnded = true;
         }
     }

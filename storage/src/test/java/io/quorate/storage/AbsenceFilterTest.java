@@ -99,6 +99,21 @@ final class AbsenceFilterTest {
     }
 
     @Test
+    void aFullFilterAnswersUntilTheNextOneIsScanned() {
+        miss();
+        scans.remove().run();
+        for (int from = 0; from < CAPACITY_MIN + 10; from += 2) {
+            put(1, from, from + 2);
+            assertThat(lackedCount(-100, 0)).isPositive(); // an unused filter is dropped
+        }
+        miss();
+        assertThat(scans).hasSize(1);
+        put(1, 100, 110);
+        assertThat(lackedCount(0, CAPACITY_MIN + 10) + lackedCount(100, 110)).isZero();
+        assertThat(lackedCount(1_000, 2_000)).isGreaterThan(800);
+    }
+
+    @Test
     void deletedRowsLeaveWithTheFullFilter() {
         for (int from = 0; from < 10 * CAPACITY_MAX; from += 100) {
             put(1, from, from + 100);
