@@ -204,7 +204,10 @@ public final class Members {
     }
 
     private List<RowKey> rowsOf(List<byte[]> names) {
-        return rows().of(names.stream().map(this::element).toList());
+
+        List<byte[]> elements = new ArrayList<>(names.size());
+        for (byte[] name : names) elements.add(element(name));
+        return rows().of(elements);
     }
 
     private void countPut(byte[] name, byte @Nullable [] former, byte[] value) {

@@ -39,8 +39,8 @@ abstract sealed class RowTransaction permits Transaction {
     /// Null until the first write.
     private @Nullable Writes writes;
 
-    /// The version that was found last: most commands read a head, and then again as they replace it.
-    private @Nullable Version lastFound;
+    /// The head that was found last: most commands read a head, and then again as they replace it.
+    private @Nullable Version lastHead;
 
     /// A bit for each [RowForm] among the writes.
     private int forms;
@@ -159,8 +159,10 @@ abstract sealed class RowTransaction permits Transaction {
     @SuppressWarnings("ReferenceEquality") // the same object: the same command asks again
     final @Nullable Version version(RowKey row) {
         pass(row, false);
-        if (lastFound == null || lastFound.key != row) lastFound = find(row);
-        return lastFound;
+        if (lastHead != null && lastHead.key == row) return lastHead;
+        Version found = find(row);
+        if (row.kind() == RowKey.HEAD_SPACE) lastHead = found;
+        return found;
     }
 
     private @Nullable Version find(RowKey row) {

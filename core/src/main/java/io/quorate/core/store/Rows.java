@@ -236,6 +236,7 @@ public final class Rows {
         expiringCount += writeSet.expiringCountChange();
         boolean isLarge = Overlay.hasManyChanges(writeSet);
         boolean isSweeping = writeSet.changes().size() > CACHED_DELETIONS_MAX;
+        boolean isOfStream = exceedProcessorCache() && writesStream(writeSet);
         boolean hasWrittenRows = false;
         for (WriteSet.Change change : writeSet.changes()) {
             switch (change) {
@@ -246,6 +247,7 @@ public final class Rows {
                     var version = new Version(row.key(), row.newValue(), lsn);
                     // The rows of a large record would evict the rows that are in use.
                     if (isLarge || isSweeping && version.isAbsent()) cache.remove(partition, version.key);
+                    else if (isReadInOrder(row, isOfStream)) cache.replace(partition, version);
                     else cache.put(partition, version);
                 }
                 case WriteSet.Change.DeleteRange _ -> {
@@ -257,6 +259,21 @@ public final class Rows {
         }
         memory.ranges().age(writeSet.changes().size());
         return overlay.write(lsn, writeSet);
+    }
+
+    /// True for a row that a large cache need not take when it is written: an entry of a stream, or a place in the
+    /// order of a sorted set. It would wait for memory, and evict a row that is read singly.
+    private boolean isReadInOrder(WriteSet.Change.OfRow row, boolean isOfStream) {
+        return row.key().kind() == RowKey.ELEMENT_SPACE
+                && (isOfStream || row.newValue().length == 0 && exceedProcessorCache());
+    }
+
+    /// True if a record writes one element and the head of its stream, as `XADD` does.
+    private static boolean writesStream(WriteSet writeSet) {
+        return writeSet.changes().size() == 2
+                && writeSet.changes().getLast() instanceof WriteSet.Change.Put(RowKey key, byte[] value)
+                && key.kind() == RowKey.HEAD_SPACE
+                && Head.decode(value).type() == Head.STREAM;
     }
 
     /// The records of the newest layer. Its last record is from the last call of [#write].

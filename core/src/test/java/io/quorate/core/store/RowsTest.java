@@ -27,6 +27,37 @@ class RowsTest {
         for (long seed = 0; seed < 400; seed++) new Story(seed).play();
     }
 
+    @Test
+    void aLargeCacheTakesNoRowThatIsReadInOrderButKeepsNoOlderVersion() {
+        var memory = new RowMemory(2 * RowCache.PROCESSOR_CACHE_BYTES);
+        var store = new HandStore();
+        store.isWarm = true;
+        var rows = new Rows(store, PARTITION, memory, Rules.ALL);
+        Key key = Key.of(new byte[] {1});
+        long lsn = 0;
+        while (!rows.exceedProcessorCache()) {
+            var filler = new Change.Put(key.element(++lsn, new byte[0]), new byte[100_000]);
+            rows.write(lsn, new WriteSet(lsn, 0, 0, List.of(filler)));
+        }
+        var head = new Change.Put(
+                key.head(),
+                Head.collection(Head.STREAM, Head.NO_DEADLINE, 1, new byte[0]).row());
+        rows.write(++lsn, new WriteSet(lsn, 0, 0, List.of(head)));
+
+        byte name = 0;
+        for (byte[] value : List.of(new byte[0], new byte[] {7})) {
+            for (boolean wasRead : List.of(false, true)) {
+                RowKey row = key.element(1, new byte[] {++name});
+                if (wasRead) assertThat(rows.find(row)).matches(Version::isAbsent);
+                int count = memory.cachedRowCount();
+                var put = new Change.Put(row, value);
+                rows.write(++lsn, new WriteSet(lsn, 0, 0, value.length == 0 ? List.of(put) : List.of(put, head)));
+                assertThat(memory.cachedRowCount()).isEqualTo(count);
+                assertThat(rows.find(row)).matches(its -> !its.isAbsent() && Arrays.equals(its.value(), value));
+            }
+        }
+    }
+
     /// A random sequence of writes, applied batches and slow fetches, compared with a map.
     private static final class Story {
         /// A request that waits for its fetches.
