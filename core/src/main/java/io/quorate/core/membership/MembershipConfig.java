@@ -34,7 +34,7 @@ public record MembershipConfig(Duration heartbeatInterval, double threshold, int
 
     /// Interval at which [Membership#tick()] must be called.
     public Duration tickInterval() {
-        return heartbeatInterval.dividedBy(TICKS_PER_INTERVAL);
+        return Duration.ofNanos(tickNanos());
     }
 
     long heartbeatIntervalNanos() {
@@ -42,7 +42,7 @@ public record MembershipConfig(Duration heartbeatInterval, double threshold, int
     }
 
     long tickNanos() {
-        return tickInterval().toNanos();
+        return heartbeatInterval.toNanos() / TICKS_PER_INTERVAL;
     }
 
     /// Longest time without any input, ticks included; after a longer gap, this process must have been stopped.

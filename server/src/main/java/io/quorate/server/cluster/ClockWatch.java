@@ -20,19 +20,23 @@ import java.util.function.Supplier;
 /// A node that a majority outvotes names itself. Any other names each node that it differs from, so that there is an
 /// alarm also where no majority can say which clock is wrong.
 final class ClockWatch {
+    private static final long LOOK_NANOS = 250_000_000;
+
     private final Node node;
     private final Function<NodeId, String> names;
     private final long allowedMicros;
 
     private Supplier<List<String>> more = List::of;
     private boolean isOff;
+    private long lookedNanos;
 
     /// The nodes with an alarm, and how far their clocks are ahead of this node's, milliseconds.
     private SortedMap<NodeId, Long> differing = new TreeMap<>();
 
     private volatile List<String> alarms = List.of();
 
-    ClockWatch(Node node, Function<NodeId, String> names, Duration allowed) {
+    ClockWatch(Node node, Function<NodeId, String> names, Duration allowed, long nowNanos) {
+        lookedNanos = nowNanos - LOOK_NANOS;
         this.node = node;
         this.names = names;
         allowedMicros = TimeUnit.MICROSECONDS.convert(allowed);
@@ -49,7 +53,9 @@ final class ClockWatch {
     }
 
     /// Brings the alarms up to date, and logs changes. On the shard's thread.
-    void look() {
+    void look(long nowNanos) {
+        if (nowNanos - lookedNanos < LOOK_NANOS) return;
+        lookedNanos = nowNanos;
         OptionalLong skew = node.skewMillis();
         if (skew.isPresent() && !isOff) NodeLog.warn("clock.off", "ahead-by-millis", skew.getAsLong());
         if (skew.isEmpty() && isOff) NodeLog.info("clock.right");

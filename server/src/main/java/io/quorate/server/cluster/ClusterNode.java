@@ -155,7 +155,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 terms.services(),
                 new PartitionEvents());
         node = runtime.node();
-        clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax());
+        clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax(), env.monotonicNanos());
         healthWatch = new HealthWatch(self(), node, env.monotonicNanos());
         parts.shards().add(parts.shard(), this);
     }
@@ -233,7 +233,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private void beat() {
         if (isFirst()) {
             if (!node.isSilenced()) parts.network().beat(node.pulse());
-            clockWatch.look();
+            clockWatch.look(env.monotonicNanos());
             healthWatch.look(env.monotonicNanos());
         }
         if (whenServing == null) readiness.look(node, links(), env.isClockChecked());

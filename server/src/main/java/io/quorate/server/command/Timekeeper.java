@@ -110,11 +110,14 @@ public final class Timekeeper {
 
     /// The partitions of all shards that are ahead.
     private PartitionTimes.Lead lead() {
-        List<PartitionTimes.Lead> all =
-                host.timekeepers().stream().map(its -> its.seenLead).toList();
-        return new PartitionTimes.Lead(
-                all.stream().mapToInt(PartitionTimes.Lead::count).sum(),
-                all.stream().mapToLong(PartitionTimes.Lead::millis).max().orElse(0));
+        int count = 0;
+        long millis = 0;
+        for (Timekeeper keeper : host.timekeepers()) {
+            PartitionTimes.Lead its = keeper.seenLead;
+            count += its.count();
+            millis = Math.max(millis, its.millis());
+        }
+        return new PartitionTimes.Lead(count, millis);
     }
 
     /// The newest era on any shard.

@@ -50,6 +50,7 @@ final class PresenceChecks {
 
     /// The requests whose nodes have not answered in time.
     List<KeyWaits.Wait> overdue() {
+        if (checks.isEmpty()) return List.of();
         return checks.keySet().stream().filter(wait -> !PassedOver.mayRun(wait)).toList();
     }
 
