@@ -33,6 +33,9 @@ public final class LargeBenchmark {
     private static final int VALUE_BYTES = 100;
     private static final int WINDOW_COUNT = 20;
 
+    /// Keys in a request of the fill, which is not measured.
+    private static final int FILLED_TOGETHER = 100;
+
     /// Least rate of the last quarter beside the first. Such a decline is within the noise of a long run.
     private static final double STEADY = 0.9;
 
@@ -71,9 +74,7 @@ public final class LargeBenchmark {
         try (var server = ServerProcess.start(command, Durability.BUFFERED, options.folder())) {
             out.println(server.version() + " (" + command + ")");
             Request write = Request.set(VALUE_BYTES);
-            out.println("  fill: "
-                    + LoadGenerator.fill(server.address(), keys, write, CONNECTIONS, PIPELINE, 0)
-                            .summary());
+            fill(server);
             long writtenBefore = writtenBytes(server);
             long residentBytes = 0;
             List<LoadResult> windows = new ArrayList<>();
@@ -98,6 +99,15 @@ public final class LargeBenchmark {
                     writtenBytes(server) - writtenBefore,
                     residentBytes);
         }
+    }
+
+    private void fill(ServerProcess server) throws IOException {
+        int each = (int) Math.min(FILLED_TOGETHER, keys.count());
+        var firsts = new Share(
+                server.address(), Math.ceilDiv(keys.count(), each), i -> Math.min(i * each, keys.count() - each));
+        LoadResult result =
+                LoadGenerator.fill(firsts, keys, Request.setFollowing(each, VALUE_BYTES), CONNECTIONS, 1, 0);
+        out.println("  fill by MSET of " + each + ": " + result.summary());
     }
 
     private static long writtenBytes(ServerProcess server) throws IOException {

@@ -8,7 +8,13 @@ public sealed interface Argument {
     record Literal(String text) implements Argument {}
 
     /// The key of this request, drawn from the run's [KeySpace].
-    record Key() implements Argument {}
+    ///
+    /// @param step is added to its number
+    record Key(int step) implements Argument {
+        public Key() {
+            this(0);
+        }
+    }
 
     /// A token that no other request has, whatever the seed of the run. As in the Java client, a random
     /// number for the sender is followed by a counter; each has twelve digits.

@@ -38,6 +38,13 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
                 ExpectedReply.SIMPLE_STRING);
     }
 
+    /// `MSET` of the key and those that follow it.
+    public static Request setFollowing(int count, int valueBytes) {
+        List<Argument> all = new ArrayList<>(List.of(new Argument.Literal("MSET")));
+        for (int i = 0; i < count; i++) all.addAll(List.of(new Argument.Key(i), new Argument.Value(valueBytes)));
+        return new Request("MSET", all, ExpectedReply.SIMPLE_STRING);
+    }
+
     /// `INCR key`.
     public static Request increment() {
         return new Request("INCR", List.of(new Argument.Literal("INCR"), new Argument.Key()), ExpectedReply.INTEGER);

@@ -29,7 +29,7 @@ final class RequestTemplate {
 
     /// A part of [#encoded] that is overwritten for each request; `offset` is its first byte.
     private sealed interface Hole {
-        record Key(int offset) implements Hole {}
+        record Key(int offset, int step) implements Hole {}
 
         record Member(int offset, long count) implements Hole {}
 
@@ -66,7 +66,7 @@ final class RequestTemplate {
                     header(out, '$', bytes.length);
                     out.writeBytes(bytes);
                 }
-                case Argument.Key() -> found.add(new Hole.Key(numbered(out, keys.prefix())));
+                case Argument.Key(int step) -> found.add(new Hole.Key(numbered(out, keys.prefix()), step));
                 case Argument.Member(String prefix, long count) ->
                     found.add(new Hole.Member(numbered(out, prefix), count));
                 case Argument.Token() ->
@@ -97,7 +97,7 @@ final class RequestTemplate {
         out.put(encoded);
         for (Hole hole : holes) {
             switch (hole) {
-                case Hole.Key(int offset) -> digits(out, start + offset, key);
+                case Hole.Key(int offset, int step) -> digits(out, start + offset, key + step);
                 case Hole.Member(int offset, long count) -> digits(out, start + offset, random.nextLong(count));
                 case Hole.Token(int offset) -> {
                     digits(out, start + offset, tokenPrefix);

@@ -43,6 +43,12 @@ class RequestTemplateTest {
     }
 
     @Test
+    void anMsetHasSuccessiveKeys() {
+        assertThat(encoded(Request.setFollowing(2, 0), KEYS, 99).lines().filter(line -> line.startsWith("key:")))
+                .containsExactly("key:000000000099", "key:000000000100");
+    }
+
+    @Test
     void anEmptyValueIsAValue() {
         assertThat(encoded(Request.set(0), KEYS, 1)).endsWith("\r\n$0\r\n\r\n");
     }
