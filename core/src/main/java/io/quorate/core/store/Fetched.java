@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Rows and pages that were fetched for one parked command, as they were on disk at some time after it was
-/// parked.
+/// Rows and pages that were fetched for one parked command, no older than what the store had applied when it
+/// was parked.
 ///
 /// The rows and pages are kept until the command has run; otherwise a small cache could make it wait for ever.
 /// Until then, [Rows] keeps every newer write ([Rows#retainAbove(long)]).

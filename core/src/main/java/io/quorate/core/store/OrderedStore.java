@@ -135,10 +135,10 @@ public interface OrderedStore {
 
     /// Reads one row, from disk if necessary.
     ///
-    /// @param then receives the value or [#ABSENT], as it was at some time after this call
+    /// @param then receives the value or [#ABSENT], no older than the last change whose outcome was reported
     void fetch(int partition, RowKey key, Consumer<Fetched<byte[]>> then);
 
-    /// Reads rows in order, from disk if necessary. All are from the same moment, which is after this call.
+    /// Reads rows in order, from disk if necessary. All are from the same moment, and as new as above.
     void fetch(int partition, Scan scan, Consumer<Fetched<Page>> then);
 
     /// Applies the write sets and marks of all given partitions, or none of them.

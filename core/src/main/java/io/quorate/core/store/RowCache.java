@@ -159,12 +159,14 @@ final class RowCache {
 
     /// Adds the row, or replaces its older version. If the row is too large, only the older version is dropped.
     void put(int partition, Version version) {
+        copied(version); // first: it may drop rows
         int hash = hash(partition, version.key);
         put(hash, find(hash, version.key), version);
     }
 
     /// As [#put], but only for a row that has an older version here.
     void replace(int partition, Version version) {
+        copied(version);
         int hash = hash(partition, version.key);
         int slot = find(hash, version.key);
         if (slot != RowIndex.NONE) put(hash, slot, version);
@@ -172,7 +174,6 @@ final class RowCache {
 
     /// @param slot that of [#row], or [RowIndex#NONE]
     private void put(int hash, int slot, Version version) {
-        copied(version);
         long size = CachedRow.sizeOf(version);
         if (slot != RowIndex.NONE) {
             int place = index.place(slot);

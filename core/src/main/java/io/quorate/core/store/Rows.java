@@ -261,8 +261,8 @@ public final class Rows {
         return overlay.write(lsn, writeSet);
     }
 
-    /// True for a row that a large cache need not take when it is written: an entry of a stream, or a place in the
-    /// order of a sorted set. It would wait for memory, and evict a row that is read singly.
+    /// True for an element that a large cache takes only once it is read: an entry of a stream, or a row without a
+    /// value, such as a place in the order of a sorted set. It would evict a row that is read singly.
     private boolean isReadInOrder(WriteSet.Change.OfRow row, boolean isOfStream) {
         return row.key().kind() == RowKey.ELEMENT_SPACE
                 && (isOfStream || row.newValue().length == 0 && exceedProcessorCache());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowCacheTest {
@@ -227,6 +228,22 @@ class RowCacheTest {
         for (int tick = 0; tick < 2_000; tick++) cache.fit();
         for (int i = 0; i < 20_000; i++) cache.put(0, version(i, 1_000, 1));
         assertThat(cache.bytes()).isBetween(15L << 20, 16L << 20);
+    }
+
+    @Test
+    void anOverwriteThatMakesTheCacheShrinkLeavesNoOlderVersion() {
+        for (int number = 0; number < 7_000; number += 999) {
+            var blocks = new Blocks();
+            blocks.bytesMax = 8 << 20;
+            var cache = new RowCache(16 << 20, blocks);
+            for (int i = 0; i < 7_000; i++) cache.put(0, version(i, 1_000, 1));
+            if (number % 2 == 0) cache.put(0, version(number, 5 << 20, 2));
+            else cache.replace(0, version(number, 5 << 20, 2));
+            assertThat(cache.has(0, key(number))).isFalse();
+            long keptCount =
+                    IntStream.range(0, 7_000).filter(i -> cache.has(0, key(i))).count();
+            assertThat(keptCount).isPositive().isEqualTo(cache.count());
+        }
     }
 
     @Test
