@@ -44,7 +44,7 @@ final class ExpectedRows {
         } catch (RejectedExecutionException _) {
             return; // the request fetches its row itself
         }
-        if (rows.size() > COUNT_MAX) rows.pollFirstEntry();
+        if (rows.size() > COUNT_MAX) giveUp(rows.pollFirstEntry().getValue());
     }
 
     /// Takes the value of a row that was read.
@@ -62,14 +62,20 @@ final class ExpectedRows {
         return OrderedStore.isNotResident(value) ? null : value;
     }
 
-    /// Takes the read of a row, ended or not; null if there is none.
+    /// The read of a row, ended or not; null if there is none. Its value stays here for [#get].
     @Nullable
-    CompletableFuture<byte[]> take(Run run, RowKey key) {
-        return rows.remove(new Place(run.number(), key));
+    CompletableFuture<byte[]> reading(Run run, RowKey key) {
+        return rows.get(new Place(run.number(), key));
     }
 
     /// Forgets all reads: rows have changed.
     void clear() {
+        rows.values().forEach(ExpectedRows::giveUp);
         rows.clear();
+    }
+
+    /// Ends a read without a value, unless it has ended. One that waits for a thread is then not made.
+    private static void giveUp(CompletableFuture<byte[]> reading) {
+        reading.complete(OrderedStore.NOT_RESIDENT);
     }
 }

@@ -267,7 +267,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// @param anew runs instead of `then` if there is no such read, or if it gives no value
     @SuppressWarnings("FutureReturnValueIgnored") // a bug is thrown on the shard's thread
     private void join(@Nullable Run run, RowKey key, Consumer<byte[]> then, Runnable anew) {
-        CompletableFuture<byte[]> reading = run == null ? null : expected.take(run, key);
+        CompletableFuture<byte[]> reading = run == null ? null : expected.reading(run, key);
         if (reading == null) {
             anew.run();
             return;

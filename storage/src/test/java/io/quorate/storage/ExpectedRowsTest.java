@@ -6,6 +6,7 @@ import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,16 @@ class ExpectedRowsTest {
     }
 
     @Test
+    void aChangeEndsTheWaitForARead() {
+        rows.expect(Run.PLAIN, row(1));
+        CompletableFuture<byte[]> reading = rows.reading(Run.PLAIN, row(1));
+        rows.clear();
+        assertThat(reading).isCompletedWithValue(OrderedStore.NOT_RESIDENT);
+        reads.remove().run();
+        assertThat(rows.get(Run.PLAIN, row(1))).isNull();
+    }
+
+    @Test
     void nobodyWaitsForAReadThatWasRefused() {
         var busy = new ExpectedRows(
                 _ -> {
@@ -55,6 +66,6 @@ class ExpectedRowsTest {
                 (_, _) -> stored);
         busy.expect(Run.PLAIN, row(1));
         assertThat(busy.get(Run.PLAIN, row(1))).isNull();
-        assertThat(busy.take(Run.PLAIN, row(1))).isNull();
+        assertThat(busy.reading(Run.PLAIN, row(1))).isNull();
     }
 }
