@@ -204,7 +204,6 @@ public final class Members {
     }
 
     private List<RowKey> rowsOf(List<byte[]> names) {
-
         List<byte[]> elements = new ArrayList<>(names.size());
         for (byte[] name : names) elements.add(element(name));
         return rows().of(elements);

@@ -138,7 +138,7 @@ public interface OrderedStore {
     /// @param then receives the value or [#ABSENT], no older than the last change whose outcome was reported
     void fetch(int partition, RowKey key, Consumer<Fetched<byte[]>> then);
 
-    /// Reads rows in order, from disk if necessary. All are from the same moment, and as new as above.
+    /// Reads rows in order, from disk if necessary. All are from one moment after the last reported change.
     void fetch(int partition, Scan scan, Consumer<Fetched<Page>> then);
 
     /// Applies the write sets and marks of all given partitions, or none of them.

@@ -52,7 +52,7 @@ final class ClockWatch {
         more = source;
     }
 
-    /// Brings the alarms up to date, and logs changes. On the shard's thread.
+    /// Brings the alarms up to date, at most four times a second, and logs changes. On the shard's thread.
     void look(long nowNanos) {
         if (nowNanos - lookedNanos < LOOK_NANOS) return;
         lookedNanos = nowNanos;
