@@ -44,6 +44,8 @@
 
     <!-- The commit that `quorate version` shows. ./quorate sets it. -->
     <quorate.commit/>
+    <!-- A commit whose files the formatter need not look at. ./quorate test sets it. -->
+    <quorate.formatted>NONE</quorate.formatted>
     <!-- The tests to run, as an expression of JUnit's tags. ./quorate test sets it to one of its two levels. The
          modules on Spark ignore it: all their tests are slow. -->
     <quorate.tags/>
@@ -420,6 +422,7 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <ratchetFrom>${quorate.formatted}</ratchetFrom>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
               <style>PALANTIR</style>

@@ -1,3 +1,4 @@
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,7 @@ final class RedissonCounters {
                 AWAITED.put(count, announced);
                 client.getBlockingQueue("redisson:queue").add(count);
                 announced.await(patienceSeconds, TimeUnit.SECONDS);
+                if (new File(System.getenv().getOrDefault("REST_FILE", "")).isFile()) Thread.sleep(50);
             } catch (Exception error) {
                 complain(error);
             }

@@ -1,3 +1,4 @@
+import java.io.File;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +60,7 @@ final class SpringSessions {
         for (int user = 0; !isOver; user++) {
             try {
                 visit(sessions, "user-" + user);
+                if (new File(System.getenv().getOrDefault("REST_FILE", "")).isFile()) Thread.sleep(50);
             } catch (Exception error) {
                 errors++;
                 error.printStackTrace();

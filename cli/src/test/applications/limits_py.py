@@ -33,5 +33,6 @@ with ThreadPoolExecutor(4) as requests:
             work.fail(f"{passed} of {ALLOWED} requests were allowed")
         lost += ALLOWED - passed
         work.did(passed)
+        work.rest(ALLOWED / 2)
         number += 1
 work.end(lost=lost)

@@ -10,8 +10,12 @@
 // Lost is what a library lost with a reply; again are jobs that were repeated, because the queue had not heard that they
 // were completed. The test knows whether a leader died, and judges these counts. Whatever must never happen ends the
 // application with status 1 and a message. `faults` says that nodes will die: recovery by time-outs must then be quick.
+//
+// While the file that the variable REST_FILE names exists, an application rests between two steps. That leaves the
+// processor to slower applications, and to nodes that start.
 
-import { setImmediate as turn } from 'node:timers/promises';
+import { existsSync } from 'node:fs';
+import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
 
 export const port = Number(process.argv[2]);
 // The port of another node, if there is one, for applications with several servers.
@@ -19,12 +23,17 @@ export const otherPort = Number(process.env.OTHER_PORT ?? port);
 export const isFaulty = process.argv[3] === 'faults';
 
 const WAITING_MAX = 20;
+const REST_MILLIS = 50;
 
 let isOver = false;
 let done = 0;
 let errors = 0;
 process.on('unhandledRejection', complain); // some libraries do not wait for the reply to a PUBLISH
 const over = new Promise((end) => process.stdin.on('end', end).resume()).then(() => (isOver = true));
+
+async function rest() {
+  if (existsSync(process.env.REST_FILE ?? '')) await pause(REST_MILLIS);
+}
 
 export function fail(why) {
   console.error(why);
@@ -91,6 +100,7 @@ export class Jobs {
     while (!isOver) {
       if (this.#missing.size < WAITING_MAX) await put();
       else await Promise.race([this.#progress.promise, over]);
+      await rest();
     }
     let last;
     while (!(last = await put()));
@@ -113,7 +123,8 @@ function deferred() {
 export async function contend(clients, lockMillis, take, give) {
   const held = [];
   const contender = async (client) => {
-    while (!isOver) {
+    for (let round = 1; !isOver; round++) {
+      if (round % 2 === 0) await rest();
       const asked = performance.now();
       let lock;
       try {
@@ -153,6 +164,7 @@ export async function limit(allowed, consume) {
     if (passed > allowed) fail(`${passed} of ${allowed} requests were allowed`);
     lost += allowed - passed; // counted, but the reply was lost
     did(passed);
+    for (let i = 0; i < allowed; i += 2) await rest();
   }
   end({ lost });
 }
@@ -182,7 +194,7 @@ export async function relay(send, onMessage, { overtakes = false } = {}) {
     await Promise.race([received, lost]);
     clearTimeout(timer);
   };
-  while (!isOver) await deliver();
+  while (!isOver) await deliver().then(rest);
   do await deliver();
   while (last < sent - 1);
   end({ lost: sent - done });

@@ -10,6 +10,7 @@ PORT = int(sys.argv[1])
 IS_FAULTY = sys.argv[2:] == ["faults"]
 URL = f"redis://127.0.0.1:{PORT}/1"
 WAITING_MAX = 20
+REST_SECONDS = 0.05
 LOST_SECONDS = 10  # until another job is added in the place of the last one, which may be lost, too
 
 over = threading.Event()
@@ -39,6 +40,11 @@ def leave(status):
     sys.stdout.flush()
     sys.stderr.flush()
     os._exit(status)  # libraries have threads that do not end
+
+
+def rest(steps=1):
+    if os.path.exists(os.environ.get("REST_FILE", "")):
+        time.sleep(steps * REST_SECONDS)
 
 
 def fail(why):
@@ -134,6 +140,7 @@ def produce(add):
             changed.wait_for(lambda: len(_missing) < WAITING_MAX or over.is_set())
         _put(add, f"job-{number}")
         number += 1
+        rest()
     while not (_put(add, f"job-{number}") and _is_done(f"job-{number}")):
         number += 1
     end(lost=len(_missing), again=_again)
@@ -149,6 +156,7 @@ def contend(locks, lock_seconds):
 
     def contender(lock):
         while not over.is_set():
+            rest(0.5)
             asked = time.monotonic()
             try:
                 if not lock.acquire():

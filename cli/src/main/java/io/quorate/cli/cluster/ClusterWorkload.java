@@ -32,6 +32,11 @@ public final class ClusterWorkload implements AutoCloseable {
     private static final long SILENCE_SECONDS_MAX = 60;
     /// Pause before the next node is tried, if none listens at this one.
     private static final long AGAIN_MILLIS = 5;
+    /// Time for which sparing clients keep their full speed after a wait for answers, which a fault usually follows.
+    private static final long BUSY_NANOS = 300_000_000;
+
+    private static final long SPARING_MILLIS = 50;
+
     /// Errors that guarantee that the request had no effect.
     private static final List<String> REFUSALS =
             List.of("TRYAGAIN ", "NOQUORUM ", "CLUSTERDOWN ", "OVERLOADED ", "LOADING ", "MISCONF ");
@@ -67,6 +72,11 @@ public final class ClusterWorkload implements AutoCloseable {
 
     private volatile boolean isStopping;
 
+    /// True if the clients pause between their requests, but for the time before `busyUntilNanos`.
+    private volatile boolean isSparing;
+
+    private volatile long busyUntilNanos = System.nanoTime();
+
     private ClusterWorkload(ClusterProcesses cluster, int ballastBytes) {
         this.cluster = cluster;
         ballast = "-".repeat(ballastBytes);
@@ -90,6 +100,12 @@ public final class ClusterWorkload implements AutoCloseable {
         return workload;
     }
 
+    /// Has the clients slow down while nobody [waits for them][#awaitAnswers], so that nodes start and stop sooner.
+    public ClusterWorkload sparing() {
+        isSparing = true;
+        return this;
+    }
+
     /// Switches to new keys, so that uncertain outcomes do not accumulate.
     public synchronized void use(String prefix) {
         over.add(current);
@@ -103,6 +119,7 @@ public final class ClusterWorkload implements AutoCloseable {
         long until = answered + count;
         long begun = System.nanoTime();
         while (answered < until) {
+ busyUntilNanos = System.nanoTime() + BUSY_NANOS;
             long silentNanos = System.nanoTime() - Math.max(begun, lastAnswerNanos);
             if (silentNanos > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
                 throw new IllegalStateException(
@@ -189,16 +206,16 @@ public final class ClusterWorkload implements AutoCloseable {
     private void run(int client, SplittableRandom random) {
         while (!isStopping) {
             try (var connection = new RespClient(cluster.address(random.nextInt(cluster.size())), ANSWER_MILLIS)) {
-                while (!isStopping && ask(client, connection, random)) {}
+                while (!isStopping && ask(client, connection, random)) spare();
+ spare();
             } catch (IOException broken) {
-                pauseBriefly();
-            }
-        }
-    }
+                pause(AGAIN_MILLIS); } } }
 
-    private static void pauseBriefly() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(AGAIN_MILLIS);
+private void spare() {
+ if (isSparing && System.nanoTime() - busyUntilNanos > 0) pause(SPARING_MILLIS);
+}
+
+    private static void pause(long millis) { try { TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException nobodyInterrupts) {
             Thread.currentThread().interrupt();
         }

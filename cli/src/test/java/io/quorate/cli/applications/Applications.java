@@ -1,5 +1,9 @@
 package io.quorate.cli.applications;
 
+import java.util.concurrent.Callable;
+import java.util.Comparator;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import io.quorate.cli.applications.RunningApplication.Account;
 import io.quorate.cli.clients.Packages;
 import java.io.IOException;
@@ -8,9 +12,14 @@ import java.util.List;
 
 /// Applications at work at the same time.
 final class Applications implements AutoCloseable {
+    private static final int STEPS_TO_SPEED_UP = 20;
+
     private final List<RunningApplication> running = new ArrayList<>();
 
-    private Applications() {}
+    /// The applications rest between their steps while this file exists: see `work.mjs`.
+    private final Path restFile = Files.createTempFile("quorate-applications", ".rest");
+
+    private Applications() throws IOException {}
 
     /// Starts applications.
     ///
@@ -35,13 +44,22 @@ final class Applications implements AutoCloseable {
     }
 
     private void add(Application application, List<String> arguments, int otherPort) throws IOException {
-        running.add(new RunningApplication(application, Packages.installed("applications"), arguments, otherPort));
+        running.add(new RunningApplication(application, Packages.installed("applications"), arguments, otherPort, restFile));
     }
 
     /// Waits until each application has done so much more than now.
     void awaitDone(int count) throws IOException, InterruptedException {
         List<Integer> before = running.stream().map(RunningApplication::done).toList();
         for (int i = 0; i < running.size(); i++) running.get(i).awaitDone(before.get(i) + count);
+    }
+
+    /// Has a fault strike while all applications work without a rest.
+    void atFullSpeed(Callable<?> fault) throws Exception {
+        Files.delete(restFile);
+        RunningApplication quick = running.stream().max(Comparator.comparingInt(RunningApplication::done)).orElseThrow();
+        quick.awaitDone(quick.done() + STEPS_TO_SPEED_UP);
+        fault.call();
+        Files.createFile(restFile);
     }
 
     /// Lets all applications finish what they have begun, and waits for them.
@@ -53,7 +71,8 @@ final class Applications implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        running.forEach(RunningApplication::close);
+    public void close() throws IOException {
+ running.forEach(RunningApplication::close);
+ Files.deleteIfExists(restFile);
     }
 }

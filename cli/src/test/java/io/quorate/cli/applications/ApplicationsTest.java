@@ -106,9 +106,9 @@ class ApplicationsTest {
             List<Partition> first = ClusterReport.ask(cluster.admin(2)).partitions();
             try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1), "faults")) {
                 applications.awaitDone(JOBS);
-                killAndRestart(cluster, 0);
+                killAndRestart(cluster, 0, applications);
                 applications.awaitDone(JOBS);
-                killAndRestart(cluster, 1);
+                killAndRestart(cluster, 1, applications);
                 applications.awaitDone(JOBS);
                 List<Account> accounts = applications.finish();
                 List<Partition> last = ClusterReport.ask(cluster.admin(2)).partitions();
@@ -131,8 +131,8 @@ class ApplicationsTest {
         }
     }
 
-    private static void killAndRestart(ClusterProcesses cluster, int node) throws Exception {
-        cluster.kill(node);
+    private static void killAndRestart(ClusterProcesses cluster, int node, Applications applications) throws Exception {
+ applications.atFullSpeed(() -> {cluster.kill(node); return null;});
         cluster.launch(node);
         cluster.awaitReady(node);
     }

@@ -1,5 +1,7 @@
 package io.quorate.cli.cluster;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.FreshSeed;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills and pauses nodes of a real cluster under load: the replies to clients must be linearizable, and clients must
 /// be served once there is a majority.
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterFaultsTest {
     private static final int NODES = 3;
     private static final int ROUNDS = 10;
@@ -28,7 +31,7 @@ class ClusterFaultsTest {
         long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
-            var workload = ClusterWorkload.start(cluster, random.split());
+            var workload = ClusterWorkload.start(cluster, random.split()).sparing();
             try (workload) {
                 for (int round = 1; round <= ROUNDS; round++) {
                     workload.use(Integer.toString(round));
@@ -59,7 +62,7 @@ class ClusterFaultsTest {
         long seed = FreshSeed.draw();
         var random = new SplittableRandom(seed);
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
-            var workload = ClusterWorkload.start(cluster, random.split());
+            var workload = ClusterWorkload.start(cluster, random.split()).sparing();
             try (workload) {
                 for (int node = 0; node < NODES; node++) {
                     workload.use("stopped" + node);
@@ -79,7 +82,7 @@ class ClusterFaultsTest {
     @Test
     void aNodeThatIsToldToStopEndsWell() throws Exception {
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
-            var workload = ClusterWorkload.start(cluster, new SplittableRandom(1));
+            var workload = ClusterWorkload.start(cluster, new SplittableRandom(1)).sparing();
             try (workload) {
                 for (int node = 0; node < NODES; node++) {
                     workload.awaitAnswers(ANSWERS);

@@ -1,5 +1,7 @@
 package io.quorate.cli.cluster;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tables without leaders on real nodes: cut networks and killed processes.
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class LeaderlessFaultsTest {
     private static final int NODES = 3;
     private static final int KEYS = 100;

@@ -1,5 +1,7 @@
 package io.quorate.cli.released;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.cluster.ClusterProcesses;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of an earlier release node by node, with a downgrade in between, while clients work.
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeTest {
     private static final int NODES = 3;
     private static final int ANSWERS = 300;
@@ -53,7 +56,7 @@ class RollingUpgradeTest {
                 .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve(ClusterProcesses.name(node))))
                 .toList();
         try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF, old)) {
-            var workload = ClusterWorkload.start(cluster, new SplittableRandom(level));
+            var workload = ClusterWorkload.start(cluster, new SplittableRandom(level)).sparing();
             try (workload) {
                 ask(cluster, 0, "TABLE", "CREATE", "quick", "AS", "fast");
                 var mixture = new Mixture(cluster);
