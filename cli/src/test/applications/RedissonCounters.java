@@ -68,7 +68,7 @@ final class RedissonCounters {
                 AWAITED.put(count, announced);
                 client.getBlockingQueue("redisson:queue").add(count);
                 announced.await(patienceSeconds, TimeUnit.SECONDS);
-                if (new File(System.getenv().getOrDefault("REST_FILE", "")).isFile()) Thread.sleep(50);
+                if (new File(System.getenv().getOrDefault("REST_FILE", "")).isFile()) Thread.sleep(200);
             } catch (Exception error) {
                 complain(error);
             }

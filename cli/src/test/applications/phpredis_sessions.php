@@ -48,7 +48,7 @@ function count_visits($pipe): void
         }
         else $counted++;
         if ($visits !== null && $visits % 10 === 0) say("$visits done");
-        if (file_exists((string) getenv('REST_FILE'))) usleep(100_000);
+        if (file_exists((string) getenv('REST_FILE'))) usleep(250_000);
     }
     stream_set_blocking($pipe, true);
     fwrite($pipe, "$counted $unknown\n");

@@ -63,7 +63,7 @@ module Jobs
       @lock.synchronize { @changed.wait(@lock) until @missing.size < WAITING_MAX || @is_over }
       add("job-#{number}")
       number += 1
-      sleep 0.05 if File.exist?(ENV.fetch('REST_FILE', ''))
+      sleep 0.12 if File.exist?(ENV.fetch('REST_FILE', ''))
     end
     number += 1 until add("job-#{number}")
     @lock.synchronize { @changed.wait(@lock) until @runs["job-#{number}"] }

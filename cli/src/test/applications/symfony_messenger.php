@@ -103,7 +103,7 @@ stream_set_blocking(STDIN, false);
 while (fread(STDIN, 1) === '' && !feof(STDIN)) {
     $worker->add();
     $worker->work();
-    if (file_exists((string) getenv('REST_FILE'))) usleep(50_000);
+    if (file_exists((string) getenv('REST_FILE'))) usleep(120_000);
 }
 while ($worker->work());
 $worker->end();

@@ -23,7 +23,7 @@ export const otherPort = Number(process.env.OTHER_PORT ?? port);
 export const isFaulty = process.argv[3] === 'faults';
 
 const WAITING_MAX = 20;
-const REST_MILLIS = 50;
+const REST_MILLIS = 120;
 
 let isOver = false;
 let done = 0;

@@ -10,7 +10,7 @@ PORT = int(sys.argv[1])
 IS_FAULTY = sys.argv[2:] == ["faults"]
 URL = f"redis://127.0.0.1:{PORT}/1"
 WAITING_MAX = 20
-REST_SECONDS = 0.05
+REST_SECONDS = 0.12
 LOST_SECONDS = 10  # until another job is added in the place of the last one, which may be lost, too
 
 over = threading.Event()

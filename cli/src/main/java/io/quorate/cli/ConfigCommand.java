@@ -1,8 +1,12 @@
 package io.quorate.cli;
 
 import io.quorate.server.config.Manual;
+import io.quorate.server.config.RedisConf;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// `quorate config`: prints a configuration file to start from.
 @Command(
@@ -13,9 +17,15 @@ final class ConfigCommand implements Runnable {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Translate a redis.conf instead. Its lines without a meaning here are listed as comments.")
+    private @Nullable Path from;
+
     @Override
     public void run() {
-        spec.commandLine().getOut().print(Manual.file());
+        spec.commandLine().getOut().print(from == null ? Manual.file() : RedisConf.translate(from));
         spec.commandLine().getOut().flush();
     }
 }

@@ -1,27 +1,34 @@
 package io.quorate.cli;
 
 import io.quorate.cli.migration.Databases;
+import io.quorate.cli.migration.FileImport;
+import io.quorate.cli.migration.Following;
 import io.quorate.cli.migration.Migration;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
 import io.quorate.server.config.SecretFiles;
 import io.quorate.server.tls.ClientTls;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `quorate import`: copies all keys of a running Redis into a running Quorate.
+/// `quorate import`: copies all keys of a running Redis, or of its files, into a running Quorate.
 @Command(
         name = "import",
         description = {
             "Copies all keys of a running Redis, with their times to live, into a running node or cluster; then checks"
                     + " that every key exists, and compares samples. Existing keys of the same names are overwritten,"
                     + " others stay. Libraries of functions are copied in the same way.",
+            "With --follow it stays a replica of the source, or of all masters of its cluster. Stop the writers, then press Ctrl-C or send SIGTERM: it catches up, and compares all keys.",
             "Keys that an earlier run copied from this source, that were dropped there and that are unchanged here are"
                     + " listed, with status 1. --prune deletes them.",
             "--user, the password and --tls are for --to. --cacert, --cert and --key are for each server with TLS,"
@@ -37,11 +44,13 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "URL",
-            converter = ServerConverter.class,
+            paramLabel = "URL|FILE",
             description =
-                    "The Redis or Valkey to copy from: redis://[[USER]:PW@]HOST:PORT[/DB], or rediss://... with TLS.")
-    private @Nullable Server from;
+                    "The Redis or Valkey to copy from: redis://[[USER]:PW@]HOST:PORT[/DB], or rediss://... with TLS. Or its dump.rdb, its append-only file or folder.")
+    private String from = "";
+
+    @Option(names = "--follow", description = "Attach as a replica, and show the lag until the switch.")
+    private boolean isFollowing;
 
     @Option(
             names = "--db",
@@ -92,7 +101,7 @@ final class ImportCommand implements Callable<Integer> {
     @Option(names = "--from-key", paramLabel = "FILE", description = "As --key, for --from.")
     private @Nullable Path fromKey;
 
-    private static final class ServerConverter implements CommandLine.ITypeConverter<Server> {
+    static final class ServerConverter implements CommandLine.ITypeConverter<Server> {
         @Override
         public Server convert(String address) {
             try {
@@ -117,6 +126,7 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var out = spec.commandLine().getOut();
+        if (isFile()) return importFile();
         Server source = source();
         Server target = target();
         boolean areFilesUsed = target.tls().isPresent() || source.tls().isPresent() && !hasFilesOfSource();
@@ -131,14 +141,82 @@ final class ImportCommand implements Callable<Integer> {
                     "--from names database " + source.database().getAsInt() + ", but --db names another");
         }
         Path file = state == null ? usualState(source, target) : state;
+        if (isFollowing) {
+            refuseIf(isPruning, "--prune is not for --follow, which deletes what the source deletes");
+            return follow(new Following(
+                    source,
+                    target,
+                    choice,
+                    file.resolveSibling(file.getFileName() + ".follow"),
+                    Progress.isTerminal(),
+                    out));
+        }
         boolean isDone = new Migration(source, target, choice, file, isPruning, Progress.isTerminal(), out).run();
         out.flush();
         return isDone ? 0 : 1;
     }
 
+    /// True unless `--from` is an address. One without `redis://` is a host, unless a file has that name.
+    private boolean isFile() {
+        return !from.contains("://")
+                && (from.matches("(?i).*\\.(rdb|aof|gz|manifest)|[./~].*|[^@]*/\\D.*|appendonlydir/?")
+                        || new File(from).exists());
+    }
+
+    private int importFile() throws IOException {
+        refuseIf(
+                isFollowing || isPruning || hasFilesOfSource() || fromPasswordFile != null || !fromUser.isEmpty(),
+                "--follow, --prune and --from-... are for a running server, and " + from + " is a file");
+        Server target = target();
+        refuseIf(
+                tls.hasFiles() && target.tls().isEmpty(),
+                "--cacert, --cert and --key need --tls, or an address with rediss://");
+        var out = spec.commandLine().getOut();
+        Path scratch = state == null
+                ? Path.of(System.getProperty("java.io.tmpdir"))
+                : Files.createDirectories(state.toAbsolutePath().resolveSibling(""));
+        var choice = Objects.requireNonNullElse(database, new Databases.Choice(OptionalInt.empty()));
+        boolean isDone = new FileImport(target, choice, scratch, out).run(Path.of(from), Progress.isTerminal());
+        out.flush();
+        return isDone ? 0 : 1;
+    }
+
+    /// A signal begins the switch, and the process then ends with its outcome.
+    private int follow(Following following) {
+        var status = new CompletableFuture<Integer>();
+        var hook = new Thread(
+                () -> {
+                    following.switchOver();
+                    Runtime.getRuntime().halt(status.join());
+                },
+                "switch");
+        Runtime.getRuntime().addShutdownHook(hook);
+        int outcome = 1;
+        try {
+            outcome = following.run() ? 0 : 1;
+        } catch (IOException failure) {
+            spec.commandLine().getErr().println("quorate import: " + failure.getMessage());
+        } finally {
+            spec.commandLine().getOut().flush();
+            spec.commandLine().getErr().flush();
+            status.complete(outcome);
+        }
+        return outcome;
+    }
+
+    private void refuseIf(boolean isWrong, String why) {
+        if (isWrong) throw new CommandLine.ParameterException(spec.commandLine(), why);
+    }
+
     private Server source() {
         String password = fromPasswordFile == null ? "" : SecretFiles.read("--from-password-file", fromPasswordFile);
-        Server source = Objects.requireNonNull(from).withLogin(fromUser, password); // required
+        Server source;
+        try {
+            source = Server.of(from).withLogin(fromUser, password);
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "Invalid value for option '--from': " + wrong.getMessage());
+        }
         if (hasFilesOfSource()) return source.with(ClientTls.context(fromAuthorities, fromCertificate, fromKey, ""));
         return source.tls().isPresent() ? source.with(tls.read()) : source;
     }

@@ -21,6 +21,7 @@ enum Subcommand {
     RESTORE,
     RECOVER,
     IMPORT,
+    EXPORT,
     BATCH,
     SIM,
     CHAOS,
@@ -54,6 +55,7 @@ enum Subcommand {
             case RESTORE -> new RestoreCommand();
             case RECOVER -> new RecoverCommand();
             case IMPORT -> new ImportCommand();
+            case EXPORT -> new ExportCommand();
             case BATCH -> BatchCommand.withJobs();
             case SIM -> new SimCommand();
             case CHAOS -> new ChaosCommand();

@@ -33,8 +33,10 @@ import io.quorate.server.backup.Schedule;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
 import io.quorate.server.command.Host;
+import io.quorate.server.command.MaxMemory;
 import io.quorate.server.command.Membership;
 import io.quorate.server.command.NodeCommands;
+import io.quorate.server.command.Sentinel;
 import io.quorate.server.command.StoreCheckpoints;
 import io.quorate.server.command.Timekeeper;
 import io.quorate.server.command.Topology;
@@ -121,6 +123,7 @@ final class ShardHost implements Figures {
     private final LongScripts longScripts;
     private final NativeBlocks cacheBlocks;
     private final NodeServices services;
+    private final Sentinel sentinel = new Sentinel(this);
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
     private boolean isDiskFull;
@@ -209,7 +212,11 @@ final class ShardHost implements Figures {
         List<Command> commands = new ArrayList<>(DataCommands.all(limits, encodings));
         commands.add(Lateness.command(limits));
         commands.addAll(NodeCommands.all(this));
-        commands.addAll(new TableCommands(this::tables, clients.keyByKey()::hint).commands());
+        commands.addAll(new TableCommands(
+                        this::tables,
+                        clients.keyByKey()::hint,
+                        name -> shard().caches().usedBytes(name))
+                .commands());
         return commands;
     }
 
@@ -247,7 +254,13 @@ final class ShardHost implements Figures {
         }
     }
 
-    private TableCatalog tables() {
+    @Override
+    public Sentinel sentinel() {
+        return sentinel;
+    }
+
+    @Override
+    public TableCatalog tables() {
         return engine.tables();
     }
 
@@ -287,12 +300,14 @@ final class ShardHost implements Figures {
             whenServing.run();
             interpreter.begin(); // not before: it would take time from the start
             cacheBlocks.begin();
+            if (isFirst()) new MaxMemory(this).configure();
             if (isFirst()) loop.scheduleAtFixedRate(schedule::tick, 0, 1, TimeUnit.SECONDS);
         }));
         all.threads.open(number);
     }
 
     private void sample() {
+        sentinel.look();
         rates.sample(commandStats, clients.traffic(), System.nanoTime());
         clients.traffic().history().tick(System.currentTimeMillis());
     }
@@ -351,6 +366,7 @@ final class ShardHost implements Figures {
                 case ARRIVAL -> storage.stampsArrivals();
                 case KEPT -> storage.keepsRows();
                 case COMMIT_WAIT, SPREAD -> storage.needsNewestFormat();
+                case CAPACITY -> storage.boundsTables();
                 case FIELD_TIMES -> true;
             };
             if (isPrepared) preparedForms.add(form);

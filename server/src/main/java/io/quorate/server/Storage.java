@@ -172,8 +172,21 @@ final class Storage implements AutoCloseable {
     ///
     /// @return as [#changesStreams()]
     boolean needsNewestFormat() {
+        return mark(data::needsNewestFormat);
+    }
+
+    /// Marks the folder as one with a table that has `max-bytes`; false if that fails.
+    boolean boundsTables() {
+        return mark(data::boundsTables);
+    }
+
+    private interface Marking {
+        void write() throws IOException;
+    }
+
+    private static boolean mark(Marking marking) {
         try {
-            data.needsNewestFormat();
+            marking.write();
             return true;
         } catch (IOException failure) {
             NodeLog.warn("disk.format", "why", failure);

@@ -52,7 +52,10 @@ public final class DataFolder implements AutoCloseable {
     static final int ERAS_VERSION = 7;
 
     /// The version of a folder with several shards. Format 7 otherwise.
-    static final int NEWEST_VERSION = 8;
+    static final int SHARDS_VERSION = 8;
+
+    /// The version of a folder with a table that has `max-bytes` or `evict`.
+    static final int NEWEST_VERSION = 9;
 
     static final String SHARD_COUNT = "SHARDS";
     static final String SHARDS = "shards";
@@ -133,7 +136,7 @@ public final class DataFolder implements AutoCloseable {
     }
 
     void endRecovery() throws IOException {
-        writeFormat(shardCount() > 1 ? NEWEST_VERSION : ERAS_VERSION);
+        writeFormat(shardCount() > 1 ? SHARDS_VERSION : ERAS_VERSION);
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
@@ -220,7 +223,7 @@ public final class DataFolder implements AutoCloseable {
     /// Has every later start need the files of so many shards. Durable when the call returns.
     public synchronized void needsShards(int count) throws IOException {
         if (count > shardCount()) writeShardCount(count);
-        if (count > 1) raise(NEWEST_VERSION);
+        if (count > 1) raise(SHARDS_VERSION);
     }
 
     private void writeShardCount(int count) throws IOException {
@@ -241,7 +244,8 @@ public final class DataFolder implements AutoCloseable {
     /// @throws UnusableStoreException if the files of a shard that the node needs are missing
     public void requireShards() throws IOException, UnusableStoreException {
         List<Path> parts = new ArrayList<>();
-        if ((FORMAT_WORDS + NEWEST_VERSION).equals(format())) parts.add(folder.resolve(SHARD_COUNT));
+        if (List.of(FORMAT_WORDS + SHARDS_VERSION, FORMAT_WORDS + NEWEST_VERSION)
+                .contains(String.valueOf(format()))) parts.add(folder.resolve(SHARD_COUNT));
         for (int shard = shardCount() - 1; shard > 0; shard--)
             parts.addAll(List.of(log(shard), rows(shard), rows(shard).resolve(SHARD_MARK)));
         for (Path part : parts) {
@@ -339,6 +343,12 @@ public final class DataFolder implements AutoCloseable {
     /// opening the folder. Durable when the call returns.
     public void needsNewestFormat() throws IOException {
         raise(ERAS_VERSION);
+    }
+
+    /// Keeps programs that know no `max-bytes` from opening the folder. Durable when the call returns.
+    public synchronized void boundsTables() throws IOException {
+        if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
+        raise(NEWEST_VERSION);
     }
 
     private synchronized void raise(int version) throws IOException {

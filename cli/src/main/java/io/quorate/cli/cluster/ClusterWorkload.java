@@ -119,7 +119,7 @@ public final class ClusterWorkload implements AutoCloseable {
         long until = answered + count;
         long begun = System.nanoTime();
         while (answered < until) {
- busyUntilNanos = System.nanoTime() + BUSY_NANOS;
+            busyUntilNanos = System.nanoTime() + BUSY_NANOS;
             long silentNanos = System.nanoTime() - Math.max(begun, lastAnswerNanos);
             if (silentNanos > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
                 throw new IllegalStateException(
@@ -207,15 +207,20 @@ public final class ClusterWorkload implements AutoCloseable {
         while (!isStopping) {
             try (var connection = new RespClient(cluster.address(random.nextInt(cluster.size())), ANSWER_MILLIS)) {
                 while (!isStopping && ask(client, connection, random)) spare();
- spare();
+                spare();
             } catch (IOException broken) {
-                pause(AGAIN_MILLIS); } } }
+                pause(AGAIN_MILLIS);
+            }
+        }
+    }
 
-private void spare() {
- if (isSparing && System.nanoTime() - busyUntilNanos > 0) pause(SPARING_MILLIS);
-}
+    private void spare() {
+        if (isSparing && System.nanoTime() - busyUntilNanos > 0) pause(SPARING_MILLIS);
+    }
 
-    private static void pause(long millis) { try { TimeUnit.MILLISECONDS.sleep(millis);
+    private static void pause(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException nobodyInterrupts) {
             Thread.currentThread().interrupt();
         }

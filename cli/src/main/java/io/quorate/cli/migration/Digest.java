@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// 64 bits of SHA-256 over a sequence of texts and numbers.
 final class Digest {
@@ -54,18 +56,38 @@ final class Digest {
 
     /// The digest of the content of a reply to `DUMP`, whatever its encoding is.
     static long of(String payload) {
+        return of(payload, Digest::text);
+    }
+
+    /// As [#of(String)], without what differs between the streams of a master and of its replicas.
+    static long ofReplica(String payload) {
+        return of(payload, part -> switch (part) {
+            case StreamPart.Entry _ -> text(part);
+            case StreamPart.Marks marks -> marks.last().toString();
+            case StreamPart.Group group -> "group " + text(group.name()) + " " + group.last();
+            case StreamPart.Reader _ -> "";
+            case StreamPart.Pending(byte[] _, PendingEntry entry) ->
+                "pending " + entry.id() + " " + text(entry.consumer());
+        });
+    }
+
+    /// @param parts the text of a stream's part; empty to leave it out
+    private static long of(String payload, Function<StreamPart, String> parts) {
         try {
-            return of(Dump.of(payload.getBytes(StandardCharsets.ISO_8859_1)));
+            return of(Dump.of(payload.getBytes(StandardCharsets.ISO_8859_1)), parts);
         } catch (MalformedException unknown) {
             return new Digest().add(payload).take();
         }
     }
 
-    private static long of(Dump dump) {
+    private static long of(Dump dump, Function<StreamPart, String> parts) {
         Form.Kind kind = dump.form().kind();
         var digest = new Digest();
         if (kind == Form.Kind.STREAM) {
-            dump.streamParts().forEachRemaining(part -> digest.add(text(part)));
+            dump.streamParts()
+                    .forEachRemaining(part -> Optional.of(parts.apply(part))
+                            .filter(text -> !text.isEmpty())
+                            .ifPresent(digest::add));
             return digest.add(kind.name()).take();
         }
         long unordered = 0;
@@ -79,7 +101,7 @@ final class Digest {
         return digest.add(unordered).add(kind.name()).take();
     }
 
-    private static String text(byte[] bytes) {
+    static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 

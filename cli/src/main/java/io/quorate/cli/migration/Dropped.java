@@ -62,7 +62,7 @@ final class Dropped {
     }
 
     /// A name on one line, with the escapes of `redis-cli`.
-    private static String printable(String name) {
+    static String printable(String name) {
         var text = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             char next = name.charAt(i);

@@ -17,7 +17,6 @@ final class KeyCopy {
     private static final int COLLECTION_BYTES_MAX = 1 << 20;
     private static final int PAYLOAD_BYTES_MAX = 512 << 20;
 
-    private static final String WRONG_FORMAT = "ERR Bad data format: ";
     private static final String UNKNOWN_COMMAND = "ERR unknown command";
 
     /// @param payload reply to `DUMP`
@@ -124,7 +123,7 @@ final class KeyCopy {
 
     /// True if the target has refused a value, and may still take it by the commands of its type. Tables
     /// without leaders carry out no `RESTORE`, and a target may not know the format of a payload.
-    private static boolean mayTakeParts(String refusal) {
+    static boolean mayTakeParts(String refusal) {
         return refusal.startsWith("ERR ") && !refusal.startsWith(UNKNOWN_COMMAND);
     }
 
@@ -221,8 +220,7 @@ final class KeyCopy {
         } else if (refusal.startsWith(UNKNOWN_COMMAND)) {
             throw new MigrationException(target + " does not know RESTORE: " + refusal);
         } else {
-            String reason = refusal.startsWith(WRONG_FORMAT) ? refusal.substring(WRONG_FORMAT.length()) : refusal;
-            leftovers.add(reason.startsWith("ERR ") ? reason.substring("ERR ".length()) : reason, key);
+            leftovers.addRefused(refusal, key);
         }
     }
 }

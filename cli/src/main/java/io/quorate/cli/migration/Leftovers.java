@@ -26,8 +26,13 @@ final class Leftovers {
         this.namesMax = namesMax;
     }
 
+    /// As [#add], for an error reply.
+    void addRefused(String error, String key) {
+        add(error.replaceFirst("^ERR (Bad data format: )?", ""), key);
+    }
+
     /// @param key counted once, even if it is refused several times
-    void add(String reason, String key) {
+    synchronized void add(String reason, String key) {
         refusalCount++;
         Names names = byReason.computeIfAbsent(reason, _ -> new Names());
         if (names.some.size() < namesMax) names.some.add(key);
@@ -35,12 +40,12 @@ final class Leftovers {
     }
 
     /// Number of refusals, which may count a key more than once.
-    long refusalCount() {
+    synchronized long refusalCount() {
         return refusalCount;
     }
 
     /// A line for each reason.
-    List<String> lines() {
+    synchronized List<String> lines() {
         List<String> lines = new ArrayList<>();
         byReason.forEach((reason, names) -> lines.add(String.format(
                 Locale.ROOT,

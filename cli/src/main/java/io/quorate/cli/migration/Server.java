@@ -33,6 +33,11 @@ public record Server(
         return new Server(host, port, database, user, password, Optional.of(context));
     }
 
+    /// Another node of the same cluster.
+    Server at(String otherHost, int otherPort) {
+        return new Server(otherHost, otherPort, database, user, password, tls);
+    }
+
     /// The same server with another login. An empty part stays as the address has it.
     public Server withLogin(String otherUser, String otherPassword) {
         return new Server(
@@ -84,7 +89,12 @@ public record Server(
     }
 
     private void require(@Nullable Object answer) throws MigrationException {
-        if (answer instanceof RespClient.Refused(String message)) throw new MigrationException(this + ": " + message);
+        if (!(answer instanceof RespClient.Refused(String message))) return;
+        // A cause marks a failure that may pass.
+        boolean mayPass = message.matches("(LOADING|TRYAGAIN|CLUSTERDOWN|OVERLOADED|BUSY|MASTERDOWN|ERR max number).*");
+        throw mayPass
+                ? new MigrationException(this + ": " + message, new IOException(message))
+                : new MigrationException(this + ": " + message);
     }
 
     /// The server's address without database and password.

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The server that keys are copied to. Requests are repeated while it cannot answer, for example during a failover.
@@ -24,13 +25,22 @@ final class Target implements AutoCloseable {
 
     private final Server server;
     private final int database;
+    private final Predicate<String> waitsOn;
     private @Nullable RespClient client;
 
     /// @param database number of the database
     Target(Server server, int database) throws IOException {
+        this(server, database, _ -> false);
+        client = server.connect(database);
+    }
+
+    /// A target that connects with its first request.
+    ///
+    /// @param waitsOn hears of each trouble, and tells whether to wait for longer than a minute
+    Target(Server server, int database, Predicate<String> waitsOn) {
         this.server = server;
         this.database = database;
-        client = server.connect(database);
+        this.waitsOn = waitsOn;
     }
 
     /// Opens a further connection to the same database.
@@ -59,12 +69,19 @@ final class Target implements AutoCloseable {
         while (true) {
             String trouble = askOpen(requests, answers, open);
             if (open.isEmpty()) return answers;
-            if (System.nanoTime() - began > PATIENCE_NANOS) {
-                throw new MigrationException(server + " has refused for a minute: " + trouble
-                        + "; run the same command again to continue once it answers");
-            }
-            pause();
+            await(began, trouble);
         }
+    }
+
+    /// Pauses before another attempt.
+    ///
+    /// @throws MigrationException if the attempts have taken too long
+    void await(long beganNanos, String trouble) throws MigrationException {
+        if (!waitsOn.test(trouble) && System.nanoTime() - beganNanos > PATIENCE_NANOS) {
+            throw new MigrationException(server + " has refused for a minute: " + trouble
+                    + "; run the same command again to continue once it answers");
+        }
+        pause();
     }
 
     /// @param open indexes of the requests without a reply; answered ones are removed
@@ -120,14 +137,23 @@ final class Target implements AutoCloseable {
     /// @throws BrokenOffException if the request was not executed, or its outcome is unknown
     @Nullable
     Object askOnce(String... request) throws IOException {
+        return askAllOnce(List.<String[]>of(request)).getFirst();
+    }
+
+    /// As [#askOnce], in one batch. After a failure the next request has a new connection.
+    List<@Nullable Object> askAllOnce(List<String[]> requests) throws IOException {
         try {
             if (client == null) client = server.connect(database);
-            Object answer = client.ask(request);
-            if (!(answer instanceof RespClient.Refused(String message)) || !isPassing(message)) return answer;
-            throw new BrokenOffException(message);
-        } catch (MigrationException | BrokenOffException refused) {
-            throw refused;
+            client.send(requests);
+            List<@Nullable Object> answers = new ArrayList<>(requests.size());
+            for (int i = 0; i < requests.size(); i++) {
+                answers.add(client.receive());
+                if (answers.getLast() instanceof RespClient.Refused(String message) && isPassing(message))
+                    throw new BrokenOffException(message);
+            }
+            return answers;
         } catch (IOException broken) {
+            if (broken instanceof MigrationException && broken.getCause() == null) throw broken;
             close();
             throw new BrokenOffException("" + broken.getMessage());
         }

@@ -1,14 +1,14 @@
 package io.quorate.cli.applications;
 
-import java.util.concurrent.Callable;
-import java.util.Comparator;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import io.quorate.cli.applications.RunningApplication.Account;
 import io.quorate.cli.clients.Packages;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /// Applications at work at the same time.
 final class Applications implements AutoCloseable {
@@ -44,7 +44,8 @@ final class Applications implements AutoCloseable {
     }
 
     private void add(Application application, List<String> arguments, int otherPort) throws IOException {
-        running.add(new RunningApplication(application, Packages.installed("applications"), arguments, otherPort, restFile));
+        running.add(new RunningApplication(
+                application, Packages.installed("applications"), arguments, otherPort, restFile));
     }
 
     /// Waits until each application has done so much more than now.
@@ -56,7 +57,9 @@ final class Applications implements AutoCloseable {
     /// Has a fault strike while all applications work without a rest.
     void atFullSpeed(Callable<?> fault) throws Exception {
         Files.delete(restFile);
-        RunningApplication quick = running.stream().max(Comparator.comparingInt(RunningApplication::done)).orElseThrow();
+        RunningApplication quick = running.stream()
+                .max(Comparator.comparingInt(RunningApplication::done))
+                .orElseThrow();
         quick.awaitDone(quick.done() + STEPS_TO_SPEED_UP);
         fault.call();
         Files.createFile(restFile);
@@ -72,7 +75,7 @@ final class Applications implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
- running.forEach(RunningApplication::close);
- Files.deleteIfExists(restFile);
+        running.forEach(RunningApplication::close);
+        Files.deleteIfExists(restFile);
     }
 }

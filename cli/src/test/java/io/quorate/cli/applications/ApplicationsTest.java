@@ -132,7 +132,10 @@ class ApplicationsTest {
     }
 
     private static void killAndRestart(ClusterProcesses cluster, int node, Applications applications) throws Exception {
- applications.atFullSpeed(() -> {cluster.kill(node); return null;});
+        applications.atFullSpeed(() -> {
+            cluster.kill(node);
+            return null;
+        });
         cluster.launch(node);
         cluster.awaitReady(node);
     }

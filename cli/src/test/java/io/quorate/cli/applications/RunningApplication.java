@@ -55,13 +55,14 @@ final class RunningApplication implements AutoCloseable {
     /// @param folder folder with the installed scripts
     /// @param arguments arguments of the script
     /// @param otherPort port of a node for its second server
-    RunningApplication(Application application, Path folder, List<String> arguments, int otherPort, Path restFile) throws IOException {
+    RunningApplication(Application application, Path folder, List<String> arguments, int otherPort, Path restFile)
+            throws IOException {
         this.application = application;
         List<String> words = new ArrayList<>(application.command());
         words.addAll(arguments);
         var builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().put("OTHER_PORT", Integer.toString(otherPort));
-builder.environment().put("REST_FILE", restFile.toString());
+        builder.environment().put("REST_FILE", restFile.toString());
         try {
             process = builder.start();
         } catch (IOException missing) {

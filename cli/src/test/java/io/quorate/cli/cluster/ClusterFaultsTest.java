@@ -1,7 +1,5 @@
 package io.quorate.cli.cluster;
 
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.FreshSeed;
@@ -12,6 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Kills and pauses nodes of a real cluster under load: the replies to clients must be linearizable, and clients must
 /// be served once there is a majority.
@@ -82,7 +82,8 @@ class ClusterFaultsTest {
     @Test
     void aNodeThatIsToldToStopEndsWell() throws Exception {
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
-            var workload = ClusterWorkload.start(cluster, new SplittableRandom(1)).sparing();
+            var workload =
+                    ClusterWorkload.start(cluster, new SplittableRandom(1)).sparing();
             try (workload) {
                 for (int node = 0; node < NODES; node++) {
                     workload.awaitAnswers(ANSWERS);

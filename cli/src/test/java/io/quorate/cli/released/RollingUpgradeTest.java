@@ -1,7 +1,5 @@
 package io.quorate.cli.released;
 
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.cluster.ClusterProcesses;
@@ -19,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -56,7 +56,8 @@ class RollingUpgradeTest {
                 .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve(ClusterProcesses.name(node))))
                 .toList();
         try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF, old)) {
-            var workload = ClusterWorkload.start(cluster, new SplittableRandom(level)).sparing();
+            var workload =
+                    ClusterWorkload.start(cluster, new SplittableRandom(level)).sparing();
             try (workload) {
                 ask(cluster, 0, "TABLE", "CREATE", "quick", "AS", "fast");
                 var mixture = new Mixture(cluster);

@@ -29,8 +29,8 @@ public record PageRequest(
         Optional<List<byte[]>> fields,
         List<Condition> conditions,
         boolean hasValues,
-        boolean ignoresCase) {
-    /// The name of the command.
+        boolean ignoresCase,
+        int database) { // / The name of the command.
     public static final String COMMAND = "bulk|read";
 
     /// The cursor behind the last page.
@@ -62,6 +62,7 @@ public record PageRequest(
         List<Condition> conditions = new ArrayList<>();
         boolean hasValues = true;
         boolean ignoresCase = false;
+        int database = 0;
         var words = new Words(arguments, 4);
         while (words.hasNext()) {
             switch (words.option()) {
@@ -75,10 +76,12 @@ public record PageRequest(
                 case "WHERE" -> conditions.add(new Condition(words.next(), words.next()));
                 case "NOVALUES" -> hasValues = false;
                 case "ANYCASE" -> ignoresCase = true;
+                case "DB" -> database = words.number("DB", 0, RowKey.DATABASES_MAX - 1);
                 default -> throw new Refusal(Errors.SYNTAX);
             }
         }
         if (conditions.size() > FIELDS_MAX) throw new Refusal("ERR WHERE is given more than " + FIELDS_MAX + " times");
+        if (database != 0 && !token.hasCut()) throw new Refusal("ERR DB needs a token of BULK PLAN ... SNAPSHOT");
         if (!hasValues && fields.isPresent()) throw new Refusal("ERR NOVALUES and FIELDS exclude each other");
         String word = Errors.quoted(arguments[3]);
         boolean isRow = !word.equals(ZERO) && !word.equals(END);
@@ -93,7 +96,8 @@ public record PageRequest(
                 hasValues ? fields : Optional.of(List.of()),
                 conditions,
                 hasValues,
-                ignoresCase);
+                ignoresCase,
+                database);
     }
 
     /// The row at which the page begins.

@@ -40,9 +40,9 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
     public static Rest of(PageRequest request, KnownTables known) {
         Token token = request.token();
         KeySpan span = token.span();
-        RowKey first = Key.headsOfSlot(0, request.firstSlot());
-        RowKey behind = Key.headsOfSlot(0, request.lastSlot() + 1);
-        RowKey end = Key.headsOfSlot(0, Math.min(request.lastSlot() + 1, span.endSlot()));
+        RowKey first = Key.headsOfSlot(request.database(), request.firstSlot());
+        RowKey behind = Key.headsOfSlot(request.database(), request.lastSlot() + 1);
+        RowKey end = Key.headsOfSlot(request.database(), Math.min(request.lastSlot() + 1, span.endSlot()));
         String from = span.from();
         List<Step> steps = new ArrayList<>();
         if (request.cursor()
@@ -52,7 +52,8 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
         } else {
             steps.add(new Step(
                     span.to(),
-                    Collections.max(List.of(request.from(first, behind), Key.headsOfSlot(0, span.firstSlot())))));
+                    Collections.max(List.of(
+                            request.from(first, behind), Key.headsOfSlot(request.database(), span.firstSlot())))));
         }
         RowKey row = steps.getFirst().row();
         if (row.compareTo(first) < 0 || row.bytes().length < Key.HEAD_PREFIX) throw invalid();
@@ -106,7 +107,7 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
 
     /// The row behind those of the partition.
     RowKey endOfPage() {
-        return Collections.min(List.of(end, Key.headsOfSlot(0, owned.endSlot())));
+        return Collections.min(List.of(end, Key.headsOfSlot(end.database(), owned.endSlot())));
     }
 
     /// The cursor behind a page that was read in the order of rows; empty if nothing is left.

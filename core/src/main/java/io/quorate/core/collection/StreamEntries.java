@@ -442,6 +442,11 @@ public final class StreamEntries {
         return node.first().reversed().behind(NODE_REVERSED);
     }
 
+    /// The producer with a name, which need not have added anything yet.
+    public Producer producer(byte[] name) {
+        return new Producer(rows, name, transaction.nowMillis());
+    }
+
     // ---- Groups ----
 
     /// The group with a name; null if there is none.

@@ -41,7 +41,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
         return new StreamId(millis + (higher.millis - millis + 1 >>> 1), 0);
     }
 
-    static StreamId lower(StreamId one, StreamId other) {
+    public static StreamId lower(StreamId one, StreamId other) {
         return one.isBelow(other) ? one : other;
     }
 

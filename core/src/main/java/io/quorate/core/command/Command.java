@@ -47,7 +47,7 @@ public record Command(
         WRITE,
         /// Writes nothing, apart from deletes of expired keys.
         READONLY,
-        /// May add data: refused while the disk is full.
+        /// May add data: refused while its table is full.
         DENYOOM,
         /// For operators.
         ADMIN,
@@ -152,12 +152,14 @@ public record Command(
     ///
     /// @throws Refusal to reply with an error
     public Reply run(Execution execution) {
+        if (is(Flag.DENYOOM)) execution.transaction().expectGrowth();
         if (execution.transaction().events().isOff()) return body.execute(execution);
         return run(execution, () -> body.execute(execution));
     }
 
     /// As [#run(Execution)], for a piece of the command's work.
     public Reply run(Execution execution, Supplier<Reply> piece) {
+        if (is(Flag.DENYOOM)) execution.transaction().expectGrowth();
         long writeCount = execution.transaction().writeCount();
         Reply reply = piece.get();
         boolean isOver = !(reply instanceof Reply.Continued || reply instanceof Reply.Blocked);

@@ -19,7 +19,9 @@ final class CommandEvents {
         /// If the reply is not zero, null or empty.
         REPLIED,
         /// If something was written.
-        WROTE
+        WROTE,
+        /// If both hold.
+        ADDED
     }
 
     /// @param name the event's name
@@ -69,7 +71,8 @@ final class CommandEvents {
         all.put("zincrby", new Cause(KeyEvents.Type.SORTED_SET, "zincr", When.WROTE));
         all.put("zadd", new Cause(KeyEvents.Type.SORTED_SET, "zadd", When.WROTE));
         all.put("geoadd", new Cause(KeyEvents.Type.SORTED_SET, "zadd", When.WROTE));
-        add(all, KeyEvents.Type.STREAM, When.REPLIED, "xadd", "xdel", "xtrim", "xsetid");
+        add(all, KeyEvents.Type.STREAM, When.REPLIED, "xdel", "xtrim", "xsetid");
+        add(all, KeyEvents.Type.STREAM, When.ADDED, "xadd");
         add(all, KeyEvents.Type.GENERIC, When.REPLIED, "persist", "restore");
         return all;
     }
@@ -108,7 +111,8 @@ final class CommandEvents {
     private void announce(String name, boolean hasWritten) {
         Cause cause = CAUSES.get(name);
         if (cause != null) {
-            boolean happens = cause.when() == When.WROTE ? hasWritten : isSomething(reply);
+            boolean happens =
+                    (cause.when() == When.REPLIED || hasWritten) && (cause.when() == When.WROTE || isSomething(reply));
             boolean isIncrement = name.equals("zadd") && hasOption("INCR", 2);
             if (happens) add(cause.type(), isIncrement ? "zincr" : cause.name(), execution.key(1));
             return;

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The names that a rule about a user's rights may contain: the commands of Redis 7.4, built or not, and Quorate's own.
+/// The names that a rule about a user's rights may contain: the commands of Redis 7.4, built or not, and all others
+/// of Quorate.
 ///
 /// Rules are read before there is a [CommandTable], so the names stand here. A test compares them with the
 /// declarations. Each name has a number, which may differ between releases and is never stored. Request prefixes have a
@@ -32,15 +33,17 @@ public final class CommandNames {
         zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore zrank zrem zremrangebylex
         zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
         zunionstore
-        backup clocks consistency discarded lateness lock locks lost range receipt renew resolve session siblings
+        delex delifeq digest hgetdel hgetex hsetex msetex xackdel xdelex
+
+            backup clocks consistency discarded lateness lock locks lost range receipt renew resolve session siblings
         transactions unlock watermark
         """;
 
     /// Containers, each followed by its subcommands and a semicolon.
     private static final String CONTAINERS = """
         acl cat deluser dryrun genpass getuser help list load log save setuser users whoami;
-        client caching getname getredir help id info kill list no-evict no-touch pause reply setinfo setname tracking
-            trackinginfo unblock unpause;
+        client caching capa getname getredir help id info kill list no-evict no-touch pause reply setinfo setname
+                tracking trackinginfo unblock unpause;
         cluster addslots addslotsrange bumpepoch count-failure-reports countkeysinslot delslots delslotsrange failover
             flushslots forget getkeysinslot help info keyslot links meet myid myshardid nodes replicas replicate reset
             saveconfig set-config-epoch setslot shards slaves slots;
@@ -53,7 +56,9 @@ public final class CommandNames {
         object encoding freq help idletime refcount;
         pubsub channels help numpat numsub shardchannels shardnumsub;
         script debug exists flush help kill load;
-        slowlog get help len reset;
+        sentinel ckquorum failover get-master-addr-by-name get-primary-addr-by-name help master masters myid
+                primaries primary replicas sentinels slaves;
+            slowlog get help len reset;
         xgroup create createconsumer delconsumer destroy help setid;
         xinfo consumers groups help stream;
             counter add help;

@@ -180,9 +180,9 @@ public record KeyRange(
                 if (countPlace >= arguments.length) return;
                 byte[] count = arguments[countPlace];
                 if (!Numbers.isInteger(count, 0, count.length)) return;
-                long end = first + Numbers.integer(count, 0, count.length);
-                if (end < first || end > arguments.length) return;
-                for (int place = first; place < end; place++) places.add(place);
+                long keyCount = Numbers.integer(count, 0, count.length);
+                if (keyCount < 0 || keyCount > (arguments.length - first) / step) return;
+                for (int place = first; place < first + keyCount * step; place += step) places.add(place);
             }
             case Search.Keyword(String word, int from, int part) -> {
                 int at = from;

@@ -17,7 +17,7 @@ final class Conditions {
     private static final Map<String, Options> OPTIONS = new TreeMap<>();
 
     static {
-        OPTIONS.put("set", new Options(3, List.of("NX", "XX", "IFEQ", "GET")));
+        OPTIONS.put("set", new Options(3, List.of("NX", "XX", "IFEQ", "IFNE", "IFDEQ", "IFDNE", "GET")));
         OPTIONS.put("zadd", new Options(2, List.of("NX", "XX", "GT", "LT")));
         for (String expire : List.of("expire", "pexpire", "expireat", "pexpireat")) OPTIONS.put(expire, OF_EXPIRE);
     }

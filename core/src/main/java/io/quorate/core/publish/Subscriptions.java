@@ -105,7 +105,7 @@ public final class Subscriptions {
     /// Delivers a message to the subscribers of its channel, then to those of patterns that match.
     ///
     /// @param kind that of the channel: not [Kind#PATTERN]
-    void deliver(Kind kind, byte[] channel, byte[] payload) {
+    public void deliver(Kind kind, byte[] channel, byte[] payload) {
         Collection<Subscriber> direct = of(kind).get(new Topic(channel));
         Reply name = Reply.bulk(channel);
         Reply text = Reply.bulk(payload);

@@ -1,6 +1,7 @@
 package io.quorate.core.rdb;
 
 import io.quorate.core.collection.StreamPart;
+import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.Iterator;
@@ -12,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// `| form u8 | value | version u16 | checksum u64 |`, version and checksum in little-endian order.
 public final class Dump {
     /// Version that is written: that of Redis 7.0.
-    static final int VERSION = 10;
+    public static final int VERSION = 10;
     /// Version that is written for a hash whose fields expire: that of Redis 7.4. It is the newest version whose forms
     /// are all known.
-    static final int VERSION_WITH_TIMES = 12;
-    static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
+    public static final int VERSION_WITH_TIMES = 12;
+    public static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
 
     private final byte[] payload;
     private final Form form;
@@ -64,6 +65,15 @@ public final class Dump {
         return Form.foreign(payload[0], version(payload));
     }
 
+    /// Makes a payload of a value.
+    ///
+    /// @param value its form and its content; the footer is added to it
+    public static byte[] payloadOf(ByteSink value, int version) {
+        value.putShort(Short.reverseBytes((short) version));
+        value.putLong(Long.reverseBytes(Crc64.of(value.array(), value.size())));
+        return value.toByteArray();
+    }
+
     private static ByteSource value(byte[] payload) {
         return new ByteSource(payload, 0, payload.length - FOOTER_BYTES);
     }
@@ -75,7 +85,7 @@ public final class Dump {
 
     /// True for a hash whose fields may have deadlines.
     public boolean hasTimes() {
-        return form == Form.HASH_WITH_TIMES || form == Form.HASH_WITH_TIMES_LISTPACK;
+        return form == Form.HASH_WITH_TIMES || form == Form.HASH_WITH_TIMES_LISTPACK || form == Form.HASH_OF_VALKEY;
     }
 
     /// Checks that [#elements()] can be read to their end, that there is at least one, and that no name occurs
@@ -133,14 +143,15 @@ public final class Dump {
         source.getByte();
         return switch (form) {
             case STRING -> new OneElement(PackedStrings.string(source));
-            case LIST, SET, HASH, SORTED_SET, SORTED_SET_WITH_TEXT -> new PlainElements(source, form);
+            case LIST, SET, HASH, HASH_OF_VALKEY, SORTED_SET, SORTED_SET_WITH_TEXT -> new PlainElements(source, form);
             case LIST_ZIPLIST, SORTED_SET_ZIPLIST, HASH_ZIPLIST -> new Ziplist(PackedStrings.string(source));
             case HASH_LISTPACK, SORTED_SET_LISTPACK, SET_LISTPACK -> new Listpack(PackedStrings.string(source));
             case SET_INTSET -> new Intset(PackedStrings.string(source));
             case LIST_OF_ZIPLISTS, LIST_OF_LISTPACKS -> new Nodes(source, form);
             case HASH_WITH_TIMES -> new TimedFields(source);
             case HASH_WITH_TIMES_LISTPACK -> new TimedListpack(source);
-            case STREAM, STREAM_7, STREAM_7_2 -> throw new IllegalStateException("a stream has parts");
+            case STREAM, STREAM_7, STREAM_7_2, STREAM_8_6, STREAM_8_8 ->
+                throw new IllegalStateException("a stream has parts");
         };
     }
 }

@@ -28,7 +28,13 @@ public enum Form {
     STREAM_7_2(21, Kind.STREAM),
     /// Since Redis 7.4.
     HASH_WITH_TIMES(24, Kind.HASH),
-    HASH_WITH_TIMES_LISTPACK(25, Kind.HASH);
+    HASH_WITH_TIMES_LISTPACK(25, Kind.HASH),
+    /// Since Redis 8.6.
+    STREAM_8_6(26, Kind.STREAM),
+    /// Since Redis 8.8.
+    STREAM_8_8(27, Kind.STREAM),
+    /// Since Valkey 9. Previews of Redis 7.4 had the code for another form.
+    HASH_OF_VALKEY(22, Kind.HASH);
 
     /// The type of a value, independent of its form.
     public enum Kind {
@@ -41,7 +47,7 @@ public enum Form {
     }
 
     /// First version number of Valkey's own series, which began with its release 9.
-    private static final int VALKEY = 80;
+    public static final int VALKEY = 80;
 
     private final int code;
     private final Kind kind;
@@ -51,7 +57,7 @@ public enum Form {
         this.kind = kind;
     }
 
-    int code() {
+    public int code() {
         return code;
     }
 
@@ -62,22 +68,22 @@ public enum Form {
 
     /// @param version version of the payload
     /// @throws MalformedException if the form is unknown
-    static Form of(int code, int version) {
+    public static Form of(int code, int version) {
         boolean isOfValkey = version >= VALKEY && code > STREAM_7_2.code;
-        for (Form form : values()) if (form.code == code && !isOfValkey) return form;
+        for (Form form : values()) if (form.code == code && isOfValkey == (form == HASH_OF_VALKEY)) return form;
         throw new MalformedException("unknown form of a value: " + code);
     }
 
     /// The name of a type that Quorate does not have; null if Quorate has the type, or if the code is unknown.
     ///
     /// @param version version of the payload: Valkey and Redis use some codes for different types
-    static @Nullable String foreign(int code, int version) {
+    public static @Nullable String foreign(int code, int version) {
         return switch (code) {
             case 6, 7 -> "a module's value";
-            case 22 -> "a hash with fields that expire";
+            case 22 -> version < VALKEY ? "a hash with fields that expire" : null;
             case 23 -> version < VALKEY ? "a hash with fields that expire" : "a hash of paths";
             case 24 -> version < VALKEY ? null : "a set with members that expire";
-            case 26, 27 -> version < VALKEY ? "a stream of Redis 8" : null;
+            case 28 -> version < VALKEY ? "an array" : null;
             default -> null;
         };
     }

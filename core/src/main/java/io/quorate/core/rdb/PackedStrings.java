@@ -13,13 +13,13 @@ import java.nio.charset.StandardCharsets;
 ///         | 0xc0 | i8 |   or   | 0xc1 | i16 |   or   | 0xc2 | i32 |        a number, lowest byte first
 ///         | 0xc3 | length compressed | length | compressed bytes |
 /// ```
-final class PackedStrings {
+public final class PackedStrings {
     private static final int LENGTH_32 = 0x80;
     private static final int LENGTH_64 = 0x81;
 
     private PackedStrings() {}
 
-    static long length(ByteSource source) {
+    public static long length(ByteSource source) {
         return length(source, source.getByte());
     }
 
@@ -42,7 +42,7 @@ final class PackedStrings {
         throw new MalformedException("unknown encoding of a length: " + first);
     }
 
-    static byte[] string(ByteSource source) {
+    public static byte[] string(ByteSource source) {
         int first = source.getByte();
         return switch (first) {
             case 0xc0 -> number((byte) source.getByte());
@@ -70,7 +70,7 @@ final class PackedStrings {
     }
 
     /// @param length any 64 bits
-    static void putLength(ByteSink sink, long length) {
+    public static void putLength(ByteSink sink, long length) {
         if (length < 0) {
             sink.putByte(LENGTH_64);
             sink.putLong(length);
@@ -87,7 +87,7 @@ final class PackedStrings {
         }
     }
 
-    static void putString(ByteSink sink, byte[] bytes, int offset, int length) {
+    public static void putString(ByteSink sink, byte[] bytes, int offset, int length) {
         putLength(sink, length);
         sink.putBytes(bytes, offset, length);
     }

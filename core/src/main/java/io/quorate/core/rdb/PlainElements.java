@@ -32,6 +32,13 @@ final class PlainElements implements Elements {
     }
 
     @Override
+    public long deadlineMillis() {
+        if (form != Form.HASH_OF_VALKEY) return NEVER;
+        long millis = Long.reverseBytes(source.getLong());
+        return millis == -1 ? NEVER : TimedFields.checked(millis);
+    }
+
+    @Override
     public double nextScore() {
         left--;
         if (form == Form.SORTED_SET) return Double.longBitsToDouble(Long.reverseBytes(source.getLong()));

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +37,7 @@ import java.util.TreeSet;
 final class StreamParts implements Iterator<StreamPart> {
     static final int IS_REMOVED = 1;
     static final int HAS_SAME_NAMES = 2;
+    private static final byte[] NOBODY = {};
 
     private final ByteSource source;
     private final Form form;
@@ -47,7 +49,7 @@ final class StreamParts implements Iterator<StreamPart> {
     /// -1 while nodes are left.
     private long groupsLeft = -1;
 
-    /// @param form [Form#STREAM], [Form#STREAM_7] or [Form#STREAM_7_2]
+    /// @param form one of a stream
     StreamParts(ByteSource source, Form form) {
         this.source = source;
         this.form = form;
@@ -170,16 +172,24 @@ final class StreamParts implements Iterator<StreamPart> {
             byte[] reader = PackedStrings.string(source);
             if (!readers.add(reader)) throw new MalformedException("two consumers of one name");
             long seenMillis = millis();
-            long activeMillis = form == Form.STREAM_7_2 ? millis() : seenMillis;
+            long activeMillis = form.code() >= Form.STREAM_7_2.code() ? millis() : seenMillis;
             read.add(new StreamPart.Reader(name, reader, seenMillis, Math.max(Consumer.NEVER, activeMillis)));
-            for (long own = PackedStrings.length(source); own > 0; own--) {
-                StreamId id = id(source);
-                long[] delivery = pending.remove(id);
-                if (delivery == null) throw new MalformedException("an entry that is pending for its consumer only");
-                read.add(new StreamPart.Pending(name, new PendingEntry(id, reader, delivery[0], delivery[1])));
-            }
+            readPending(PackedStrings.length(source), name, reader, pending);
         }
+        // Entries that XNACK has released. A consumer without a name holds them here.
+        long releasedCount = form == Form.STREAM_8_8 ? PackedStrings.length(source) : 0;
+        if (releasedCount > 0 && readers.add(NOBODY)) read.add(new StreamPart.Reader(name, NOBODY, 0, Consumer.NEVER));
+        readPending(releasedCount, name, NOBODY, pending);
         if (!pending.isEmpty()) throw new MalformedException("a pending entry without a consumer");
+    }
+
+    private void readPending(long count, byte[] group, byte[] reader, Map<StreamId, long[]> pending) {
+        for (long left = count; left > 0; left--) {
+            StreamId id = id(source);
+            long[] delivery = pending.remove(id);
+            if (delivery == null) throw new MalformedException("an entry that is pending for its consumer only");
+            read.add(new StreamPart.Pending(group, new PendingEntry(id, reader, delivery[0], delivery[1])));
+        }
     }
 
     private static StreamId id(ByteSource source) {

@@ -39,7 +39,9 @@ public enum MessageKind {
     /// The figures of nodes, for the console.
     REPORTS(144),
     /// Read indexes, for reads on followers.
-    READ_INDEXES(145);
+    READ_INDEXES(145),
+    /// The sizes of tables with `max-bytes`, and the uses of their keys.
+    CAPACITY(146);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

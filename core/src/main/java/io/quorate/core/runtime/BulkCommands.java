@@ -36,8 +36,8 @@ final class BulkCommands {
         PLAN [TABLE <name>] [MATCH <pattern>] [RANGE <min> <max>] [EVENTUAL | SNAPSHOT | ASOF <token>]
             Return the partitions that have these keys, each with its copies and a token.
         READ <token> <cursor> [SLOTS <first> <last>] [MATCH <pattern>] [COUNT <count>]
-             [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES] [ANYCASE]
-            Return the next cursor, a page of rows, and a pause in microseconds. Cursor 0 begins and ends.
+             [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES] [ANYCASE] [DB <index>]
+                Return the next cursor, a page of rows, and a pause in microseconds. Cursor 0 begins and ends.
         PACE <rows>
             Count rows that were read by other commands, and return a pause in microseconds.
         POSITION <token>
@@ -82,7 +82,7 @@ final class BulkCommands {
                                 + " microseconds to wait before the next page. Cursor 0 begins and ends.")
                         .syntax("token cursor [SLOTS first last] [MATCH pattern] [COUNT count]"
                                 + " [FIELDS numfields [field [field ...]]]"
-                                + " [WHERE field value [WHERE field value ...]] [NOVALUES] [ANYCASE]")
+                                + " [WHERE field value [WHERE field value ...]] [NOVALUES] [ANYCASE] [DB index]")
                         .reach(Selection::reachOfToken)
                         .does(this::read))
                 .subcommand(named("bulk|pace", 3)

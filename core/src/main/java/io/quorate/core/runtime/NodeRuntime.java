@@ -35,6 +35,7 @@ import io.quorate.core.shard.ClusterShard;
 import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
+import io.quorate.core.shard.cache.Caches;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.readindex.ClusterFacts;
 import io.quorate.core.shard.replicated.ReplicatedPartition;
@@ -160,6 +161,14 @@ public final class NodeRuntime {
         node.tables()
                 .probeWith((table, then) -> PrefixScan.begin(
                         router.open().orElseThrow(), map, node.metadata().level(), table, then));
+
+        shard.shard()
+                .caches()
+                .join(
+                        new Caches.Cluster(
+                                () -> peers,
+                                partition -> routing.leaders().of(partition).map(Leaders.Leadership::shard)),
+                        node.replicas()::carry);
 
         // Services.
         backup = new ClusterBackup(

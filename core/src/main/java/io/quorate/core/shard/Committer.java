@@ -19,6 +19,9 @@ record Committer(Backpressure backpressure, Features features, Responder respond
     /// Commits a run and has it answered. A run that finds no room yet is dropped, and the request waits.
     Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
         Transaction transaction = execution.transaction();
+        Verdict admitted = features.caches.admit(request, transaction);
+        if (admitted instanceof Verdict.Refuse(Reply full)) return responder.replyUnwritten(request, full, beganNanos);
+        if (!admitted.goesOn()) return admitted;
         if (request.target().spans()) {
             features.longScript.leave(request.connection());
             long done = transaction.isReadOnly() ? 0 : 1;

@@ -8,6 +8,7 @@ import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.bulk.BulkRequests;
 import io.quorate.core.shard.bulk.SnapshotReads;
+import io.quorate.core.shard.cache.Caches;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaCounts;
@@ -18,6 +19,7 @@ import io.quorate.core.shard.lock.Locks;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
 import io.quorate.core.shard.multi.Watches;
+import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.pieces.Pieces;
 import io.quorate.core.shard.range.RangeCommands;
@@ -65,6 +67,7 @@ final class Features {
     final FirstUses firstUses;
     final RoomQueue room;
     final HotKeys hotKeys;
+    final Caches caches;
     final Salt salt;
     final RequestParser parser;
     final ShardContext shard;
@@ -76,7 +79,8 @@ final class Features {
             PartitionContext storage,
             RemoteLeaders leaders,
             List<Command> given,
-            CommandObserver observer) {
+            CommandObserver observer,
+            KeyspaceCounts counts) {
         this.shard = shard;
         authorizer = new Authorizer(this::table, shard.partitions());
         var watches = new Watches(shard.rules());
@@ -100,6 +104,7 @@ final class Features {
         firstUses = new FirstUses(shard, observer);
         salt = new Salt(shard.partitions(), this::table);
         hotKeys = new HotKeys(shard.env(), shard.partitions());
+        caches = new Caches(shard, storage, counts, watches::isWatched);
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         parser = new RequestParser(commands(given, storage), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());

@@ -89,6 +89,7 @@ record RequestDispatcher(
         byte[][] arguments = request.arguments();
         if (isShown) MonitorFeed.before(request);
         features.hotKeys.count(request);
+        features.caches.use(request);
         Verdict verdict = features.scatter.execute(request);
         if (verdict.goesOn()) {
             request.seed(shard.env().random());

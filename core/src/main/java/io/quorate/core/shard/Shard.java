@@ -14,12 +14,14 @@ import io.quorate.core.leaderless.Witnesses;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.blocking.ForwardedWaits;
+import io.quorate.core.shard.cache.Caches;
 import io.quorate.core.shard.env.Event;
 import io.quorate.core.shard.env.InternalErrors;
 import io.quorate.core.shard.env.Lifecycle;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaWait;
+import io.quorate.core.shard.forwarding.SyncCounts;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
@@ -166,7 +168,7 @@ public final class Shard {
         var errors = new InternalErrors(env);
         scheduler = new Scheduler(env, errors, this::dispatcher);
         var context = new ShardContext(env, lifecycle, rules, errors, partitions, scheduler, gate);
-        features = new Features(context, storage, leaders, commands, observer);
+        features = new Features(context, storage, leaders, commands, observer, keyspaceCounts);
         dispatcher = RequestDispatcher.of(
                 context, features, provider.resolver(), storage.backpressure(), keyspaceCounts, observer);
     }
@@ -289,6 +291,16 @@ public final class Shard {
         return features.hotKeys;
     }
 
+    /// The tables with `max-bytes`.
+    public Caches caches() {
+        return features.caches;
+    }
+
+    /// The syncs of what clients have written.
+    public SyncCounts syncCounts() {
+        return new SyncCounts(env, log, features.replicaCounts);
+    }
+
     /// Waits until enough other replicas hold everything that a connection has written, each as durably as its
     /// table asks. A single node has no other replicas.
     ///
@@ -296,7 +308,7 @@ public final class Shard {
     /// @param then receives the number of replicas: at least `wanted`, unless [ReplicaWait#end] ended the wait
     ///     or a failover has cut off a write
     public ReplicaWait awaitReplicas(Connection connection, long wanted, LongConsumer then) {
-        return new ReplicaWait(env, features.replicaCounts, connection, wanted, then);
+        return ReplicaWait.forCopies(env, features.replicaCounts, connection, wanted, then);
     }
 
     /// The users, and the checks of their rights.
@@ -471,6 +483,7 @@ public final class Shard {
         if (provider.replayBytes() >= config.flushEveryBytes()) feed.wantFlush();
         provider.tick();
         features.leaderless.tick();
+        features.caches.tick();
         for (Partition partition : partitions.all()) {
             if (partition.sweepPlans().isEmpty() || !partition.takesWrites()) continue;
             long nowMillis = partition.nowMillis();

@@ -17,7 +17,7 @@ public final class KeyEvents {
         SORTED_SET('z'),
         /// A key is found past its deadline, and deleted.
         EXPIRED('x'),
-        /// Never happens here.
+        /// A key is deleted to make room in its table.
         EVICTED('e'),
         STREAM('t'),
         /// Never happens here.

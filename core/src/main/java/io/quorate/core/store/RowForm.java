@@ -14,7 +14,9 @@ public enum RowForm {
     COMMIT_WAIT(16),
 
     /// The tables of a single node, if one has ranges, `split-bytes` or `salt`.
-    SPREAD(32);
+    SPREAD(32),
+    /// Tables, if one has `max-bytes` or `evict`.
+    CAPACITY(64);
 
     private final int bit;
 

@@ -29,6 +29,7 @@ public final class Transaction extends RowTransaction {
     private long expiredCount;
     private long expiredFieldCount;
     private boolean hasMetExpired;
+    private boolean mayGrow;
 
     /// The writes that have deleted keys past their deadlines.
     private long expiryWriteCount;
@@ -322,6 +323,23 @@ public final class Transaction extends RowTransaction {
         delete(key, head);
         if (!events.isOff()) changes().removed(key);
         return true;
+    }
+
+    /// Deletes a key to make room.
+    ///
+    /// @param head as a scan of this transaction has found it
+    public void evict(Key key, Head head) {
+        delete(key, head);
+    }
+
+    /// Notes that a command runs which may add data.
+    public void expectGrowth() {
+        mayGrow = true;
+    }
+
+    /// True if one of the transaction's commands may add data.
+    public boolean mayGrow() {
+        return mayGrow;
     }
 
     /// Deletes an expired key for the sweep that has found its row in the index of deadlines. If the row no

@@ -12,7 +12,9 @@ public enum Preset {
     AVAILABLE(Durability.FSYNC),
 
     /// The leader acknowledges from memory: a failover or a loss of power may lose the last writes.
-    FAST(Durability.BUFFERED);
+    FAST(Durability.BUFFERED),
+    /// As `FAST`, with eviction. It needs a bound.
+    CACHE(Durability.BUFFERED);
 
     private final Durability durability;
 
@@ -26,6 +28,14 @@ public enum Preset {
             case CAUSAL -> log(Ack.MAJORITY, ReadLevel.CAUSAL);
             case AVAILABLE -> new Replication.Quorum(1, 1, Conflict.SIBLINGS, false);
             case FAST -> log(Ack.LEADER, ReadLevel.EVENTUAL);
+            case CACHE ->
+                new Replication.Log(
+                        Ack.LEADER,
+                        ReadLevel.EVENTUAL,
+                        LeaderProof.CONFIRMED,
+                        OnceTime.USUAL,
+                        ClockBound.OFF,
+                        new Capacity(0, Eviction.LRU));
         };
     }
 

@@ -14,7 +14,8 @@ import java.util.Optional;
 /// without leaders: | name | QUORUM | r varint | w varint | conflict | sloppy u8 | durability | n varint | zones |
 /// ```
 /// All but the numbers are sized text. A time for `ONCE` other than the usual one follows `reads`, as in `LEASE/5m`.
-/// A bound of `commit-wait` follows that time, as in `LEASE/1h/7ms`.
+/// A bound of `commit-wait` follows that time, as in `LEASE/1h/7ms`, and a capacity that, as in
+/// `LEASE/1h/off/1024/LRU`.
 /// Unusual values of `split-bytes` and `salt` follow the durability, as in `FSYNC/1024/8`.
 ///
 /// @param name one to 64 letters, digits, `.`, `_` and `-`; not `system`
@@ -34,6 +35,10 @@ public record Table(
         checkSpread(name, replication, placement, spread);
         switch (replication) {
             case Replication.Log log -> {
+                if (log.capacity().evicts() && spread.isSalted()) {
+                    throw new IllegalArgumentException("table '" + name
+                            + "': eviction would take single parts of keys with salt (use evict=none, or salt=1)");
+                }
                 if (log.ack() == Ack.LEADER && log.read() == ReadLevel.LINEARIZABLE) {
                     throw new IllegalArgumentException("table '" + name
                             + "': read=linearizable could not be kept with ack=leader, since a failover may lose writes"
@@ -136,6 +141,11 @@ public record Table(
         return replication instanceof Replication.Log log ? log.commitWait() : ClockBound.OFF;
     }
 
+    /// The bound on the size; none for a table without leaders.
+    public Capacity capacity() {
+        return replication instanceof Replication.Log log ? log.capacity() : Capacity.UNBOUNDED;
+    }
+
     private Replication.Log log() {
         if (replication instanceof Replication.Log log) return log;
         throw new IllegalStateException("table " + name + " has no leaders");
@@ -171,6 +181,7 @@ public record Table(
 
     @Override
     public int levelNeeded() {
+        if (!capacity().equals(Capacity.UNBOUNDED)) return FeatureLevel.CAPACITY;
         if (!placement.regions().equals(Regions.NONE)) return FeatureLevel.REGIONS;
         if (placement.isRanged() || !spread.equals(Spread.USUAL)) return FeatureLevel.MOVES;
         if (!commitWait().isOff()) return FeatureLevel.TRANSACTIONS;
@@ -193,8 +204,13 @@ public record Table(
             case Replication.Log log -> {
                 sink.putText(log.ack().name());
                 sink.putText(log.read().name());
-                String wait =
-                        log.commitWait().isOff() ? "" : "/" + log.commitWait().word();
+                Capacity capacity = log.capacity();
+                String bound = capacity.equals(Capacity.UNBOUNDED)
+                        ? ""
+                        : "/" + capacity.bytesMax() + "/" + capacity.eviction().name();
+                String wait = log.commitWait().isOff() && bound.isEmpty()
+                        ? ""
+                        : "/" + log.commitWait().word() + bound;
                 boolean isUsual = log.once().equals(OnceTime.USUAL) && wait.isEmpty();
                 sink.putText(
                         log.reads().name() + (isUsual ? "" : "/" + log.once().word()) + wait);
@@ -234,16 +250,21 @@ public record Table(
     private static Replication log(String ack, ByteSource source) {
         Ack its = ByteSource.oneOf(ack, Ack.values());
         ReadLevel read = source.getOneOf(ReadLevel.values());
-        String[] reads = source.getText().split("/", 3);
+        String[] reads = source.getText().split("/", 5);
         OnceTime once;
         ClockBound commitWait;
+        Capacity capacity;
         try {
             once = reads.length == 1 ? OnceTime.USUAL : OnceTime.of(reads[1]);
             commitWait = reads.length < 3 ? ClockBound.OFF : ClockBound.of(reads[2]);
+            capacity = reads.length < 5
+                    ? Capacity.UNBOUNDED
+                    : new Capacity(Long.parseLong(reads[3]), ByteSource.oneOf(reads[4], Eviction.values()));
         } catch (IllegalArgumentException wrong) {
             throw new MalformedException(String.valueOf(wrong.getMessage()));
         }
-        return new Replication.Log(its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once, commitWait);
+        return new Replication.Log(
+                its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once, commitWait, capacity);
     }
 
     private static Replication quorum(ByteSource source) {

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 ///
 /// An option that is not built yet is refused, unless its value describes what happens anyway.
 public final class TableOptions {
-    private static final List<String> OF_LOG = List.of("ack", "read", "reads", "once", "commit-wait");
+    private static final List<String> OF_LOG =
+            List.of("ack", "read", "reads", "once", "commit-wait", "max-bytes", "evict");
     private static final List<String> OF_QUORUM = List.of("r", "w", "conflict", "sloppy");
 
     private TableOptions() {}
@@ -40,6 +41,8 @@ public final class TableOptions {
                     words.add("once=" + log.once().word());
                 if (!log.commitWait().isOff())
                     words.add("commit-wait=" + log.commitWait().word());
+                if (!log.capacity().equals(Capacity.UNBOUNDED))
+                    words.addAll(log.capacity().words());
             }
             case Quorum quorum -> {
                 words.add("r=" + table.replicas(quorum.r()));
@@ -59,7 +62,8 @@ public final class TableOptions {
         boolean hasPreset = !words.isEmpty() && words.getFirst().equalsIgnoreCase("AS");
         if (!hasPreset) return changed(Preset.STRONG.table(name), words, true);
         if (words.size() < 2) {
-            throw new IllegalArgumentException("AS (must be followed by a preset: strong, causal, available or fast)");
+            throw new IllegalArgumentException(
+                    "AS (must be followed by a preset: strong, causal, available, fast or cache)");
         }
         return changed(preset(words.get(1)).table(name), words.subList(2, words.size()), true);
     }
@@ -79,9 +83,11 @@ public final class TableOptions {
             case "strong" -> Preset.STRONG;
             case "available" -> Preset.AVAILABLE;
             case "fast" -> Preset.FAST;
+            case "cache" -> Preset.CACHE;
             case "causal" -> Preset.CAUSAL;
             default ->
-                throw new IllegalArgumentException("AS " + word + " (must be strong, causal, available or fast)");
+                throw new IllegalArgumentException(
+                        "AS " + word + " (must be strong, causal, available, fast or cache)");
         };
     }
 
@@ -112,7 +118,15 @@ public final class TableOptions {
                 changed(base.placement().regions(), options));
         Durability durability = option(options, "durability", base.durability(), Durability.values());
         if (!options.isEmpty()) throw unknown(options.firstKey());
-        return new Table(base.name(), wanted, durability, placement, spread).withMajorities();
+        Table table = new Table(base.name(), wanted, durability, placement, spread).withMajorities();
+        // Clients of Redis set the policy of `default` and its bound in either order.
+        if (table.capacity().evicts()
+                && !table.capacity().isBounded()
+                && !table.name().equals(TableName.DEFAULT)) {
+            throw new IllegalArgumentException(
+                    "evict=" + table.capacity().eviction().word() + " needs a bound (add one, as in max-bytes=1gib)");
+        }
+        return table;
     }
 
     /// The replication that the other options change: a new one begins with the safest options.
@@ -135,8 +149,9 @@ public final class TableOptions {
         OnceTime once = taken(options, "once").map(OnceTime::of).orElse(base.once());
         ClockBound commitWait =
                 taken(options, "commit-wait").map(ClockBound::of).orElse(base.commitWait());
+        Capacity capacity = base.capacity().changed(taken(options, "max-bytes"), taken(options, "evict"));
         refuse(options, OF_QUORUM, "quorum");
-        return new Replication.Log(ack, read, reads, once, commitWait);
+        return new Replication.Log(ack, read, reads, once, commitWait, capacity);
     }
 
     private static Regions changed(Regions base, SortedMap<String, String> options) {
@@ -172,7 +187,7 @@ public final class TableOptions {
     private static IllegalArgumentException unknown(String name) {
         return new IllegalArgumentException(
                 "option '" + name + "' (must be replication, n, zones, survive, partition"
-                        + " or durability; with leaders ack, read, reads, once, commit-wait, split-bytes, buckets, salt, leader-region or follower-regions; without r, w, conflict or sloppy)");
+                        + " or durability; with leaders ack, read, reads, once, commit-wait, max-bytes, evict, split-bytes, buckets, salt, leader-region or follower-regions; without r, w, conflict or sloppy)");
     }
 
     private static SortedMap<String, String> split(List<String> words) {

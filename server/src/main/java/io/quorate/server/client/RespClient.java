@@ -80,6 +80,11 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
+    /// The bytes from the server, for what is not a reply.
+    public InputStream input() {
+        return in;
+    }
+
     /// Sets the longest wait for each further reply.
     void waitAtMost(int millis) throws IOException {
         socket.setSoTimeout(millis);

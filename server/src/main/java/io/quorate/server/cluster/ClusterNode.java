@@ -477,6 +477,9 @@ public final class ClusterNode implements PeerListener, Membership {
 
             // An older program could not read these metadata, and is to say why.
             if (metadata.level() >= FeatureLevel.MOVES) observer.prepareFor(RowForm.SPREAD);
+            if (metadata.tables().byName().values().stream()
+                    .anyMatch(entry -> entry.table().levelNeeded() >= FeatureLevel.CAPACITY))
+                observer.prepareFor(RowForm.CAPACITY);
         }
 
         @Override

@@ -118,6 +118,13 @@ final class ClientCommands {
                 .subcommand(own("no-touch", 3, "7.2.0", "Controls whether commands affect the LRU/LFU of keys.")
                         .syntax("<ON | OFF>")
                         .does(ClientCommands::noTouch))
+                .subcommand(own(
+                                "capa",
+                                -3,
+                                "8.0.0",
+                                "Takes a client's capabilities, as in Valkey. None changes a reply: the plain port never redirects.")
+                        .syntax("capability [capability ...]")
+                        .does(_ -> Reply.OK))
                 .subcommand(tracking.tracking())
                 .subcommand(tracking.caching())
                 .subcommand(tracking.information())

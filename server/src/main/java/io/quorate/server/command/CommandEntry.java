@@ -57,9 +57,12 @@ final class CommandEntry {
             case KeyRange.Search.Counted(int countPlace) -> {
                 addBegin(countPlace, parts);
                 List<Reply> count = List.of(
-                        Reply.bulk("keynumidx"), Reply.ZERO,
-                        Reply.bulk("firstkey"), Reply.integer(range.first() - countPlace),
-                        Reply.bulk("keystep"), Reply.ONE);
+                        Reply.bulk("keynumidx"),
+                        Reply.ZERO,
+                        Reply.bulk("firstkey"),
+                        Reply.integer(range.first() - countPlace),
+                        Reply.bulk("keystep"),
+                        Reply.integer(range.step()));
                 add(parts, "find_keys", typed("keynum", count));
             }
             case KeyRange.Search.Keyword(String word, int from, int part) -> {

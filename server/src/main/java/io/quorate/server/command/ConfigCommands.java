@@ -14,8 +14,10 @@ import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Secrets;
+import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.table.TableCatalog;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Key;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// `CONFIG`: the node's settings, under Quorate's names and under the names that Redis clients ask for.
@@ -91,8 +94,9 @@ final class ConfigCommands {
     /// The configuration with the cluster's settings as they hold now: a client of another node may have set them.
     private Configuration current() {
         Parameter events = Objects.requireNonNull(Parameter.find(Keys.KEYSPACE_EVENTS.name()));
-        Configuration own =
-                events.set(host.configuration(), host.clients().exchange().events());
+        Configuration own = events.set(
+                new MaxMemory(host).into(host.configuration()),
+                host.clients().exchange().events());
         return host.membership()
                 .map(cluster -> own.with(Keys.REPAIR_AFTER, cluster.repairAfter()))
                 .orElse(own);
@@ -151,6 +155,15 @@ final class ConfigCommands {
             if (!silence.equals(cluster.repairAfter()))
                 throw failed(Keys.REPAIR_AFTER.name(), "changes the whole cluster, and so must be set alone");
         }
+        Predicate<Key<?>> isNamed = key -> values.containsKey(key.name());
+        var memory = new MaxMemory(host);
+        if (!memory.wanted(result, isNamed).equals(memory.capacity())) {
+            if (execution.isAlone() && MaxMemory.KEYS.stream().filter(isNamed).count() == values.size())
+                return setMaxMemory(execution, before, result, isNamed);
+            throw failed(
+                    Keys.MAXMEMORY.name(),
+                    "changes the table default, and so must be set alone or with maxmemory-policy, outside a transaction");
+        }
         boolean setsPassword = setsPassword(values);
         if (setsPassword && host.users().areShared()) return setSharedPassword(execution, result, values.keySet());
         Runnable useTls = readTls(result, values.keySet());
@@ -174,6 +187,19 @@ final class ConfigCommands {
         });
         boolean setsEvents = values.containsKey(Keys.KEYSPACE_EVENTS.name());
         return setsEvents ? setEvents(execution, result.get(Keys.KEYSPACE_EVENTS)) : Reply.OK;
+    }
+
+    private Reply setMaxMemory(
+            Execution execution, Configuration before, Configuration after, Predicate<Key<?>> isNamed) {
+        var reply = new Reply.Later();
+        execution.effect(() -> new MaxMemory(host).set(after, isNamed, outcome -> {
+            if (outcome instanceof TableCatalog.Outcome.Done) {
+                host.configure(before, after);
+                MaxMemory.KEYS.stream().filter(isNamed).forEach(host.changedKeys()::add);
+            }
+            reply.complete(() -> TableCommands.replyTo(outcome));
+        }));
+        return reply;
     }
 
     private static Reply setRepairTime(Execution execution, Membership cluster, Duration silence) {

@@ -119,7 +119,7 @@ public final class EarlyCommands implements EarlyClient.Service {
             case "ID" -> Reply.integer(client.id());
             case "GETNAME" -> Reply.bulk("");
             case "INFO", "LIST" -> new Reply.Verbatim("txt", "id=" + client.id() + " resp=" + client.protocol() + "\n");
-            case "SETNAME", "SETINFO", "NO-EVICT", "NO-TOUCH" -> Reply.OK;
+            case "SETNAME", "SETINFO", "NO-EVICT", "NO-TOUCH", "CAPA" -> Reply.OK;
             case "" -> Reply.error(Errors.wrongArity("client"));
             default -> loading();
         };

@@ -4,6 +4,7 @@ import io.quorate.core.backup.Gaps;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.table.TableCatalog;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.S3Address;
@@ -90,6 +91,11 @@ public interface Host {
 
     /// The same cluster, as one server.
     Optional<WholeCluster> wholeCluster();
+
+    TableCatalog tables();
+
+    /// What this shard tells the clients of Sentinel.
+    Sentinel sentinel();
 
     /// The keeper of the node's time.
     Timekeeper timekeeper();

@@ -7,6 +7,8 @@ import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.partition.KeyCounts;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.table.Capacity;
+import io.quorate.core.table.TableName;
 import io.quorate.server.config.Build;
 import io.quorate.server.config.Keys;
 import io.quorate.server.guard.Guard;
@@ -130,8 +132,11 @@ final class InfoSections {
         lines.add("number_of_cached_scripts", all.max(Host::scriptCount));
         lines.add("number_of_functions", host.functionCount());
         lines.add("number_of_libraries", host.libraryCount());
-        lines.addBytes("maxmemory", 0);
-        lines.add("maxmemory_policy", "noeviction");
+        Capacity capacity = new MaxMemory(host).capacity();
+        lines.addBytes("maxmemory", capacity.bytesMax());
+        lines.add("maxmemory_policy", capacity.eviction().policy());
+        if (capacity.isBounded())
+            lines.add("quorate_default_used_bytes", host.shard().caches().usedBytes(TableName.DEFAULT));
         lines.add("mem_fragmentation_ratio", decimal(used == 0 ? 0 : (double) resident / used));
         lines.add("mem_clients_normal", all.ofClients(Clients::heldBytes));
         lines.add("mem_clients_slaves", 0);
@@ -183,7 +188,7 @@ final class InfoSections {
         lines.add("sync_partial_err", 0);
         lines.add("expired_subkeys", all.ofKeyspace(KeyspaceCounts::expiredFields));
         lines.add("expired_keys", all.ofKeyspace(KeyspaceCounts::expired));
-        lines.add("evicted_keys", 0);
+        lines.add("evicted_keys", all.ofKeyspace(KeyspaceCounts::evicted));
         lines.add("evicted_clients", traffic.connectionsClosed(Traffic.Closed.OVER_LIMIT));
         lines.add("keyspace_hits", all.ofKeyspace(KeyspaceCounts::hits));
         lines.add("keyspace_misses", all.ofKeyspace(KeyspaceCounts::misses));

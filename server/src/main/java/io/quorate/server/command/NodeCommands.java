@@ -25,6 +25,7 @@ public final class NodeCommands {
         all.add(MemoryCommands.command());
         all.add(new CommandCommands(host).command());
         all.addAll(new ClusterCommands(host).commands());
+        all.add(new SentinelCommands(host).command());
         all.add(new MemberCommands(host).command());
         all.add(new ClocksCommand(host).command());
         return all;

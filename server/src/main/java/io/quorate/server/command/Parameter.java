@@ -6,7 +6,6 @@ import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
-import io.quorate.server.config.Sources;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +25,6 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
         Configuration set(Configuration base, String value);
     }
 
-    private static final String ON_DISK = "data is on disk and never evicted";
     private static final String ALWAYS_SAVED = "every write is in the commit log: see `durability`";
 
     private static final Map<String, Parameter> ALL = all(List.of(
@@ -45,8 +43,7 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
             fact("stop-writes-on-bgsave-error", "yes", "a write that fails is never acknowledged"),
             fixed("cluster-enabled", _ -> "no"),
             fixed("daemonize", _ -> "no"),
-            fact("maxmemory-policy", "noeviction", ON_DISK),
-            fact("maxmemory-samples", "5", ON_DISK),
+            fact("maxmemory-samples", "5", "eviction chooses its own samples"),
             fact("maxmemory-clients", "0", "limits.clients-bytes limits all clients together"),
             fact("lazyfree-lazy-user-del", "yes", "deleted data is always removed in the background"),
             fact("lazyfree-lazy-user-flush", "yes", "deleted data is always removed in the background"),
@@ -65,11 +62,7 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
                             + configuration.print(Keys.OUTPUT_STALL_MAX) + " pubsub "
                             + configuration.print(Keys.SUBSCRIBER_BYTES_MAX) + " "
                             + configuration.print(Keys.SUBSCRIBER_LAG_BYTES_MAX) + " "
-                            + configuration.print(Keys.OUTPUT_STALL_MAX)),
-            new Parameter("maxmemory", _ -> "0", (base, value) -> {
-                Sources.refuseMaxmemory(value);
-                return base;
-            })));
+                            + configuration.print(Keys.OUTPUT_STALL_MAX))));
 
     /// All parameters, ordered by name.
     static Iterable<Parameter> all() {

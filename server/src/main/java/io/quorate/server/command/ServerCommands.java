@@ -14,9 +14,12 @@ import io.quorate.core.backup.Gaps;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
+import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.shard.forwarding.SyncCounts;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.session.SessionState;
@@ -31,7 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// `TIME ROLE LASTSAVE SAVE BGSAVE BACKUP WAIT SHUTDOWN`.
+/// `TIME ROLE LASTSAVE SAVE BGSAVE BACKUP WAIT WAITAOF MODULE SHUTDOWN`.
 final class ServerCommands {
     private final Host host;
 
@@ -95,6 +98,31 @@ final class ServerCommands {
                                 + " none.")
                         .syntax("numreplicas timeout")
                         .does(this::waitForReplicas),
+                named("waitaof")
+                        .arity(4)
+                        .flags(BLOCKING)
+                        .group("generic")
+                        .categories(Command.Category.CONNECTION)
+                        .tips("request_policy:all_shards", "response_policy:agg_min")
+                        .since("7.2.0")
+                        .summary(
+                                "Waits until the leaders, if `numlocal` is 1, and `numreplicas` followers have synced the connection's earlier writes. Returns both numbers.")
+                        .syntax("numlocal numreplicas timeout")
+                        .does(this::waitForSyncs),
+                named("module")
+                        .arity(-2)
+                        .since("4.0.0")
+                        .complexity("Depends on subcommand.")
+                        .summary("A container for module commands.")
+                        .subcommand(named("module|list")
+                                .arity(2)
+                                .flags(ADMIN, NOSCRIPT)
+                                .tips("nondeterministic_output_order")
+                                .since("4.0.0")
+                                .summary("Returns nothing: there are no modules.")
+                                .does(_ -> Reply.EMPTY_ARRAY))
+                        .subcommand(HelpText.of("MODULE", "server", "LIST\n    Return a list of loaded modules."))
+                        .does(execution -> Reply.error(Errors.unknownSubcommand("module", execution.argument(1)))),
                 named("shutdown")
                         .arity(-1)
                         .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
@@ -196,6 +224,27 @@ final class ServerCommands {
         if (MultiState.isOpen(connection))
             return Reply.integer(SessionState.of(connection).writes().copyCount());
         return host.waits().begin(connection, wanted, millis);
+    }
+
+    private Reply waitForSyncs(Execution execution) {
+        long local = Arguments.integer(execution, 1, Errors.NOT_AN_INTEGER);
+        if (local < 0 || local > 1) throw new Refusal("ERR value is out of range, value must between 0 and 1");
+        long followers = Numbers.positive(execution, 2);
+        long millis = Arguments.integer(execution, 3, "ERR timeout is not an integer or out of range");
+        if (millis < 0) throw new Refusal("ERR timeout is negative");
+        var connection = (Connection) execution.caller();
+        SyncCounts syncs = host.shard().syncCounts();
+        if (!execution.isAlone()) return replyTo(syncs.known(connection));
+        var wanted = new SyncCounts.Synced(local == 1, followers);
+        return host.waits()
+                .begin(
+                        connection,
+                        millis,
+                        then -> syncs.await(connection, wanted, synced -> then.accept(replyTo(synced))));
+    }
+
+    private static Reply replyTo(SyncCounts.Synced synced) {
+        return Reply.array(List.of(synced.hasLeader() ? Reply.ONE : Reply.ZERO, Reply.integer(synced.followerCount())));
     }
 
     /// Stops the node. There is no reply: as in Redis, the client sees its connection close.

@@ -5,6 +5,8 @@ import io.quorate.core.shard.forwarding.ReplicaWait;
 import io.quorate.core.shard.request.Connection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The clients that wait for replicas, each with at most one `WAIT`.
 public final class Waits {
@@ -24,11 +26,21 @@ public final class Waits {
     /// @param wanted number of replicas to wait for
     /// @param millis longest wait; 0 to wait until [#end] is called
     Reply.Later begin(Connection client, long wanted, long millis) {
+        return begin(
+                client,
+                millis,
+                then -> host.shard().awaitReplicas(client, wanted, count -> then.accept(Reply.integer(count))));
+    }
+
+    /// As above, for any wait.
+    ///
+    /// @param start starts the wait, given the receiver of its reply
+    Reply.Later begin(Connection client, long millis, Function<Consumer<Reply>, ReplicaWait> start) {
         if (byClient.size() > host.clients().count()) forgetGone();
         var reply = new Reply.Later();
-        var wait = new Wait(reply, host.shard().awaitReplicas(client, wanted, count -> {
+        var wait = new Wait(reply, start.apply(answer -> {
             byClient.remove(client.id());
-            reply.complete(Reply.integer(count));
+            reply.complete(answer);
         }));
         byClient.put(client.id(), wait);
         if (millis > 0) {

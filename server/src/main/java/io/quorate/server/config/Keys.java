@@ -4,7 +4,9 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.node.Health;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.table.Capacity;
 import io.quorate.core.table.Division;
+import io.quorate.core.table.Eviction;
 import io.quorate.core.table.Regions;
 import io.quorate.server.config.Kind.Bytes;
 import io.quorate.server.config.Kind.Choice;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Every configuration key of a node, in the order of the manual.
 public final class Keys {
@@ -155,6 +159,25 @@ public final class Keys {
             new Count(1, RowKey.DATABASES_MAX),
             (long) RowKey.DATABASES_MAX,
             "Number of databases that `SELECT` accepts, from 0.");
+    public static final Key<Long> MAXMEMORY = live("maxmemory", new Kind.Bytes(0, Capacity.BYTES_MAX), 0L, """
+            The [`max-bytes`](../guides/cache.md) of the table `default`, in the whole cluster; 0 for no bound. It limits \
+            keys and values, not memory. A node that is given a value sets it at each start.\
+            """);
+    public static final Key<String> MAXMEMORY_POLICY = live(
+            "maxmemory-policy",
+            new Kind.Checked("a policy of Redis", text -> {
+                if (Eviction.of(text).isEmpty())
+                    throw new IllegalArgumentException("must be one of "
+                            + Stream.of(Eviction.values()).map(Eviction::policy).collect(Collectors.joining(", ")));
+            }),
+            Eviction.NONE.policy(),
+            "The `evict` of the table `default`, set as `maxmemory` is.");
+    public static final Key<String> SENTINEL_MASTERS = live(
+            "sentinel-masters",
+            new Kind.Text("names, separated by commas"),
+            "mymaster",
+            "The names that `SENTINEL MASTERS` lists, where redis-py [looks for its service](../guides/move-in.md#sentinel).");
+
     private static final String ENCODING = "Only decides what `OBJECT ENCODING` says, as in Redis: ";
     public static final Key<Long> HASH_ENTRIES =
             packed("hash-max-listpack-entries", 512, "most fields of a `listpack`.");

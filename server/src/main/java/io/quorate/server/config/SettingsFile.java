@@ -74,7 +74,7 @@ final class SettingsFile {
         return parsed;
     }
 
-    private static byte[] bytes(Path file) {
+    static byte[] bytes(Path file) {
         if (Files.isDirectory(file)) {
             throw new ConfigurationException("config: " + file + " (is a folder; must be a file)");
         }

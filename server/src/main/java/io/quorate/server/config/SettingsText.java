@@ -130,8 +130,10 @@ final class SettingsText {
         Matcher directive = DIRECTIVE.matcher(content);
         if (directive.matches() && !directive.group(1).equals("include")) {
             String name = directive.group(1);
-            String value = isSecret(name) ? "\"...\"" : directive.group(2);
-            throw wrong(number, "has the syntax of redis.conf: write " + name + " = " + value);
+            throw wrong(
+                    number,
+                    "has the syntax of redis.conf: " + RedisConf.advice(content, isSecret(name))
+                            + "; quorate config --from " + source + " translates the file");
         }
     }
 

@@ -8,8 +8,6 @@ import java.util.Map;
 
 /// Reads configuration from a file, then from `key=value` on the command line, which overrides the file.
 public final class Sources {
-    /// A Redis setting that is refused with an explanation instead of as an unknown key.
-    private static final String MAXMEMORY = "maxmemory";
 
     private Sources() {}
 
@@ -36,23 +34,10 @@ public final class Sources {
     }
 
     private static Configuration set(Configuration base, String name, String value) {
-        if (name.equals(MAXMEMORY)) {
-            refuseMaxmemory(value);
-            return base;
-        }
         if (name.equals("user")) {
             return base.withUsers(List.of(UserLine.ofSettings(UserLine.COMMAND_LINE, "user " + value)));
         }
         return base.with(find(name), value);
-    }
-
-    /// Refuses a memory limit, at which Redis would evict keys.
-    ///
-    /// @throws ConfigurationException if the value is not 0
-    public static void refuseMaxmemory(String value) {
-        if (value.strip().equals("0")) return;
-        throw new ConfigurationException(MAXMEMORY + ": " + value
-                + " (must be 0: data is on disk and never evicted; rows.cache-bytes sets the memory for it)");
     }
 
     /// The key with a name.
@@ -61,6 +46,8 @@ public final class Sources {
     static Key<?> find(String name) {
         List<Key<?>> keys = Keys.all();
         for (Key<?> key : keys) if (key.name().equals(name)) return key;
+        if (name.equals("bind"))
+            throw new ConfigurationException("bind: unknown key (the key is host, with one address)");
         Key<?> nearest = keys.stream()
                 .min(Comparator.comparingInt(key -> distance(name, key.name())))
                 .orElseThrow();

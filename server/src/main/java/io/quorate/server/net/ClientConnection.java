@@ -225,6 +225,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public boolean touchesKeys() {
+        return !state().isNotTouching();
+    }
+
+    @Override
     public boolean isTls() {
         return state.isTls();
     }

@@ -38,7 +38,7 @@ public final class FieldExpiry {
     private static final long DELETED = 2;
 
     private static final String COUNT_OF_SETTING = "ERR Parameter `numFields` should be greater than 0";
-    private static final String COUNT_OF_OTHERS = "ERR Number of fields must be a positive integer";
+    static final String COUNT_OF_OTHERS = "ERR Number of fields must be a positive integer";
 
     private FieldExpiry() {}
 
@@ -100,7 +100,7 @@ public final class FieldExpiry {
     /// The fields behind the word `FIELDS` and their number.
     ///
     /// @param wrongCount the error if the number is not positive
-    private static List<byte[]> fields(Execution execution, int place, String wrongCount) {
+    static List<byte[]> fields(Execution execution, int place, String wrongCount) {
         if (!execution.says(place, "FIELDS")) {
             throw new Refusal("ERR Mandatory argument FIELDS is missing or not at the right position");
         }
@@ -114,8 +114,8 @@ public final class FieldExpiry {
         return Arrays.asList(execution.arguments()).subList(place + 2, execution.count());
     }
 
-    private static long deadline(Execution execution, String name, long unitMillis, boolean isFromNow) {
-        long amount = execution.integer(2);
+    static long deadline(Execution execution, int place, String name, long unitMillis, boolean isFromNow) {
+        long amount = execution.integer(place);
         if (amount < 0) throw new Refusal("ERR invalid expire time, must be >= 0");
         long base = isFromNow ? execution.nowMillis() : 0;
         if (amount > LATEST_MILLIS / unitMillis || amount * unitMillis > LATEST_MILLIS - base) {
@@ -128,7 +128,7 @@ public final class FieldExpiry {
 
     private static Reply expire(Execution execution, String name, long unitMillis, boolean isFromNow) {
         Members hash = Hashes.toWrite(execution);
-        long deadlineMillis = deadline(execution, name, unitMillis, isFromNow);
+        long deadlineMillis = deadline(execution, 2, name, unitMillis, isFromNow);
         ExpireCondition condition = ExpireCondition.one(execution, 3);
         List<byte[]> fields = fields(execution, condition.isNone() ? 3 : 4, COUNT_OF_SETTING);
         hash.requireWithDeadlines(fields);

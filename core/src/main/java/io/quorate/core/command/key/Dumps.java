@@ -62,7 +62,7 @@ public final class Dumps {
                         .keys(KeyRange.one(1, OW, UPDATE))
                         .complexity("O(N) where N is the length of the value; O(N*log(N)) for sorted sets")
                         .summary("Sets a key to a value that `DUMP` has serialized, here or in Redis or Valkey, with a"
-                                + " time to live in milliseconds, or 0 for none. Nothing is evicted, so `IDLETIME` and"
+                                + " time to live in milliseconds, or 0 for none. `IDLETIME` and"
                                 + " `FREQ` have no effect.")
                         .syntax("key ttl serialized-value [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]")
                         .does(new Restoring(limits)));

@@ -103,7 +103,7 @@ public final class ObjectCommand {
     }
 
     private static Reply idleTime() {
-        return Reply.error("ERR idle time is not tracked: nothing is evicted");
+        return Reply.error("ERR idle time is not tracked");
     }
 
     private static Reply help() {

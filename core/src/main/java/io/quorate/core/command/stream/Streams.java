@@ -10,6 +10,7 @@ import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
+import io.quorate.core.collection.Producer;
 import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.command.Command;
@@ -56,7 +57,8 @@ public final class Streams {
                                 "O(1); O(N) when trimming, where N is the number of nodes and single entries removed")
                         .summary("Adds an entry to a stream and returns its id. `*` stands for an id of the current"
                                 + " time.")
-                        .syntax("key [NOMKSTREAM] [<MAXLEN | MINID> [= | ~] threshold [LIMIT count]] <* | id>"
+                        .syntax("key [NOMKSTREAM] [KEEPREF | DELREF | ACKED] [IDMPAUTO producer | IDMP producer token]"
+                                + " [<MAXLEN | MINID> [= | ~] threshold [LIMIT count]] <* | id>"
                                 + " field value [field value ...]")
                         .does(run -> add(run, encodings)),
                 named("xlen")
@@ -102,7 +104,7 @@ public final class Streams {
                         .complexity("O(N) where N is the number of nodes and single entries removed")
                         .summary("Removes the oldest entries of a stream and returns their number. With `~` only whole"
                                 + " nodes of 100 entries or 4 KiB.")
-                        .syntax("key <MAXLEN | MINID> [= | ~] threshold [LIMIT count]")
+                        .syntax("key <MAXLEN | MINID> [= | ~] threshold [LIMIT count] [KEEPREF | DELREF | ACKED]")
                         .does(run -> trim(run, encodings)),
                 named("xsetid")
                         .arity(-3)
@@ -154,8 +156,16 @@ public final class Streams {
         StreamId before = stream.last();
         StreamId id = wanted.after(before, execution.nowMillis());
         List<byte[]> entry = Arrays.asList(execution.arguments()).subList(fields, execution.count());
+        TrimOptions.Once once = options.once();
+        if (once != null) {
+            Producer producer = stream.producer(once.producer());
+            byte[] token = once.tokenOf(entry);
+            StreamId earlier = producer.find(token);
+            if (earlier != null) return StreamIds.reply(earlier);
+            producer.add(token, id);
+        }
         stream.add(id, entry, encodings.nodeEntries(), encodings.nodeBytes());
-        if (options.trimming() != null && stream.trim(options.trimming()) > 0) {
+        if (options.trim(stream) > 0) {
             execution.announce(KeyEvents.Type.STREAM, "xtrim", key);
         }
         stream.save();
@@ -189,8 +199,8 @@ public final class Streams {
     private static Reply trim(Execution execution, Encodings encodings) {
         TrimOptions options = TrimOptions.of(execution, false, encodings.nodeEntries());
         StreamEntries stream = toWrite(execution, execution.key(1));
-        if (stream == null || options.trimming() == null) return Reply.ZERO;
-        long removed = stream.trim(options.trimming());
+        if (stream == null) return Reply.ZERO;
+        long removed = options.trim(stream);
         stream.save();
         return Reply.integer(removed);
     }

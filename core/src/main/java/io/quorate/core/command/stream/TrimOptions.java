@@ -1,10 +1,16 @@
 package io.quorate.core.command.stream;
 
+import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.collection.Trimming;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.command.string.Xxh3;
+import io.quorate.core.partition.KeyHash;
+import io.quorate.core.wire.ByteSink;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The options of `XTRIM`, which `XADD` has, too.
@@ -12,7 +18,38 @@ import org.jspecify.annotations.Nullable;
 /// @param trimming null without a strategy
 /// @param isForExisting true if the stream must exist
 /// @param end index of the first argument behind the options
-record TrimOptions(@Nullable Trimming trimming, boolean isForExisting, int end) {
+record TrimOptions(
+        @Nullable Trimming trimming,
+        References references,
+        @Nullable Once once,
+        boolean isForExisting,
+        int end) {
+    /// The option `IDMP` or `IDMPAUTO`.
+    ///
+    /// @param token null if the fields of the entry are the token
+    record Once(byte[] producer, byte @Nullable [] token) {
+        /// @param entry names and values in turn, whose order does not count
+        byte[] tokenOf(List<byte[]> entry) {
+            if (token != null) return token;
+            long[] sums = new long[2];
+            for (int i = 0; i < entry.size(); i += 2) {
+                var field = new ByteSink(entry.get(i).length + entry.get(i + 1).length + Long.BYTES);
+                field.putSized(entry.get(i));
+                field.putBytes(entry.get(i + 1));
+                sums[0] += Xxh3.of(field.toByteArray());
+                sums[1] += KeyHash.of(field.toByteArray());
+            }
+            var both = new ByteSink(2 * Long.BYTES);
+            for (long sum : sums) both.putLong(sum);
+            return both.toByteArray();
+        }
+    }
+
+    /// @return number of removed entries
+    long trim(StreamEntries stream) {
+        return trimming == null ? 0 : references.trim(stream, trimming);
+    }
+
     /// Most nodes that `~` removes unless `LIMIT` says otherwise.
     private static final long NODES_REMOVED_MAX = 100;
     /// The same in entries.
@@ -40,6 +77,8 @@ record TrimOptions(@Nullable Trimming trimming, boolean isForExisting, int end) 
         private long limit;
         private boolean hasLimit;
         private boolean isForExisting;
+        private @Nullable References references;
+        private @Nullable Once once;
 
         Parser(Execution execution, boolean isAdding, long nodeEntries) {
             this.nodeEntries = nodeEntries;
@@ -61,6 +100,13 @@ record TrimOptions(@Nullable Trimming trimming, boolean isForExisting, int end) 
                     hasLimit = true;
                 } else if (isAdding && execution.says(at, "NOMKSTREAM")) {
                     isForExisting = true;
+                } else if (references == null && References.of(execution.argument(at)) != null) {
+                    references = References.of(execution.argument(at));
+                } else if (isAdding && hasMore && execution.says(at, "IDMPAUTO")) {
+                    takeOnce(execution.argument(++at), null);
+                } else if (isAdding && at + 2 < execution.count() && execution.says(at, "IDMP")) {
+                    takeOnce(execution.argument(at + 1), execution.argument(at + 2));
+                    at += 2;
                 } else if (isAdding) {
                     break;
                 } else {
@@ -68,6 +114,16 @@ record TrimOptions(@Nullable Trimming trimming, boolean isForExisting, int end) 
                 }
             }
             return checked(at);
+        }
+
+        private void takeOnce(byte[] producer, byte @Nullable [] token) {
+            if (once != null) throw new Refusal("ERR syntax error, IDMP/IDMPAUTO specified multiple times");
+            if (producer.length == 0)
+                throw new Refusal("ERR syntax error, " + (token == null ? "IDMPAUTO" : "IDMP")
+                        + " requires a non-empty producer ID");
+            if (token != null && token.length == 0)
+                throw new Refusal("ERR syntax error, IDMP requires a non-empty idempotent ID");
+            once = new Once(producer, token);
         }
 
         /// @return index of the last argument of the strategy
@@ -93,6 +149,9 @@ record TrimOptions(@Nullable Trimming trimming, boolean isForExisting, int end) 
         private TrimOptions checked(int end) {
             // The id is checked before the other options.
             if (isAdding && end < execution.count()) NewId.of(execution.argument(end));
+            if (once != null && end < execution.count() && !StreamIds.isCharacter(execution.argument(end), '*')) {
+                throw new Refusal("ERR syntax error, IDMP/IDMPAUTO can be used only with auto-generated IDs");
+            }
             if (limit > 0 && !hasStrategy) {
                 throw new Refusal("ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
             }
@@ -107,7 +166,8 @@ record TrimOptions(@Nullable Trimming trimming, boolean isForExisting, int end) 
                     : Math.min(NODES_REMOVED_MAX * nodeEntries, REMOVED_MAX);
             long removedMax = hasLimit ? limit : isOfNodes ? usual : 0;
             Trimming trimming = hasStrategy ? new Trimming(countMax, from, isOfNodes, removedMax) : null;
-            return new TrimOptions(trimming, isForExisting, end);
+            return new TrimOptions(
+                    trimming, Objects.requireNonNullElse(references, References.KEEPREF), once, isForExisting, end);
         }
     }
 }

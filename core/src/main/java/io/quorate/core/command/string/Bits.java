@@ -21,7 +21,6 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,8 +82,9 @@ public final class Bits {
                         .keys(KeyRange.allFrom(3, RO, ACCESS))
                         .since("2.6.0")
                         .complexity("O(N) where N is the length of the longest value")
-                        .summary("Combines values bit by bit (AND, OR, XOR, NOT), stores the result and returns its"
-                                + " length.")
+                        .summary(
+                                "Combines values bit by bit (AND, OR, XOR, NOT, ONE, DIFF, DIFF1, ANDOR), stores the result and returns its"
+                                        + " length.")
                         .syntax("operation destkey key [key ...]")
                         .does(Bits::combine));
     }
@@ -221,13 +221,7 @@ public final class Bits {
     }
 
     private static Reply combine(Execution execution) {
-        boolean isNot = execution.says(1, "NOT");
-        boolean isAnd = execution.says(1, "AND");
-        boolean isOr = execution.says(1, "OR");
-        if (!isNot && !isAnd && !isOr && !execution.says(1, "XOR")) throw new Refusal(Errors.SYNTAX);
-        if (isNot && execution.count() != 4) {
-            throw new Refusal("ERR BITOP NOT must be called with a single source key.");
-        }
+        BitOperation operation = BitOperation.of(execution.argument(1), execution.count() - 3);
         List<byte[]> values = new ArrayList<>();
         int length = 0;
         List<Key> keys = new ArrayList<>();
@@ -238,14 +232,7 @@ public final class Bits {
             values.add(value);
             length = Math.max(length, value.length);
         }
-        byte[] result = Arrays.copyOf(values.getFirst(), length);
-        if (isNot) for (int i = 0; i < length; i++) result[i] = (byte) ~result[i];
-        for (byte[] value : values.subList(1, values.size())) {
-            for (int i = 0; i < length; i++) {
-                int other = i < value.length ? value[i] : 0;
-                result[i] = (byte) (isAnd ? result[i] & other : isOr ? result[i] | other : result[i] ^ other);
-            }
-        }
+        byte[] result = operation.apply(values, length);
         if (length == 0) execution.transaction().remove(execution.key(2));
         else execution.transaction().put(execution.key(2), Head.string(result));
         return Reply.integer(length);

@@ -11,7 +11,6 @@ import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.store.Head;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -30,8 +29,7 @@ final class SetOptions {
     private boolean returnsFormer;
     private boolean keepsDeadline;
     private boolean persists;
-    /// The value that the key must hold for `SET ... IFEQ`.
-    private byte @Nullable [] expected;
+    private @Nullable ValueCondition expected;
 
     private Deadlines.@Nullable Form form;
     /// Index of the time argument, if `form` is set.
@@ -43,8 +41,12 @@ final class SetOptions {
     ///
     /// @throws Refusal if an option is unknown, or excluded by another one
     static SetOptions ofSet(Execution execution) {
+        return ofSet(execution, 3);
+    }
+
+    private static SetOptions ofSet(Execution execution, int from) {
         var options = new SetOptions();
-        for (int place = 3; place < execution.count(); place++) {
+        for (int place = from; place < execution.count(); place++) {
             if (execution.says(place, "NX") && !options.ifPresent && options.expected == null) {
                 options.ifAbsent = true;
             } else if (execution.says(place, "XX") && !options.ifAbsent && options.expected == null) {
@@ -53,20 +55,28 @@ final class SetOptions {
                 options.returnsFormer = true;
             } else if (execution.says(place, "KEEPTTL") && options.form == null) {
                 options.keepsDeadline = true;
-            } else if (execution.says(place, "IFEQ") && options.isFreeForIfEqual(execution, place)) {
-                options.expected = execution.argument(++place);
             } else {
-                place = options.takeTime(execution, place);
+                place = options.takeCondition(execution, place);
             }
         }
+        return options;
+    }
+
+    /// Parses the options of `MSETEX`, which are some of those of `SET`.
+    ///
+    /// @throws Refusal if an option is unknown, or excluded by another one
+    static SetOptions ofMsetex(Execution execution, int from) {
+        SetOptions options = ofSet(execution, from);
+        if (options.looksAtFormer()) throw new Refusal(Errors.SYNTAX);
         return options;
     }
 
     /// How a `SET` uses its key: with `GET` the command also reads the value.
     static Set<KeyRange.Use> usesOf(byte[][] arguments) {
         for (int place = 3; place < arguments.length; place++) {
-            // The reply to IFEQ tells whether a guess of the value is right.
-            if (Execution.says(arguments[place], "GET") || Execution.says(arguments[place], "IFEQ")) return READING;
+            // The reply to a condition tells whether a guess of the value is right.
+            if (Execution.says(arguments[place], "GET") || ValueCondition.Kind.of(arguments[place]) != null)
+                return READING;
         }
         return OVERWRITING;
     }
@@ -86,8 +96,16 @@ final class SetOptions {
         return options;
     }
 
-    private boolean isFreeForIfEqual(Execution execution, int place) {
-        return !ifAbsent && !ifPresent && expected == null && place + 1 < execution.count();
+    /// Takes a condition on the value, or else a time.
+    ///
+    /// @return index of the option's argument
+    private int takeCondition(Execution execution, int place) {
+        ValueCondition.Kind kind = ValueCondition.Kind.of(execution.argument(place));
+        if (kind == null) return takeTime(execution, place);
+        boolean isFree = !ifAbsent && !ifPresent && expected == null;
+        if (!isFree || place + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
+        expected = new ValueCondition(kind, execution.argument(place + 1));
+        return place + 1;
     }
 
     /// @return index of the time argument
@@ -129,12 +147,8 @@ final class SetOptions {
     ///
     /// @throws Refusal `WRONGTYPE` if the value must be compared and is not a string
     boolean admit(@Nullable Head former) {
-        byte[] wanted = expected;
-        if (wanted == null) return former == null ? !ifPresent : !ifAbsent;
-        if (former == null) return false;
-        if (former.type() != Head.STRING) throw new Refusal(Errors.WRONG_TYPE);
-        byte[] row = former.row();
-        return Arrays.equals(row, former.valueOffset(), row.length, wanted, 0, wanted.length);
+        if (expected != null) return expected.holds(former);
+        return former == null ? !ifPresent : !ifAbsent;
     }
 
     /// The new deadline.

@@ -49,7 +49,7 @@ public final class Strings {
         return all;
     }
 
-    private static Command.Declaration named(String name) {
+    static Command.Declaration named(String name) {
         return Command.named(name).group("string").categories(Command.Category.STRING);
     }
 
@@ -69,7 +69,8 @@ public final class Strings {
                                 1, "RW and ACCESS due to the optional `GET` argument", SetOptions::usesOf))
                         .summary("Sets a key to a value, whatever the key held, and removes its deadline unless told"
                                 + " otherwise.")
-                        .syntax("key value [NX | XX | IFEQ comparison-value] [GET] [EX seconds | PX milliseconds | "
+                        .syntax("key value [NX | XX | IFEQ value | IFNE value | IFDEQ digest | IFDNE digest] [GET] "
+                                + "[EX seconds | PX milliseconds | "
                                 + "EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
                         .does(Strings::set),
                 named("getex")

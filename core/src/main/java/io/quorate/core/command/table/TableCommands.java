@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// `TABLE`: lists, describes and defines tables.
 public final class TableCommands {
@@ -40,7 +41,7 @@ public final class TableCommands {
 
     private static final String HELP = """
         TABLE <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
-        CREATE <name> [AS strong|fast] [<option>=<value> ...] [ADOPT]
+        CREATE <name> [AS strong|causal|available|fast|cache] [<option>=<value> ...] [ADOPT]
             Create a table: the keys that begin with its name and a colon. With ADOPT, there may be some already.
         ALTER <name> <option>=<value> [...]
             Change options of a table.
@@ -67,6 +68,7 @@ public final class TableCommands {
     private final Supplier<TableCatalog> catalog;
 
     private final Hints hints;
+    private final ToLongFunction<String> usedBytes;
 
     /// Advice on the way in which clients use a table.
     public interface Hints {
@@ -76,11 +78,14 @@ public final class TableCommands {
 
     /// @param catalog the tables; requested whenever a command runs
     public TableCommands(Supplier<TableCatalog> catalog) {
-        this(catalog, _ -> Optional.empty());
+        this(catalog, _ -> Optional.empty(), _ -> 0);
     }
 
     /// As above, with hints for `TABLE EXPLAIN`.
-    public TableCommands(Supplier<TableCatalog> catalog, Hints hints) {
+    ///
+    /// @param usedBytes the size of a table with `max-bytes`, by its name
+    public TableCommands(Supplier<TableCatalog> catalog, Hints hints, ToLongFunction<String> usedBytes) {
+        this.usedBytes = usedBytes;
         this.hints = hints;
         this.catalog = catalog;
     }
@@ -295,7 +300,7 @@ public final class TableCommands {
         return reply;
     }
 
-    static Reply replyTo(TableCatalog.Outcome outcome) {
+    public static Reply replyTo(TableCatalog.Outcome outcome) {
         return switch (outcome) {
             case TableCatalog.Outcome.Done _ -> Reply.OK;
             case TableCatalog.Outcome.Refused(String reason) -> Reply.error("ERR " + reason);
@@ -364,6 +369,11 @@ public final class TableCommands {
         // The number is below n if there are fewer members or zones: EXPLAIN says which.
         int replicas = catalog.get().setting().replicaCount(listed.table().placement());
         put(pairs, "replicas", Integer.toString(replicas));
+        if (listed.table().capacity().isBounded())
+            put(
+                    pairs,
+                    "used-bytes",
+                    Long.toString(usedBytes.applyAsLong(listed.table().name())));
         return new Reply.Pairs(pairs);
     }
 
@@ -394,6 +404,7 @@ public final class TableCommands {
     private Reply explanation(
             Table table, TableSetting setting, Measured measured, Distribution.View view, Optional<Geography> regions) {
         List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
+        if (table.capacity().isBounded()) lines.add(table.capacity().explain(usedBytes.applyAsLong(table.name())));
         regions.ifPresent(its -> lines.addAll(new RegionExplanation(table, its).lines()));
         lines.addAll(SpreadAdvice.of(table, setting, view));
         List<String> names = catalog.get().tables().stream()

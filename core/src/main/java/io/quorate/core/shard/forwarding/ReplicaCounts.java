@@ -14,16 +14,19 @@ import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /// Counts the replicas, besides the leaders, that have what a connection has written. The current leaders are
 /// asked.
 ///
 /// ```
-/// question:  copiesof | epoch varint | offset varint | is synced u8 |
+/// question:  copiesof | epoch varint | offset varint | is synced u8 | wants the leader's sync u8, optional |
 /// answer:    a number; -1 if a failover has cut the record off; nil if this node does not lead the partition
+///            For the leader's sync an array: the number, and 1 if the leader has synced the record, else 0
 /// ```
 public record ReplicaCounts(Partitions partitions, Forwarding forwarding) {
     /// The answer if a failover has cut off the record.
@@ -51,7 +54,10 @@ public record ReplicaCounts(Partitions partitions, Forwarding forwarding) {
         var written = new Position(source.getVarint(), source.getVarint());
         boolean isSynced = source.getByte() == 1;
         if (log.epoch() == 0) return Reply.NULL;
-        return Reply.integer(log.has(written) ? log.copyCount(written.offset(), isSynced) : LOST);
+        if (!log.has(written)) return Reply.integer(LOST);
+        Reply count = Reply.integer(log.copyCount(written.offset(), isSynced));
+        if (source.remaining() == 0) return count;
+        return Reply.array(List.of(count, log.settledOffset() >= written.offset() ? Reply.ONE : Reply.ZERO));
     }
 
     // ---- The node that asks ----
@@ -68,30 +74,41 @@ public record ReplicaCounts(Partitions partitions, Forwarding forwarding) {
     /// @param then runs when each leader has answered or cannot be found, never from inside the call. It
     ///     receives the number of replicas known to have everything, or [#LOST].
     void count(Connection connection, LongConsumer then) {
+        SortedMap<Integer, OwnWrites.Newest> writes = writesOf(connection);
+        var round = new Round(connection, writes.size(), then);
+        writes.forEach((partition, newest) ->
+                ask(connection, partition, asked(newest, false), reply -> round.answered(partition, newest, reply)));
+    }
+
+    void ask(Connection connection, int partition, byte[] question, Consumer<Reply> then) {
         Route route = forwarding.open(connection);
         if (route == null) throw new IllegalStateException("a cluster's node that reaches no leader");
+        route.ask(Route.Asked.of(
+                connection.client().user(),
+                partition,
+                new byte[][] {NAME, question},
+                false,
+                NOBODY,
+                answered -> then.accept(answered.reply())));
+    }
+
+    SortedMap<Integer, OwnWrites.Newest> writesOf(Connection connection) {
         SortedMap<Integer, OwnWrites.Newest> writes =
                 new TreeMap<>(SessionState.of(connection).writes().byPartition());
         if (writes.isEmpty()) writes.put(anyPartition(), OwnWrites.NOTHING);
-        var round = new Round(connection, writes.size(), then);
-        writes.forEach((partition, newest) -> route.ask(Route.Asked.of(
-                connection.client().user(),
-                partition,
-                new byte[][] {NAME, asked(newest)},
-                false,
-                NOBODY,
-                answered -> round.answered(partition, newest, answered.reply()))));
+        return writes;
     }
 
     private int anyPartition() {
         return partitions.layout(false).orElseThrow().areas().getFirst().partition();
     }
 
-    private static byte[] asked(OwnWrites.Newest newest) {
+    static byte[] asked(OwnWrites.Newest newest, boolean isAboutSyncs) {
         var sink = new ByteSink(QUESTION_BYTES);
         sink.putVarint(newest.position().epoch());
         sink.putVarint(newest.position().offset());
-        sink.putByte(newest.isSynced() ? 1 : 0);
+        sink.putByte(newest.isSynced() || isAboutSyncs ? 1 : 0);
+        if (isAboutSyncs) sink.putByte(1);
         return sink.toByteArray();
     }
 

@@ -5,7 +5,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.session.SessionState;
 import java.util.function.LongConsumer;
 
-/// Waits until enough replicas have what a client has written: `WAIT`.
+/// Waits until enough replicas have what a client has written: `WAIT` and `WAITAOF`.
 ///
 /// The wait begins when all earlier requests of the client are answered, since only then it is known what they
 /// wrote. Then the leaders are asked again and again, at first after a millisecond: followers are seldom
@@ -14,31 +14,63 @@ public final class ReplicaWait {
     private static final long AGAIN_NANOS = 1_000_000;
     private static final long AGAIN_NANOS_MAX = 50_000_000;
 
+    /// What a client waits for, as a number.
+    interface Question {
+        /// Asks for the number; the answer is [ReplicaCounts#LOST] if it will never be enough.
+        void ask(LongConsumer then);
+
+        boolean isEnough(long number);
+
+        /// The number as far as it is known now.
+        long known();
+    }
+
     private final ShardEnv env;
-    private final ReplicaCounts counts;
+    private final Question question;
     private final Connection connection;
-    private final long wanted;
+
     private final LongConsumer then;
     private long againNanos = AGAIN_NANOS;
     private boolean isTimeOver;
     private boolean isOver;
 
-    /// @param wanted number of replicas, not counting the leaders
-    /// @param then receives the number of replicas, never from inside a call
-    public ReplicaWait(ShardEnv env, ReplicaCounts counts, Connection connection, long wanted, LongConsumer then) {
+    ReplicaWait(ShardEnv env, Connection connection, Question question, LongConsumer then) {
         this.env = env;
-        this.counts = counts;
         this.connection = connection;
-        this.wanted = wanted;
+        this.question = question;
         this.then = then;
         env.schedule(0, this::look);
+    }
+
+    /// @param wanted number of replicas, not counting the leaders
+    /// @param then receives the number of replicas, never from inside a call
+    public static ReplicaWait forCopies(
+            ShardEnv env, ReplicaCounts counts, Connection connection, long wanted, LongConsumer then) {
+        return new ReplicaWait(env, connection, new Copies(counts, connection, wanted), then);
+    }
+
+    private record Copies(ReplicaCounts counts, Connection connection, long wanted) implements Question {
+        @Override
+        public void ask(LongConsumer then) {
+            if (counts.isAnybodyThere()) counts.count(connection, then);
+            else if (wanted <= 0) then.accept(known());
+        }
+
+        @Override
+        public boolean isEnough(long number) {
+            return number >= wanted;
+        }
+
+        @Override
+        public long known() {
+            return SessionState.of(connection).writes().copyCount();
+        }
     }
 
     /// Ends the wait at its time limit: answers the known number once all earlier requests are answered.
     public void end() {
         isTimeOver = true;
-        if (connection.heldCount() == 0)
-            env.schedule(0, () -> finish(SessionState.of(connection).writes().copyCount()));
+        if (connection.heldCount() == 0) env.schedule(0, () -> finish(question.known()));
     }
 
     /// Ends the wait without an answer, because the client does not wait any more.
@@ -50,17 +82,16 @@ public final class ReplicaWait {
         if (isOver || connection.isClosed()) return;
         if (connection.heldCount() > 0) {
             connection.whenAnswered(() -> env.schedule(0, this::look));
-        } else if (isTimeOver || !counts.isAnybodyThere()) {
-            if (isTimeOver || wanted <= 0)
-                finish(SessionState.of(connection).writes().copyCount());
+        } else if (isTimeOver) {
+            finish(question.known());
         } else {
-            counts.count(connection, this::counted);
+            question.ask(this::counted);
         }
     }
 
     private void counted(long count) {
         boolean isLost = count == ReplicaCounts.LOST; // nobody will ever have it
-        if (count >= wanted || isLost) {
+        if (isLost || question.isEnough(count)) {
             finish(isLost ? 0 : count);
             return;
         }

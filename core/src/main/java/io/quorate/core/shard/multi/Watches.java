@@ -50,6 +50,10 @@ public final class Watches implements PartitionObserver {
     }
 
     /// Marks the connections that watch a key that was written.
+    public boolean isWatched(RowKey head) {
+        return watchers.containsKey(head);
+    }
+
     @Override
     public void wrote(WriteSet writeSet, @Nullable Caller writer) {
         if (watchers.isEmpty() || !rules.hold(Rule.WRITE_BREAKS_WATCH)) return;

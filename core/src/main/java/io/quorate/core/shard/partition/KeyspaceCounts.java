@@ -9,6 +9,7 @@ public final class KeyspaceCounts {
     private long misses;
     private long expired;
     private long expiredFields;
+    private long evicted;
 
     /// Adds the counts of a run that took effect.
     public void ran(Transaction transaction) {
@@ -38,11 +39,21 @@ public final class KeyspaceCounts {
         return expiredFields;
     }
 
+    public void countEvicted(int count) {
+        evicted += count;
+    }
+
+    /// Keys deleted to make room in their tables.
+    public long evicted() {
+        return evicted;
+    }
+
     /// Sets all counts to zero.
     public void reset() {
         hits = 0;
         misses = 0;
         expired = 0;
         expiredFields = 0;
+        evicted = 0;
     }
 }

@@ -70,6 +70,9 @@ public final class Partition {
     /// Receives the writes of this leader while a move is under way; else null.
     private @Nullable Consumer<WriteSet> tap;
 
+    /// Receives all records while this node leads a table with a bound; else null.
+    private @Nullable Consumer<WriteSet> meter;
+
     /// Highest time of a record.
     private long writtenTime;
 
@@ -133,6 +136,11 @@ public final class Partition {
     /// Sets the receiver of all writes to keys that the partition owns; null for none.
     public void tap(@Nullable Consumer<WriteSet> receiver) {
         tap = receiver;
+    }
+
+    /// Sets the receiver of all records, those about strays included; null for none.
+    public void meter(@Nullable Consumer<WriteSet> receiver) {
+        meter = receiver;
     }
 
     public PartitionLog log() {
@@ -328,6 +336,7 @@ public final class Partition {
     public void becomeNewest(long offset, WriteSet writeSet) {
         int repeatedCount = rows.write(offset, writeSet);
         traffic.wrote(feed.add(this, writeSet, repeatedCount));
+        if (meter != null) meter.accept(writeSet);
         if (!concernsSweeps(writeSet)) return;
         for (SweepPlan plan : sweepPlans) plan.wrote(writeSet);
         cuts.wrote(offset, writeSet);

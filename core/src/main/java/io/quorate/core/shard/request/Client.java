@@ -57,6 +57,11 @@ public interface Client {
     /// The user on whose behalf the client's next request is carried out. Read when that request begins.
     User user();
 
+    /// False if the client's requests do not count as uses of their keys, for eviction.
+    default boolean touchesKeys() {
+        return true;
+    }
+
     /// The client's own reason to refuse a command; null if it may run.
     default @Nullable Reply refusal(Command command) {
         return null;

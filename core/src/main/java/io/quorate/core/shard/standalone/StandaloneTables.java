@@ -6,6 +6,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.script.Outcome;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.Fetches;
@@ -180,12 +181,12 @@ public final class StandaloneTables implements TableCatalog {
         return new Table(name, Ack.MAJORITY, ReadLevel.LINEARIZABLE, LeaderProof.CONFIRMED, durability, placement);
     }
 
-    private static Table withTimes(Table table, Table other) {
-        return TableOptions.altered(
-                table,
-                List.of(
-                        "once=" + other.once().word(),
-                        "commit-wait=" + other.commitWait().word()));
+    private static Table withOwnOptions(Table table, Table other) {
+        List<String> words = new ArrayList<>(other.capacity().words());
+        words.addAll(List.of(
+                "once=" + other.once().word(),
+                "commit-wait=" + other.commitWait().word()));
+        return TableOptions.altered(table, words);
     }
 
     /// Measured writes, by table.
@@ -232,7 +233,7 @@ public final class StandaloneTables implements TableCatalog {
     }
 
     private void take(SortedMap<String, Table> tables) {
-        if (ofCluster != null && ofCluster.quorum().isEmpty()) own = withTimes(own, ofCluster);
+        if (ofCluster != null && ofCluster.quorum().isEmpty()) own = withOwnOptions(own, ofCluster);
         byName = tables;
         sinceOffsets.keySet().retainAll(tables.keySet());
         for (String name : tables.keySet())
@@ -433,17 +434,19 @@ public final class StandaloneTables implements TableCatalog {
             case Definition.Altered(Table table) -> table.levelNeeded();
             case Definition.Dropped _ -> FeatureLevel.FIRST;
         };
-        RowForm form = level < FeatureLevel.TRANSACTIONS
-                ? RowForm.KEPT
-                : level < FeatureLevel.MOVES ? RowForm.COMMIT_WAIT : RowForm.SPREAD;
+        RowForm form = level >= FeatureLevel.CAPACITY
+                ? RowForm.CAPACITY
+                : level < FeatureLevel.TRANSACTIONS
+                        ? RowForm.KEPT
+                        : level < FeatureLevel.MOVES ? RowForm.COMMIT_WAIT : RowForm.SPREAD;
         if (level < FeatureLevel.KEPT_ROWS || marksFormat.test(form)) return Optional.empty();
         return Optional.of("the file FORMAT cannot be written: the node's log says more");
     }
 
     private Optional<String> refusalOfDefault(Table table) {
-        if (table.quorum().isEmpty() && table.equals(withTimes(own, table))) return Optional.empty();
+        if (table.quorum().isEmpty() && table.equals(withOwnOptions(own, table))) return Optional.empty();
         return Optional.of("the durability of table default is that of the node: see its configuration (a single node"
-                + " can alter only the options once and commit-wait of this table)");
+                + " can alter only the options once, commit-wait, max-bytes and evict of this table)");
     }
 
     private Optional<String> refusal(Definition definition) {
@@ -489,11 +492,12 @@ public final class StandaloneTables implements TableCatalog {
         List<String> meant = TableOptions.of(table(table.name(), table.durability(), table.placement()));
         List<String> asked = new ArrayList<>(TableOptions.of(table));
         asked.removeAll(meant);
-        asked.removeIf(option -> option.matches("(once|split-bytes|salt)=.*|read=causal"));
+        asked.removeIf(option -> option.matches("(once|split-bytes|salt|max-bytes|evict)=.*|read=causal"));
+        if (table.capacity().isBounded()) asked.removeAll(List.of("ack=leader", "read=eventual")); // AS cache
         if (!now.equals(table)) asked.removeAll(TableOptions.of(now));
         if (asked.isEmpty()) return Optional.empty();
         return Optional.of("a single node has one copy, which is always up to date: of a table's options it has a use"
-                + " for durability, once and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
+                + " for durability, once, max-bytes, evict and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
                 + String.join(" ", asked)
                 + ", or run a cluster)");
     }
@@ -529,7 +533,7 @@ public final class StandaloneTables implements TableCatalog {
         if (ofCluster != null) {
             kept.put(
                     TableName.DEFAULT,
-                    altered != null && ofCluster.quorum().isEmpty() ? withTimes(ofCluster, altered) : ofCluster);
+                    altered != null && ofCluster.quorum().isEmpty() ? withOwnOptions(ofCluster, altered) : ofCluster);
         }
         transaction.putRow(ROW, encode(kept));
         WriteSet writeSet = transaction.writeSet();

@@ -1,0 +1,66 @@
+package io.quorate.cli;
+
+import io.quorate.cli.migration.Export;
+import io.quorate.cli.migration.Server;
+import io.quorate.cli.progress.Progress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `quorate export`: writes one moment of a node or a cluster as a file that Redis loads.
+@Command(
+        name = "export",
+        description = {
+            "Writes the keys of all databases, as they are at one moment, and the libraries of functions to an RDB file, while clients are served. Locks, users and the options of tables are not part of it.",
+            "The file appears only when it is whole. Status 1 if a key is left out."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+final class ExportCommand implements Callable<Integer> {
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            converter = ImportCommand.ServerConverter.class,
+            description =
+                    "Any node, at its port for clients (default: redis://127.0.0.1:6379). A database named here is the only one that is written.")
+    private Server from = Server.of("redis://127.0.0.1:6379");
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "FILE",
+            description = "The file, as in dump.rdb. One of that name is replaced.")
+    private Path to = Path.of("");
+
+    @CommandLine.Mixin
+    private LoginOptions login;
+
+    @CommandLine.Mixin
+    private TlsOptions tls;
+
+    @Override
+    public Integer call() throws IOException {
+        Path folder = to.toAbsolutePath().getParent();
+        if (folder == null || !Files.isDirectory(folder) || Files.exists(to) && !Files.isRegularFile(to)) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--to: " + to + " (must be a file in a folder that exists)");
+        }
+        Server source =
+                from.password().isEmpty() || login.isGiven() ? from.withLogin(login.user(), login.password()) : from;
+        if (tls.isOn() || from.tls().isPresent()) source = source.with(tls.read());
+        else if (tls.hasFiles())
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--cacert, --cert and --key need --tls, or an address with rediss://");
+        var out = spec.commandLine().getOut();
+        boolean isWhole = new Export(source, out).run(to, Progress.isTerminal());
+        out.flush();
+        return isWhole ? 0 : 1;
+    }
+}

@@ -1,0 +1,236 @@
+package io.quorate.cli.migration;
+
+import io.quorate.cli.progress.Progress;
+import io.quorate.cli.rdb.RdbWriter;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.wire.ByteSource;
+import io.quorate.server.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+/// Writes all keys and libraries of a node or a cluster to an RDB file, as they were at one moment.
+///
+/// The moment is that of `BULK PLAN ... SNAPSHOT`. Tables without leaders and with salt have none, and are scanned.
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+public final class Export {
+    private static final int LEFTOVER_NAMES_MAX = 100_000;
+
+    /// The kinds of rows in a page of `BULK READ`.
+    private static final int STRING = 1;
+
+    private static final int HASH = 2;
+
+    private final Server from;
+    private final PrintWriter out;
+    private final Leftovers leftovers = new Leftovers(LEFTOVER_NAMES_MAX);
+    private long keyCount;
+
+    public Export(Server from, PrintWriter out) {
+        this.from = from;
+        this.out = out;
+    }
+
+    /// @return whether all keys are in the file
+    public boolean run(Path file, boolean isTerminal) throws IOException {
+        long began = System.nanoTime();
+        try (var own = new Target(from, 0);
+                var databases = new Targets(from, new Databases.Choice(OptionalInt.empty()), _ -> false);
+                var writer = new RdbWriter(file)) {
+            if (!(own.ask("TABLE", "LIST") instanceof List<?> tables))
+                throw new MigrationException(from + " is no Quorate: for a Redis use redis-cli --rdb");
+            Map<Boolean, List<String>> names = tables.stream()
+                    .map(String.class::cast)
+                    .collect(Collectors.partitioningBy(
+                            line -> line.matches(".* (replication=quorum|salt=).*"),
+                            Collectors.mapping(line -> line.split(" ", 2)[0], Collectors.toList())));
+            List<String> scanned = Objects.requireNonNull(names.get(true));
+            List<List<?>> plan = plan(own, scanned.isEmpty() ? List.of("") : Objects.requireNonNull(names.get(false)));
+            if (own.ask("FUNCTION", "DUMP") instanceof String libraries) writer.putLibraries(bytes(libraries));
+
+            Set<Integer> used = Databases.of(String.valueOf(own.ask("INFO")), new Databases.Choice(OptionalInt.empty()))
+                    .keyCounts()
+                    .keySet();
+            var progress = new Progress(
+                    out,
+                    isTerminal,
+                    Math.max(
+                            1,
+                            plan.stream()
+                                    .mapToLong(partition -> (Long) field(partition, "keys"))
+                                    .sum()),
+                    "keys");
+            for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
+                if (from.database().orElse(database) != database) continue;
+                for (List<?> partition : plan) {
+                    String token = (String) field(partition, "token");
+                    readPartition(
+                            own,
+                            token,
+                            new Keys(databases.of(database), List.of("ASOF", token), database, writer),
+                            progress);
+                }
+                if (database > 0 && !used.contains(database)) continue;
+                for (String table : scanned) scan(table, new Keys(databases.of(database), List.of(), database, writer));
+            }
+            writer.finish();
+            progress.close();
+            out.printf(
+                    Locale.ROOT,
+                    "wrote %,d keys to %s, %,d bytes, in %.1f s; it loads in %s%n",
+                    keyCount,
+                    file,
+                    Files.size(file),
+                    (System.nanoTime() - began) / 1e9,
+                    writer.hasFieldDeadlines()
+                            ? "Redis from 7.4 on, because fields expire"
+                            : "Redis from 7.0 on, and in Valkey");
+            if (!scanned.isEmpty())
+                out.println("not of that one moment, because they have no leaders or have salt: the tables "
+                        + String.join(", ", scanned));
+        }
+        leftovers.lines().forEach(out::println);
+        return leftovers.refusalCount() == 0;
+    }
+
+    /// The partitions of some tables, all with the same snapshot. The empty name stands for all tables.
+    private List<List<?>> plan(Target own, List<String> tables) throws IOException {
+        List<List<?>> partitions = new ArrayList<>();
+        for (String table : tables) {
+            List<String> words = new ArrayList<>(List.of("BULK", "PLAN"));
+            if (!table.isEmpty()) words.addAll(List.of("TABLE", table));
+            words.addAll(
+                    partitions.isEmpty()
+                            ? List.of("SNAPSHOT")
+                            : List.of("ASOF", (String) field(partitions.getFirst(), "token")));
+            for (Object partition : list(own.ask(words.toArray(String[]::new)))) partitions.add((List<?>) partition);
+        }
+        return partitions;
+    }
+
+    private void readPartition(Target own, String token, Keys keys, Progress progress) throws IOException {
+        String cursor = "0";
+        do {
+            List<?> page = list(own.ask("BULK", "READ", token, cursor, "DB", "" + keys.database));
+            cursor = (String) page.getFirst();
+            List<String> small = new ArrayList<>();
+            List<String> others = new ArrayList<>();
+            for (var rows = new ByteSource(bytes((String) page.get(1))); rows.remaining() > 0; ) {
+                int kind = rows.getByte();
+                (kind <= HASH ? small : others).add(Digest.text(rows.getSized()));
+                for (long left = kind == HASH ? 2 * rows.getVarint() : 1; left > 0; left--)
+                    rows.skip((int) rows.getVarint());
+                if (kind != STRING && kind != HASH) {
+                    long _ = rows.getVarint();
+                }
+            }
+            keys.copy(small, false);
+            keys.copyBySize(others);
+            progress.advance(small.size() + (long) others.size(), "");
+            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos((Long) page.get(2)));
+        } while (!cursor.equals("0"));
+    }
+
+    private void scan(String table, Keys keys) throws IOException {
+        String cursor = "0";
+        do {
+            List<?> page = list(keys.ask("SCAN", cursor, "MATCH", table + ":*", "COUNT", "1000"));
+            cursor = (String) page.getFirst();
+            keys.copyBySize(
+                    list(page.getLast()).stream().map(String.class::cast).toList());
+        } while (!cursor.equals("0"));
+    }
+
+    /// The keys of a database, at a snapshot or now.
+    private final class Keys {
+        private final Target target;
+        private final List<String> prefix;
+        private final int database;
+        private final RdbWriter writer;
+
+        Keys(Target target, List<String> prefix, int database, RdbWriter writer) {
+            this.target = target;
+            this.prefix = prefix;
+            this.database = database;
+            this.writer = writer;
+        }
+
+        private String[] request(String... words) {
+            return Stream.concat(prefix.stream(), Stream.of(words)).toArray(String[]::new);
+        }
+
+        @Nullable
+        Object ask(String... words) throws IOException {
+            return target.ask(request(words));
+        }
+
+        void copyBySize(List<String> keys) throws IOException {
+            if (!keys.isEmpty())
+                Batches.cut(
+                        keys,
+                        target.askAll(keys.stream()
+                                .map(key -> request("MEMORY", "USAGE", key))
+                                .toList()),
+                        this::copy);
+        }
+
+        void copy(List<String> keys, boolean isLarge) throws IOException {
+            if (keys.isEmpty() || isLarge && copyInPages(keys.getFirst())) return;
+            List<@Nullable Object> replies = target.askAll(keys.stream()
+                    .flatMap(key -> Stream.of(request("DUMP", key), request("PEXPIRETIME", key)))
+                    .toList());
+            for (int i = 0; i < keys.size(); i++) {
+                String key = keys.get(i);
+                if (replies.get(2 * i) instanceof RespClient.Refused(String why)) {
+                    if (!copyInPages(key)) leftovers.addRefused(why, key);
+                } else if (replies.get(2 * i + 1) instanceof RespClient.Refused(String why)) {
+                    leftovers.addRefused(why, key);
+                } else if (replies.get(2 * i) instanceof String payload
+                        && replies.get(2 * i + 1) instanceof Long deadline
+                        && deadline != Expiry.GONE) {
+                    writer.put(database, key, deadline, bytes(payload));
+                    keyCount++;
+                }
+            }
+        }
+
+        /// @return false if the key is no collection
+        private boolean copyInPages(String key) throws IOException {
+            var collection = new Paging(this::ask, key, String.valueOf(ask("TYPE", key)));
+            if (!collection.hasPages() || !(ask("PEXPIRETIME", key) instanceof Long deadline)) return false;
+            new LargeExport(collection, writer).write(database, deadline);
+            keyCount++;
+            return true;
+        }
+    }
+
+    private List<?> list(@Nullable Object reply) throws MigrationException {
+        if (reply instanceof List<?> list) return list;
+        throw new MigrationException(from + ": " + (reply instanceof RespClient.Refused(String why) ? why : reply)
+                + "; no file was written");
+    }
+
+    /// @param pairs names and values in turn
+    static Object field(List<?> pairs, String name) {
+        for (int i = 0; i < pairs.size(); i += 2)
+            if (name.equals(pairs.get(i))) return Objects.requireNonNullElse(pairs.get(i + 1), -1L);
+        throw new IllegalStateException("a reply without " + name);
+    }
+
+    static byte[] bytes(Object text) {
+        return ((String) text).getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,229 @@
+package io.quorate.cli.migration;
+
+import io.quorate.cli.rdb.CommandReader.Step;
+import io.quorate.core.store.RowKey;
+import io.quorate.server.client.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Applies logged commands to a target, each once.
+///
+/// A batch is one transaction, which also moves a *mark* at the target: a key with the position in the log. After a
+/// failure the mark tells whether the batch was applied. It is watched, so of two attempts only one succeeds.
+final class Replay implements AutoCloseable {
+    private static final int STEPS_AT_ONCE = 1_000;
+    private static final int BYTES_AT_ONCE = 2 << 20;
+
+    /// The mark lies in the last database, out of the way.
+    private static final int MARK_DATABASE = RowKey.DATABASES_MAX - 1;
+
+    /// Hears what has become of commands.
+    interface Observer {
+        /// Requests for the transaction of some commands, in the database of the mark.
+        default List<String[]> with(List<Step> steps) throws IOException {
+            return List.of();
+        }
+
+        /// Learns that the last transaction was committed.
+        default void committed() {}
+
+        void answered(Step step, @Nullable Object reply) throws IOException;
+
+        /// Deals with commands that the target takes in no transaction.
+        void refused(List<Step> steps, String why) throws IOException;
+    }
+
+    /// The mark is neither in front of a batch nor behind it.
+    static final class LostMarkException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private LostMarkException() {
+            super("the target has lost writes of this import, or another import writes to it");
+        }
+    }
+
+    /// A command or a transaction of the log, with the position behind it.
+    private record Unit(List<Step> steps, String position) {}
+
+    private final Targets targets;
+    private final KeyJournal journal;
+    private final Observer observer;
+    private final String markKey;
+    private final int markDatabase;
+    private final Target own;
+    private final List<Unit> waiting = new ArrayList<>();
+    private String mark = "";
+    private long waitingCount;
+    private long waitingBytes;
+
+    /// @param name distinguishes the mark from those of other imports
+    Replay(Targets targets, String name, KeyJournal journal, Observer observer) throws IOException {
+        this.targets = targets;
+        this.journal = journal;
+        this.observer = observer;
+        markKey = "quorate-import:" + name;
+        try (Target probe = targets.another(0)) {
+            markDatabase = probe.ask("SELECT", "" + MARK_DATABASE) instanceof RespClient.Refused ? 0 : MARK_DATABASE;
+        }
+        own = targets.another(markDatabase);
+    }
+
+    /// A connection to the database of the mark.
+    Target own() {
+        return own;
+    }
+
+    String markKey() {
+        return markKey;
+    }
+
+    /// Forgets the commands that wait, and reads the mark; empty if there is none.
+    String readMark() throws IOException {
+        waiting.clear();
+        mark = own.ask("GET", markKey) instanceof String found ? found : "";
+        return mark;
+    }
+
+    void writeMark(String position) throws IOException {
+        if (own.ask("SET", markKey, position) instanceof RespClient.Refused(String why))
+            throw new MigrationException(own + ": " + why);
+        mark = position;
+    }
+
+    /// Adds a command or a transaction of the log, and applies a full batch.
+    ///
+    /// @param position that behind it, which no other has
+    void add(List<Step> steps, String position) throws IOException {
+        List<Step> rest = new ArrayList<>(steps.size());
+        for (Step step : steps) {
+            if (!Steps.isAlone(step)) {
+                rest.add(step);
+                continue;
+            }
+            // Such a command may be repeated, so it runs before the others of its transaction.
+            flush();
+            applyAlone(step);
+            rest.removeIf(earlier -> wipes(step, earlier.database()));
+        }
+        for (Step step : rest) {
+            Steps.forEachKey(step, targets, journal::add);
+            for (String word : step.words()) waitingBytes += word.length();
+        }
+        waiting.add(new Unit(rest, position));
+        waitingCount += Math.max(1, rest.size());
+        if (waitingCount >= STEPS_AT_ONCE || waitingBytes >= BYTES_AT_ONCE) flush();
+    }
+
+    private static boolean wipes(Step step, int database) {
+        return step.name().equals("FLUSHALL") || step.name().equals("FLUSHDB") && database == step.database();
+    }
+
+    private void applyAlone(Step step) throws IOException {
+        List<String> words = new ArrayList<>(step.words());
+        String sub = words.size() > 1 ? words.get(1).toUpperCase(Locale.ROOT) : "";
+        if (step.name().startsWith("FLUSH")) {
+            journal.erase(targets, database -> wipes(step, database));
+        } else if (!sub.equals("FLUSH")) { // other libraries and scripts of the target stay
+            if (step.name().equals("FUNCTION") && sub.equals("LOAD"))
+                words = List.of("FUNCTION", "LOAD", "REPLACE", words.getLast());
+            if (sub.equals("RESTORE") && words.size() > 2)
+                words = List.of("FUNCTION", "RESTORE", words.get(2), "REPLACE");
+            Object reply = own.ask(words.toArray(String[]::new));
+            if (!sub.equals("DELETE")) observer.answered(step, reply);
+        }
+    }
+
+    /// True if no command waits.
+    boolean isIdle() {
+        return waiting.isEmpty();
+    }
+
+    /// Applies the commands that wait.
+    void flush() throws IOException {
+        journal.flush();
+        List<Unit> units = List.copyOf(waiting);
+        waiting.clear();
+        waitingCount = 0;
+        waitingBytes = 0;
+        if (!units.isEmpty()) apply(units);
+    }
+
+    /// Halves a batch that the target refuses, until the commands are found that it cannot take.
+    private void apply(List<Unit> units) throws IOException {
+        String position = units.getLast().position();
+        List<Step> steps = units.stream().flatMap(unit -> unit.steps().stream()).toList();
+        boolean leavesDatabase = steps.stream().anyMatch(step -> Steps.otherDatabase(step) >= 0 && !targets.takesAll());
+        String refusal = leavesDatabase ? "MOVE and COPY between databases need --db all" : commit(steps, position);
+        if (refusal == null) return;
+        if (steps.isEmpty()) throw new MigrationException(own + " refuses a transaction: " + refusal);
+        if (units.size() == 1) {
+            observer.refused(steps, refusal);
+            apply(List.of(new Unit(List.of(), position)));
+            return;
+        }
+        apply(units.subList(0, units.size() / 2));
+        apply(units.subList(units.size() / 2, units.size()));
+    }
+
+    /// @return the reason if the target refuses the transaction; null if it is committed
+    private @Nullable String commit(List<Step> steps, String position) throws IOException {
+        for (long began = System.nanoTime(); ; ) {
+            try {
+                return attempt(steps, position);
+            } catch (Target.BrokenOffException broken) {
+                own.await(began, String.valueOf(broken.getMessage()));
+            }
+        }
+    }
+
+    private @Nullable String attempt(List<Step> steps, String position) throws IOException {
+        List<String[]> more = observer.with(steps);
+        // Each stage is checked before the next one is sent: no command must run outside the transaction.
+        List<@Nullable Object> opened = own.askAllOnce(
+                List.of(new String[] {"WATCH", markKey}, new String[] {"GET", markKey}, new String[] {"MULTI"}));
+        if (firstRefusal(opened) != null)
+            throw new MigrationException(own + " refuses a transaction: " + firstRefusal(opened));
+        if (!mark.equals(opened.get(1))) {
+            own.close();
+            if (!position.equals(opened.get(1))) throw new LostMarkException();
+            mark = position;
+            return null;
+        }
+
+        List<String[]> requests = new ArrayList<>();
+        int[] places = new int[steps.size()];
+        int selected = markDatabase;
+        for (int i = 0; i < steps.size(); i++) {
+            int database = targets.numberFor(steps.get(i).database());
+            if (database != selected) requests.add(new String[] {"SELECT", "" + database});
+            selected = database;
+            places[i] = requests.size();
+            requests.add(steps.get(i).words().toArray(String[]::new));
+        }
+        requests.add(new String[] {"SELECT", "" + markDatabase});
+        requests.addAll(more);
+        requests.add(new String[] {"SET", markKey, position});
+        String refusal = firstRefusal(own.askAllOnce(requests));
+        Object reply = own.askOnce(refusal == null ? "EXEC" : "DISCARD");
+        if (refusal != null) return refusal;
+        if (reply instanceof RespClient.Refused(String why)) return why;
+        if (!(reply instanceof List<?> replies)) return attempt(steps, position); // a new leader has ended the watch
+        mark = position;
+        observer.committed();
+        for (int i = 0; i < steps.size(); i++) observer.answered(steps.get(i), replies.get(places[i]));
+        return null;
+    }
+
+    private static @Nullable String firstRefusal(List<@Nullable Object> replies) {
+        for (Object reply : replies) if (reply instanceof RespClient.Refused(String why)) return why;
+        return null;
+    }
+
+    @Override
+    public void close() {
+        own.close();
+    }
+}

@@ -1,0 +1,253 @@
+package io.quorate.core.shard.cache;
+
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
+import io.quorate.core.bulk.KnownTables;
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.ShardId;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.KeyspaceCounts;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.request.Attachments.Tag;
+/// A shard's part in keeping the tables with `max-bytes` within their bounds. Without such tables it does nothing.
+import io.quorate.core.shard.request.Invocation;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.shard.slots.ByPrefix;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Eviction;
+import io.quorate.core.table.Table;
+import io.quorate.core.table.TableName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+public final class Caches {
+    /// The other shards of a cluster.
+    public record Cluster(Supplier<List<ShardId>> others, IntFunction<Optional<ShardId>> leaderOf) {}
+
+    /// Keys of a table whose sizes are remembered, in all its partitions together and at least in each.
+    private static final int SAMPLE_KEYS = 65_536;
+
+    private static final int SAMPLE_KEYS_MIN = 2_048;
+
+    /// The ranks of all keys take at most as much memory as a command may read, and a rank about so many bytes.
+    private static final int RANK_BYTES = 32;
+
+    private static final int RANKS_MIN = 64;
+
+    /// The pause of a write that waits for room, and its longest wait.
+    private static final long PAUSE_NANOS = 2_000_000;
+
+    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final Tag<Long> WAITS_SINCE = new Tag<>();
+
+    private final ShardContext shard;
+    private final Evictor evictor;
+    private final long rankCountMax;
+    private final SortedMap<String, Budget> budgets = new TreeMap<>();
+    private final SortedMap<Integer, Meter> meters = new TreeMap<>();
+
+    /// The names of all tables but `default`.
+    private ByPrefix<String> names = new ByPrefix<>();
+
+    private Set<String> known = Set.of();
+    private long version = -1;
+    private int ranksOfShare = RANKS_MIN;
+
+    /// Null on a single node.
+    private @Nullable CacheMessages messages;
+
+    /// @param isWatched true for the heads that a client's transaction watches
+    public Caches(ShardContext shard, PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched) {
+        this.shard = shard;
+        evictor = new Evictor(storage, counts, isWatched);
+        rankCountMax = storage.memory().readBytesMax() / RANK_BYTES;
+    }
+
+    /// Connects this shard to the others.
+    public void join(Cluster cluster, Function<PeerService, PeerChannel> carry) {
+        messages = new CacheMessages(budgets, cluster, carry);
+    }
+
+    /// The size of a table with a bound, estimated; 0 for other tables.
+    public long usedBytes(String table) {
+        Budget budget = budgets.get(table);
+        return budget == null ? 0 : budget.bytes();
+    }
+
+    private @Nullable Budget budgetOf(byte[] key) {
+        return budgets.get(Objects.requireNonNullElse(names.find(key), TableName.DEFAULT));
+    }
+
+    // ---- Requests ----
+
+    /// Counts a request as a use of its keys, on the node of its client.
+    public void use(Request request) {
+        if (budgets.isEmpty()
+                || request.connection().isNode()
+                || !request.connection().client().touchesKeys()) return;
+        for (Invocation part : MultiState.partsOf(request)) {
+            Command command = part.command();
+            if (!command.readsValues() && !command.mayWrite() && !command.name().equals("touch")) continue;
+            for (byte[] key : command.keysOf(part.arguments()))
+                use(Key.of(part.options().database(), key));
+        }
+    }
+
+    private void use(Key key) {
+        followTables();
+        Budget budget = budgetOf(key.bytes());
+        if (budget == null || !budget.table().capacity().evicts()) return;
+        int partition = shard.partitions()
+                .map()
+                .map(map -> map.partitionOf(budget.table(), key.bytes(), key.slot()))
+                .orElse(Partitions.ONLY);
+        Share share = budget.shares.get(partition);
+        if (share != null) share.use(Spots.of(key.head()));
+        else if (messages != null) messages.use(budget.table().name(), partition, Spots.of(key.head()));
+    }
+
+    /// Lets a run be committed, unless it may add data to a table that is full.
+    public Verdict admit(Request request, Transaction run) {
+        if (!run.mayGrow() || run.isReadOnly()) return CONTINUE;
+        if (version != shard.partitions().version()) tick();
+        if (budgets.isEmpty()) return CONTINUE;
+        Budget last = null;
+        for (WriteSet.Change change : run.writeSet().changes()) {
+            if (!(change instanceof WriteSet.Change.Put put) || !Meter.isHead(put.key())) continue;
+            Budget budget = budgetOf(Key.bytesOfHead(put.key().bytes()));
+            if (budget == null) continue;
+            if (Share.sizeOf(put.key(), Head.decode(put.value()))
+                    > budget.table().capacity().bytesMax()) return refusal(budget, "is too small for this key");
+            if (budget.equals(last)) continue;
+            last = budget;
+            Budget.Answer answer = budget.admit();
+            if (answer == Budget.Answer.REFUSE) return refusal(budget, "is full");
+            if (budget.isOver()) shard.env().schedule(0, () -> evictor.goOn(budget));
+            if (answer == Budget.Answer.WAIT) return await(request, budget);
+        }
+        return CONTINUE;
+    }
+
+    private Verdict await(Request request, Budget budget) {
+        long now = shard.env().monotonicNanos();
+        if (now - request.state(WAITS_SINCE, () -> now) > PATIENCE_NANOS)
+            return refusal(budget, "is full, and its keys cannot be evicted now");
+        return shard.scheduler().delay(request, WaitReason.TURN, PAUSE_NANOS);
+    }
+
+    /// The error begins as that of Redis, by which libraries know it.
+    private static Verdict refusal(Budget budget, String why) {
+        String name = budget.table().name();
+        return new Verdict.Refuse(Reply.error("OOM command not allowed when used memory > 'maxmemory'. Table " + name
+                + " " + why + " (" + String.join(" ", budget.table().capacity().words())
+                + "), and nothing was written: delete keys, or TABLE ALTER " + name + " max-bytes=..."));
+    }
+
+    // ---- Periodic work ----
+
+    public void tick() {
+        followTables();
+        if (budgets.isEmpty() && meters.isEmpty()) return;
+        followReigns();
+        for (Budget budget : budgets.values()) {
+            budget.shares.values().forEach(Share::refine);
+            budget.tick();
+            evictor.begin(budget);
+        }
+        if (messages != null) messages.send(shard.env().monotonicNanos());
+    }
+
+    private void followTables() {
+        Partitions partitions = shard.partitions();
+        if (version == partitions.version()) return;
+        version = partitions.version();
+        List<KnownTables.Entry> tables;
+        try {
+            tables = partitions.knownTables().tables();
+        } catch (Refusal _) {
+            return; // the node does not know its cluster yet
+        }
+        names = new ByPrefix<>();
+        Set<String> bounded = new TreeSet<>();
+        for (KnownTables.Entry entry : tables) {
+            Table table = entry.table();
+            if (!table.name().equals(TableName.DEFAULT)) names.put(table.name(), table.name());
+            if (!table.capacity().isBounded() || entry.isClosing()) continue;
+            bounded.add(table.name());
+            Set<Integer> its = new TreeSet<>();
+            partitions.siteOf(table.name()).ifPresent(site -> site.areas().forEach(area -> its.add(area.partition())));
+            budgets.computeIfAbsent(table.name(), _ -> new Budget(table)).follow(table, its);
+        }
+        // Keys leave `default` with a table that adopts them.
+        Set<String> all =
+                new TreeSet<>(tables.stream().map(entry -> entry.table().name()).toList());
+        if (!all.equals(known))
+            Optional.ofNullable(budgets.get(TableName.DEFAULT)).ifPresent(budget -> budget.shares.clear());
+        known = all;
+        budgets.forEach((name, budget) -> {
+            if (!bounded.contains(name)) budget.shares.clear();
+        });
+        budgets.keySet().retainAll(bounded);
+    }
+
+    private void followReigns() {
+        for (Meter meter : List.copyOf(meters.values())) {
+            int number = meter.partition.number();
+            if (meter.isValid() && meter.isOf(shard.partitions().spanVersion(number)) && isNeeded(number)) continue;
+            meter.end();
+            meters.remove(number);
+            for (Budget budget : budgets.values()) budget.shares.remove(number);
+        }
+        for (Partition partition : shard.partitions().all()) {
+            int number = partition.number();
+            if (!isNeeded(number) || !partition.log().isServing()) continue;
+            Meter meter = meters.computeIfAbsent(
+                    number,
+                    _ -> new Meter(shard.env(), partition, shard.partitions().spanVersion(number), key -> {
+                        Budget budget = budgetOf(key);
+                        return budget == null ? null : budget.shares.get(number);
+                    }));
+            for (Budget budget : budgets.values()) {
+                if (!budget.liesIn(number) || budget.shares.containsKey(number)) continue;
+                Eviction eviction = budget.table().capacity().eviction();
+                int sampleMax = Math.max(SAMPLE_KEYS_MIN, SAMPLE_KEYS / budget.partitionCount());
+                budget.shares.put(
+                        number,
+                        new Share(meter, eviction, new Ranks(eviction, budget.clock, () -> ranksOfShare), sampleMax));
+                meter.count();
+            }
+        }
+        int shareCount = budgets.values().stream()
+                .filter(budget -> budget.table().capacity().evicts())
+                .mapToInt(budget -> budget.shares.size())
+                .sum();
+        ranksOfShare = Math.clamp(rankCountMax / Math.max(1, shareCount), RANKS_MIN, Integer.MAX_VALUE / 4);
+    }
+
+    private boolean isNeeded(int partition) {
+        return budgets.values().stream().anyMatch(budget -> budget.liesIn(partition));
+    }
+}

@@ -1,0 +1,107 @@
+package io.quorate.core.shard.cache;
+
+import io.quorate.core.collection.Extent;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.table.Eviction;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/// The keys of one table in one partition that this shard leads.
+final class Share {
+    /// The keys in which the connector for Spark stages rows.
+    private static final byte[] STAGED = "_spark-staging:".getBytes(StandardCharsets.US_ASCII);
+
+    /// Keeps of a head row what [#sizeOf] and a deletion need.
+    record Heads(@Override boolean isBulk) implements Scan.Filter {
+        private static final long PAGE_BYTES = 1 << 20;
+
+        @Override
+        public Scan.Keep keep(byte[] key, byte[] value) {
+            return Head.decode(value).generation() == Head.NO_GENERATION ? Scan.Keep.PREFIX : Scan.Keep.ROW;
+        }
+
+        @Override
+        public long pageBytesMax() {
+            return PAGE_BYTES;
+        }
+    }
+
+    final Meter meter;
+    final Ranks ranks;
+
+    /// True while keys are being evicted.
+    boolean isBusy;
+
+    /// The row at which the next search for cold keys begins, where [#knowsAll] is false.
+    RowKey hand = Key.headsFrom(0, 0);
+
+    private final Eviction eviction;
+    private final int sampleMax;
+    private Sizes sizes;
+
+    Share(Meter meter, Eviction eviction, Ranks ranks, int sampleMax) {
+        this.meter = meter;
+        this.eviction = eviction;
+        this.ranks = ranks;
+        this.sampleMax = sampleMax;
+        sizes = new Sizes(sampleMax);
+    }
+
+    /// The size of a key with its value.
+    static long sizeOf(RowKey row, Head head) {
+        long value = head.generation() == Head.NO_GENERATION
+                ? head.valueLength()
+                : Extent.of(head).bytes();
+        return Math.max(1, row.bytes().length - Key.HEAD_PREFIX + value);
+    }
+
+    /// The size of the keys; only of some until the partition is counted.
+    long bytes() {
+        return sizes.bytes();
+    }
+
+    /// True if each key that may be evicted has a rank.
+    boolean knowsAll() {
+        return meter.isCounted() && !ranks.hasForgotten();
+    }
+
+    boolean mayEvict() {
+        return eviction != Eviction.NONE && (ranks.count() > 0 || !knowsAll());
+    }
+
+    /// True if the table's policy allows the eviction of a key.
+    boolean mayEvict(RowKey row, Head head) {
+        byte[] bytes = row.bytes();
+        int end = Math.min(bytes.length, Key.HEAD_PREFIX + STAGED.length);
+        return eviction != Eviction.NONE
+                && (head.expires() || !eviction.isVolatile())
+                && !Arrays.equals(bytes, Key.HEAD_PREFIX, end, STAGED, 0, STAGED.length);
+    }
+
+    /// Takes note of a key that was written, or found.
+    void put(RowKey row, Head head, boolean isWritten) {
+        long spot = Spots.of(row);
+        sizes.put(spot, sizeOf(row, head));
+        if (mayEvict(row, head)) ranks.put(spot, head, isWritten);
+        else ranks.remove(spot);
+    }
+
+    void remove(long spot) {
+        sizes.remove(spot);
+        ranks.remove(spot);
+    }
+
+    void use(long spot) {
+        ranks.use(spot, knowsAll());
+    }
+
+    /// Has the keys counted again if the estimate has become too coarse.
+    void refine() {
+        if (!meter.isCounted() || !sizes.isCoarse()) return;
+        sizes = new Sizes(sampleMax);
+        meter.count();
+    }
+}

@@ -1,0 +1,15 @@
+/// Keeps tables within their `max-bytes`, by evicting keys or by refusing writes.
+///
+/// Begin at [Caches]. Leaders estimate the sizes of their partitions ([Sizes]), and report them to all shards. Each
+/// shard derives from the sum how much its own partitions may hold ([Budget]), and an [Evictor] deletes the coldest
+/// keys ([Ranks]) above that. All of this lies in memory: a new leader counts again ([Meter]).
+///
+/// Holds: an eviction is an ordinary record of the log, and deletes only keys of a table that asks for it, which no
+/// transaction holds or watches. Reports may be lost, repeated and late: that costs only precision.
+///
+/// May use `bulk`, `collection`, `command`, `commitlog`, `identity`, `rpc`, `shard.env`, `shard.hold`, `shard.multi`,
+/// `shard.partition`, `shard.request`, `shard.slots`, `store`, `table`, `wire`.
+@NullMarked
+package io.quorate.core.shard.cache;
+
+import org.jspecify.annotations.NullMarked;
