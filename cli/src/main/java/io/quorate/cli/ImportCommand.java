@@ -8,6 +8,7 @@ import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
 import io.quorate.server.config.SecretFiles;
 import io.quorate.server.tls.ClientTls;
+import io.quorate.server.tls.Hangup;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,6 +159,8 @@ final class ImportCommand implements Callable<Integer> {
 
     /// True unless `--from` is an address. One without `redis://` is a host, unless a file has that name.
     private boolean isFile() {
+        if (from.contains("@"))
+            return !from.contains("://") && new File(from).exists(); // an error must not show a password
         return !from.contains("://")
                 && (from.matches("(?i).*\\.(rdb|aof|gz|manifest)|[./~].*|[^@]*/\\D.*|appendonlydir/?")
                         || new File(from).exists());
@@ -191,6 +194,7 @@ final class ImportCommand implements Callable<Integer> {
                 },
                 "switch");
         Runtime.getRuntime().addShutdownHook(hook);
+        Hangup.onEach(() -> {}); // a closed terminal is no switch
         int outcome = 1;
         try {
             outcome = following.run() ? 0 : 1;

@@ -2,7 +2,8 @@ package io.quorate.cli.migration;
 
 import io.quorate.cli.progress.Progress;
 import io.quorate.core.rdb.Elements;
-/// Compares all keys of some masters with a target, by value and deadline. It changes nothing.
+/// Compares all keys of some masters with a target, by value and deadline. It changes no key, but has the next run
+/// copy those that differ.
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
@@ -28,6 +30,7 @@ final class Comparison {
     private final Databases.Choice choice;
     private final PrintWriter out;
     private final Set<String> shown = new HashSet<>();
+    private @Nullable Follower present;
     private long equalCount;
     private long differentCount;
 
@@ -41,6 +44,7 @@ final class Comparison {
     boolean run(Collection<Follower> followers, boolean isTerminal) throws IOException {
         long began = System.nanoTime();
         for (Follower follower : followers) {
+            present = follower;
             Server master = follower.master().server();
             SortedMap<Integer, Long> databases;
             try (RespClient client = master.connect(0)) {
@@ -166,11 +170,12 @@ final class Comparison {
         }
     }
 
-    private void differs(int database, String key, String how) {
+    private void differs(int database, String key, String how) throws IOException {
         String line =
                 "differs: " + Dropped.printable(key) + (database == 0 ? "" : " in database " + database) + " " + how;
         if (shown.contains(line)) return;
         differentCount++;
+        Objects.requireNonNull(present).doubt(database, key);
         if (shown.size() < SHOWN && shown.add(line)) out.println(line);
     }
 

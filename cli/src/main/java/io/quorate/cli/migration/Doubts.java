@@ -33,6 +33,12 @@ import org.jspecify.annotations.Nullable;
 final class Doubts implements Replay.Observer {
     private static final int KEYS_AT_ONCE = 256;
 
+    /// Stands in front of a word that may be no key, and so is never deleted.
+    private static final String GUESSED = "?";
+
+    /// A larger value would hold the master up. The comparison at the switch still covers it.
+    private static final long VALUE_BYTES_MAX = 128 << 20;
+
     /// A key that expires so soon may be gone before its batch runs.
     private static final long NEAR_MILLIS = 5_000;
 
@@ -51,11 +57,12 @@ final class Doubts implements Replay.Observer {
     private final Leftovers leftovers;
     private final String setKey;
 
-    /// Doubts that the set lacks yet. A name is the database, a colon, and the key.
+    /// Doubts that the set lacks yet. A name is the database, a colon or [#GUESSED], and the key.
     private final SortedSet<String> unsaved = new TreeSet<>();
 
     private final Deque<Copy> copies = new ArrayDeque<>();
     private boolean mayHaveSaved = true;
+    private volatile long count;
 
     Doubts(Targets targets, Leftovers leftovers, String name) {
         this.targets = targets;
@@ -65,6 +72,16 @@ final class Doubts implements Replay.Observer {
 
     String setKey() {
         return setKey;
+    }
+
+    /// Number of keys in doubt; any thread may ask.
+    long count() {
+        return count;
+    }
+
+    /// Has the next run copy a key again.
+    void add(Target own, int database, String key) throws IOException {
+        own.ask("SADD", setKey, database + ":" + key);
     }
 
     boolean areNone() {
@@ -77,7 +94,10 @@ final class Doubts implements Replay.Observer {
     }
 
     private void doubt(Step step) throws IOException {
-        Steps.forEachKey(step, targets, (database, key) -> unsaved.add(database + ":" + key));
+        Steps.forEachKey(
+                step,
+                targets,
+                (database, key) -> unsaved.add(database + (Steps.isUnknown(step) ? GUESSED : ":") + key));
     }
 
     @Override
@@ -136,6 +156,11 @@ final class Doubts implements Replay.Observer {
     }
 
     @Override
+    public void unanswered(List<Step> steps) throws IOException {
+        refused(steps, "");
+    }
+
+    @Override
     public void refused(List<Step> steps, String why) throws IOException {
         for (Step step : steps) doubt(step);
     }
@@ -148,10 +173,9 @@ final class Doubts implements Replay.Observer {
         own.askAll(saving());
         unsaved.clear();
         if (!mayHaveSaved || !copies.isEmpty()) return;
-        List<String> names = own.ask("SRANDMEMBER", setKey, "" + KEYS_AT_ONCE) instanceof List<?> some
-                ? some.stream().map(String.class::cast).toList()
-                : List.of();
-        mayHaveSaved = !names.isEmpty();
+        count = own.ask("SCARD", setKey) instanceof Long saved ? saved : 0;
+        mayHaveSaved = count > 0;
+        List<String> names = mayHaveSaved ? choose(own, master) : List.of();
         if (names.isEmpty()) return;
 
         boolean knowsDeadlines = !(master.ask("PEXPIRETIME") instanceof RespClient.Refused(String why)
@@ -187,6 +211,30 @@ final class Doubts implements Replay.Observer {
         }
     }
 
+    /// Some doubted keys whose values fit into memory together.
+    private List<String> choose(Target own, RespClient master) throws IOException {
+        List<String> some = own.ask("SRANDMEMBER", setKey, "" + KEYS_AT_ONCE) instanceof List<?> all
+                ? all.stream().map(String.class::cast).toList()
+                : List.of();
+        master.send(some.stream()
+                .flatMap(name -> Stream.of(
+                        new String[] {"SELECT", "" + databaseOf(name)}, new String[] {"MEMORY", "USAGE", keyOf(name)}))
+                .toList());
+        List<String> chosen = new ArrayList<>();
+        long bytes = 0;
+        for (String name : some) {
+            master.receive();
+            long size = master.receive() instanceof Long known ? known : 0;
+            if (size > VALUE_BYTES_MAX) {
+                own.ask("SREM", setKey, name);
+            } else if (bytes < Batches.BYTES_MAX) {
+                chosen.add(name);
+                bytes += size;
+            }
+        }
+        return chosen;
+    }
+
     /// True if values wait for this offset.
     boolean areDue(long offset) {
         return !copies.isEmpty() && copies.getFirst().offset() <= offset;
@@ -216,15 +264,16 @@ final class Doubts implements Replay.Observer {
                         database, key, Objects.requireNonNullElse(Dump.foreign(payload), "a value of an unknown type"));
             }
         }
-        if (copy.payload() == null || loader.expiredCount() > expiredBefore)
+        boolean isGone = copy.payload() == null && !copy.name().startsWith(database + GUESSED);
+        if (isGone || loader.expiredCount() > expiredBefore)
             targets.of(database).ask("DEL", key);
     }
 
     private static int databaseOf(String name) {
-        return Integer.parseInt(name.substring(0, name.indexOf(':')));
+        return Integer.parseInt(name.split("[:?]", 2)[0]);
     }
 
     private static String keyOf(String name) {
-        return name.substring(name.indexOf(':') + 1);
+        return name.split("[:?]", 2)[1];
     }
 }

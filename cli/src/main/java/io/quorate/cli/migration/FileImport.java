@@ -112,6 +112,7 @@ public final class FileImport {
                         "the log has a SWAPDB, and nothing was copied: run BGREWRITEAOF in Redis first, or import its dump.rdb");
             }
             commandCount++;
+            if (Steps.isUnknown(step)) continue;
             Steps.forEachKey(step, targets, (database, key) -> {
                 databases.add(database);
                 journal.add(database, key);

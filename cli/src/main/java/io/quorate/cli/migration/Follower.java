@@ -9,6 +9,7 @@ import io.quorate.server.client.RespClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,12 @@ final class Follower implements AutoCloseable {
             Path folder,
             Leftovers leftovers,
             Consumer<String> news,
-            Predicate<String> waitsOn) {}
+            Predicate<String> waitsOn) {
+        /// The file that exists from a switch on, until the import has gone on without a new copy.
+        Path switched() {
+            return folder.resolve("switched");
+        }
+    }
 
     private final Master master;
     private final Shared shared;
@@ -51,6 +57,7 @@ final class Follower implements AutoCloseable {
     private final Loader loader;
     private final Thread thread;
 
+    private long countBeforeCopy;
     private volatile boolean isStopping;
     private volatile @Nullable ReplicaLink link;
     private volatile @Nullable IOException failure;
@@ -77,7 +84,7 @@ final class Follower implements AutoCloseable {
     }
 
     private void countCopied() {
-        if (applied < 0) copiedCount = loader.keyCount();
+        if (applied < 0) copiedCount = loader.keyCount() - countBeforeCopy;
     }
 
     Master master() {
@@ -86,6 +93,15 @@ final class Follower implements AutoCloseable {
 
     KeyJournal journal() {
         return journal;
+    }
+
+    long doubtCount() {
+        return doubts.count();
+    }
+
+    /// Has the next run copy a key again; only after [#stop].
+    void doubt(int database, String key) throws IOException {
+        doubts.add(replay.own(), database, key);
     }
 
     long applied() {
@@ -132,7 +148,7 @@ final class Follower implements AutoCloseable {
                 applied = -1;
                 settled = -1;
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
-            } catch (RuntimeException bug) {
+            } catch (RuntimeException | VirtualMachineError bug) {
                 failure = new IOException(master.server() + ": " + bug, bug);
                 return;
             }
@@ -142,7 +158,10 @@ final class Follower implements AutoCloseable {
     private void follow() throws IOException {
         doubts.forgetCopies();
         String mark = replay.readMark();
-        if (mark.isEmpty()) journal.clear(); // the target has none of these keys from here
+        if (mark.isEmpty()) { // the target has none of these keys from here
+            journal.clear();
+            Files.deleteIfExists(shared.switched());
+        }
         String[] parts = mark.contains(" ") ? mark.split(" ", -1) : new String[] {"?", "-1", "0"};
         try (var its = new ReplicaLink(master.server(), parts[0], Long.parseLong(parts[1]), shared.folder());
                 RespClient questions = master.server().connect(0)) {
@@ -161,6 +180,7 @@ final class Follower implements AutoCloseable {
                     replay.writeMark(String.join(" ", parts));
                 } else {
                     shared.news().accept(master.server() + ": going on from offset " + parts[1]);
+                    Files.deleteIfExists(shared.switched());
                 }
                 stream(
                         its,
@@ -192,6 +212,12 @@ final class Follower implements AutoCloseable {
     ///
     /// @return the database that its stream has selected
     private int copy(Input input) throws IOException {
+        if (Files.exists(shared.switched())) {
+            throw new MigrationException(master.server()
+                    + " must be copied anew, which would undo what clients have written here since the switch. If none has, delete "
+                    + shared.switched() + " and run again");
+        }
+        countBeforeCopy = loader.keyCount();
         replay.writeMark(COPYING);
         erase();
         String length = firstLine(input);

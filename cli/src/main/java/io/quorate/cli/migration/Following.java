@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +26,12 @@ public final class Following {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
     private static final long LOOK_MILLIS = 1_000;
     private static final long CATCH_UP_MILLIS = 20;
+
+    /// So many keys are read again within a second.
+    private static final int DOUBTS_FEW = 2_000;
+
+    /// Longest time at the switch in which a follower comes no closer.
+    private static final long STALL_NANOS = 30_000_000_000L;
 
     /// Least time between two lines about a target that does not answer.
     private static final long TROUBLE_NANOS = 10_000_000_000L;
@@ -42,7 +49,11 @@ public final class Following {
     /// The samples that are not applied yet, by the name of their follower.
     private final Map<String, Deque<Sample>> samples = new TreeMap<>();
 
+    /// The beginning of the names of the followers: no other import has it, even with the same addresses.
+    private String prefix = "";
+
     private String status = "";
+    private boolean wasKnown;
     private boolean wasCaughtUp;
     private long troubleNanos = System.nanoTime() - TROUBLE_NANOS;
 
@@ -68,6 +79,13 @@ public final class Following {
             if (lock.tryLock() == null)
                 throw new MigrationException(
                         "another import follows " + from + " to " + shared.to() + ": end it first");
+            Path id = shared.folder().resolve("id");
+            if (Files.notExists(id)) Files.writeString(id, UUID.randomUUID().toString());
+            prefix = HexFormat.of()
+                    .toHexDigits(new Digest()
+                            .add(Files.readString(id))
+                            .add(from + " " + shared.choice().number() + " " + shared.to())
+                            .take());
             List<Master> masters = Master.at(from);
             check(masters);
             arrange(masters);
@@ -100,18 +118,17 @@ public final class Following {
     private void arrange(List<Master> masters) throws IOException {
         SortedMap<String, Master> wanted = new TreeMap<>();
         for (Master master : masters) {
-            long name = new Digest()
-                    .add(from + " " + shared.choice().number() + " "
-                            + shared.to().database())
-                    .add(master.slots())
-                    .take();
-            wanted.put(HexFormat.of().toHexDigits(name), master);
+            wanted.put(
+                    prefix
+                            + HexFormat.of().toHexDigits((int)
+                                    new Digest().add(master.slots()).take()),
+                    master);
         }
         for (String name : List.copyOf(followers.keySet())) {
             if (!Objects.requireNonNull(followers.get(name)).master().equals(wanted.get(name)))
                 Objects.requireNonNull(followers.remove(name)).close();
         }
-        try (DirectoryStream<Path> journals = Files.newDirectoryStream(shared.folder(), "*.keys")) {
+        try (DirectoryStream<Path> journals = Files.newDirectoryStream(shared.folder(), prefix + "*.keys")) {
             for (Path journal : journals) {
                 String name = String.valueOf(journal.getFileName()).replace(".keys", "");
                 if (wanted.containsKey(name)) continue;
@@ -169,13 +186,19 @@ public final class Following {
         String lag = isKnown
                 ? String.format(Locale.ROOT, "lag %,d bytes, %d s", bytes, TimeUnit.NANOSECONDS.toSeconds(nanos))
                 : "not caught up";
+        long doubtCount =
+                followers.values().stream().mapToLong(Follower::doubtCount).sum();
+        if (doubtCount > 0) lag += String.format(Locale.ROOT, ", %,d keys to read again", doubtCount);
         show(String.format(
                 Locale.ROOT,
                 "%s; %,d keys copied, %,d commands read",
                 lag,
                 followers.values().stream().mapToLong(Follower::copiedCount).sum(),
                 followers.values().stream().mapToLong(Follower::commandCount).sum()));
-        if (!isKnown || nanos > 0 || wasCaughtUp) return;
+        // A lag in seconds shows from the second look on.
+        boolean isClose = isKnown && (wasKnown || bytes == 0) && nanos == 0 && doubtCount < DOUBTS_FEW;
+        wasKnown = isKnown;
+        if (!isClose || wasCaughtUp) return;
         wasCaughtUp = true;
         shared.leftovers().lines().forEach(this::say);
         say("caught up. To switch, stop the writers, then press Ctrl-C or send SIGTERM");
@@ -184,29 +207,41 @@ public final class Following {
     private boolean finish() throws IOException, InterruptedException {
         followCluster();
         for (Follower follower : followers.values()) {
-            long offset = follower.applied() < 0 ? 0 : follower.master().offset();
-            while (follower.settled() < offset) {
-                follower.check();
-                if (follower.applied() < 0) {
-                    say("stopped before the target had all keys of "
-                            + follower.master().server() + ": run the same command again to go on");
-                    return false;
-                }
-                Thread.sleep(CATCH_UP_MILLIS);
-            }
+            if (catchesUp(follower)) continue;
+            say("stopped before the target had all writes of "
+                    + follower.master().server() + ": stop its writers, and run the same command again to go on");
+            return false;
         }
         for (Follower follower : followers.values()) follower.stop();
+        Files.writeString(shared.switched(), "");
         say(
                 "switched: the target has all writes up to now. Comparing all keys; one that is written meanwhile will differ");
         try (var targets = new Targets(shared.to(), shared.choice(), _ -> false)) {
             boolean isEqual = new Comparison(targets, shared.choice(), out).run(followers.values(), isTerminal);
+            shared.leftovers().lines().forEach(this::say);
             if (!isEqual) {
-                shared.leftovers().lines().forEach(this::say);
-                say("if writers were still at the source, run the same command again: it goes on from here");
+                say(
+                        "unless clients write here already, run the same command again: it goes on, and copies these keys anew");
                 return false;
             }
         }
         for (Follower follower : followers.values()) follower.forget(false);
+        Files.deleteIfExists(shared.switched());
+        return shared.leftovers().refusalCount() == 0;
+    }
+
+    /// Waits until a follower has all that its master has now.
+    private boolean catchesUp(Follower follower) throws IOException, InterruptedException {
+        long offset = follower.applied() < 0 ? 0 : follower.master().offset();
+        long least = Long.MAX_VALUE;
+        for (long since = System.nanoTime(); follower.settled() < offset; Thread.sleep(CATCH_UP_MILLIS)) {
+            follower.check();
+            long behind = Math.max(0, offset - follower.applied());
+            long left = behind > 0 ? behind + Integer.MAX_VALUE : follower.doubtCount();
+            if (left < least) since = System.nanoTime();
+            least = Math.min(least, left);
+            if (follower.applied() < 0 || System.nanoTime() - since > STALL_NANOS) return false;
+        }
         return true;
     }
 

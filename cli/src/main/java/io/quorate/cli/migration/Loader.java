@@ -95,7 +95,8 @@ final class Loader implements RdbReader.Listener {
         for (int i = 0; i < answers.size(); i++) {
             Waiting each = waiting.get(i);
             String refusal = answers.get(i) instanceof RespClient.Refused(String why) ? why : null;
-            boolean isCollection = each.payload()[0] != Form.STRING.code();
+            Form.Kind kind = Dump.of(each.payload()).form().kind();
+            boolean isCollection = kind != Form.Kind.STRING && kind != Form.Kind.STREAM;
             if (refusal != null
                     && isCollection
                     && KeyCopy.mayTakeParts(refusal)

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Applies logged commands to a target, each once.
@@ -32,6 +34,9 @@ final class Replay implements AutoCloseable {
 
         void answered(Step step, @Nullable Object reply) throws IOException;
 
+        /// Learns that commands were applied, but their replies lost.
+        default void unanswered(List<Step> steps) throws IOException {}
+
         /// Deals with commands that the target takes in no transaction.
         void refused(List<Step> steps, String why) throws IOException;
     }
@@ -55,6 +60,10 @@ final class Replay implements AutoCloseable {
     private final int markDatabase;
     private final Target own;
     private final List<Unit> waiting = new ArrayList<>();
+
+    /// The databases of the source that the target is known to have.
+    private final Set<Integer> databases = new TreeSet<>();
+
     private String mark = "";
     private long waitingCount;
     private long waitingBytes;
@@ -109,7 +118,8 @@ final class Replay implements AutoCloseable {
             rest.removeIf(earlier -> wipes(step, earlier.database()));
         }
         for (Step step : rest) {
-            Steps.forEachKey(step, targets, journal::add);
+            if (databases.add(step.database())) targets.require(Set.of(step.database()));
+            if (!Steps.isUnknown(step)) Steps.forEachKey(step, targets, journal::add);
             for (String word : step.words()) waitingBytes += word.length();
         }
         waiting.add(new Unit(rest, position));
@@ -190,6 +200,7 @@ final class Replay implements AutoCloseable {
             own.close();
             if (!position.equals(opened.get(1))) throw new LostMarkException();
             mark = position;
+            observer.unanswered(steps);
             return null;
         }
 

@@ -4,11 +4,11 @@ import io.quorate.cli.rdb.CommandReader.Step;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.catalog.DataCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -39,6 +39,9 @@ final class Steps {
     }
 
     private static Step plain(Step step) {
+        // The condition has held at the source.
+        if (step.name().equals("PEXPIREAT") && step.words().size() > 3)
+            return new Step(step.database(), step.words().subList(0, 3));
         if (!step.name().equals("XADD") && !step.name().equals("RESTORE-ASKING")) return step;
         List<String> words = new ArrayList<>(step.words());
         if (!step.name().equals("XADD")) words.set(0, "RESTORE");
@@ -67,7 +70,7 @@ final class Steps {
                 : -1;
     }
 
-    /// The keys that a command names; of a command that Quorate lacks, its first argument.
+    /// The keys that a command may write; of a command that Quorate lacks, its first argument.
     static List<String> keysOf(Step step) {
         List<String> words = step.words();
         if (isAlone(step) || words.size() < 2) return List.of();
@@ -80,7 +83,16 @@ final class Steps {
         Command found = KNOWN.find(arguments[0]);
         Command command = found == null ? null : CommandTable.resolve(found, arguments);
         if (command == null || !command.accepts(arguments.length)) return List.of(words.get(1));
-        return Arrays.stream(command.keyPlaces(arguments)).mapToObj(words::get).toList();
+        return command.keys().stream()
+                .filter(range -> !range.usesIn(arguments).contains(KeyRange.Use.RO))
+                .flatMap(range -> range.placesIn(arguments).stream())
+                .map(words::get)
+                .toList();
+    }
+
+    /// True for a command that Quorate lacks, so that its keys are a guess.
+    static boolean isUnknown(Step step) {
+        return !step.name().startsWith("EVAL") && KNOWN.find(Export.bytes(step.name())) == null;
     }
 
     /// Takes the keys of a command with their databases.
@@ -92,9 +104,8 @@ final class Steps {
     static void forEachKey(Step step, Targets targets, KeyReader reader) throws IOException {
         List<String> keys = keysOf(step);
         int other = otherDatabase(step);
-        if (other >= 0 && targets.takes(other)) reader.take(other, keys.getLast());
-        if (!targets.takes(step.database())) return;
-        for (String key : other >= 0 && step.name().equals("COPY") ? keys.subList(0, 1) : keys)
-            reader.take(step.database(), key);
+        if (other >= 0 && !keys.isEmpty() && targets.takes(other)) reader.take(other, keys.getLast());
+        if (!targets.takes(step.database()) || other >= 0 && step.name().equals("COPY")) return;
+        for (String key : keys) reader.take(step.database(), key);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.migration;
 
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,13 @@ final class Targets implements AutoCloseable {
             throw new MigrationException(server + " is one database, but there are keys in " + taken
                     + ": choose one with --db, or name none in --to");
         }
-        for (int database : taken) server.connect(numberFor(database)).close();
+        for (int database : taken) {
+            try (Target probe = another(0)) {
+                if (probe.ask("SELECT", "" + numberFor(database)) instanceof RespClient.Refused(String why))
+                    throw new MigrationException(server + " has no database " + numberFor(database) + ": " + why
+                            + "; choose one with --db, and another in --to");
+            }
+        }
     }
 
     @Override

@@ -54,6 +54,7 @@ public final class Input {
             bufferPosition += end;
             summed = Math.min(summed, 0);
             at = 0;
+            end = 0; // if the read fails
             end = Math.max(0, in.read(buffer));
         }
         return at == end ? -1 : buffer[at] & 0xff;

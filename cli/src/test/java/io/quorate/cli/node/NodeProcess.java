@@ -84,7 +84,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /// Starts a node and waits until it serves.
-    static NodeProcess start(Path data, List<String> flags, String... options) throws IOException {
+    public static NodeProcess start(Path data, List<String> flags, String... options) throws IOException {
         NodeProcess node = launch(data, flags, options);
         try {
             node.port();
@@ -103,7 +103,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /// Waits for a line of the output, which may have been printed already.
-    synchronized String awaitLine(Predicate<String> wanted) throws IOException {
+    public synchronized String awaitLine(Predicate<String> wanted) throws IOException {
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         while (true) {
             for (String line : lines) if (wanted.test(line)) return line;
@@ -136,7 +136,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /// As [#terminate], but the pipes stay open.
-    void terminateWithOutput() {
+    public void terminateWithOutput() {
         process.toHandle().destroy();
     }
 

@@ -106,7 +106,7 @@ class RefusalTest {
     void unknownAndWrongSettingsAreRefused() throws Exception {
         assertThat(refusal(data, "--set", "durabilty=fsync")).contains("durabilty", "durability");
         assertThat(refusal(data, "--set", "durability=never")).contains("never", "fsync or buffered");
-        assertThat(refusal(data, "--set", "maxmemory=100mb")).contains("maxmemory", "evicted");
+        assertThat(refusal(data, "--set", "maxmemory-policy=lifo")).contains("maxmemory-policy", "allkeys-lru");
         assertThat(refusal(data, "--config", data.resolve("none").toString())).contains("none");
     }
 

@@ -29,6 +29,9 @@ enum Reason {
         put(all, NEWEST, "getex", "getdel", "getset", "setnx", "hsetnx", "spop", "zpopmin", "zpopmax", "restore");
         put(all, NEWEST, "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hpersist");
         put(all, NEWEST, "httl", "hpttl", "hexpiretime", "hpexpiretime");
+        put(all, NEWEST, "hgetex", "hsetex", "hgetdel", "delex", "delifeq", "digest");
+        put(all, ORDER, "xackdel", "xdelex");
+        put(all, SEVERAL, "msetex");
         put(all, PART, "append", "setrange", "setbit", "bitfield");
         put(all, ORDER, "lindex", "linsert", "llen", "lpop", "lpos", "lpush", "lpushx", "lrange", "lrem", "lset");
         put(all, ORDER, "ltrim", "rpop", "rpush", "rpushx", "lmove", "lmpop", "rpoplpush");

@@ -21,7 +21,11 @@ record Committer(Backpressure backpressure, Features features, Responder respond
         Transaction transaction = execution.transaction();
         Verdict admitted = features.caches.admit(request, transaction);
         if (admitted instanceof Verdict.Refuse(Reply full)) return responder.replyUnwritten(request, full, beganNanos);
-        if (!admitted.goesOn()) return admitted;
+        // A long script keeps its partition, where nothing is evicted meanwhile. So it does not wait.
+        if (!admitted.goesOn() && !features.longScript.isOf(request.connection())) {
+            features.spanning.requests.release(request);
+            return admitted;
+        }
         if (request.target().spans()) {
             features.longScript.leave(request.connection());
             long done = transaction.isReadOnly() ? 0 : 1;

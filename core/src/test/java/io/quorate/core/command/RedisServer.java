@@ -64,6 +64,13 @@ public final class RedisServer implements AutoCloseable {
         return launch(PROGRAM, folder, options);
     }
 
+    /// As [#start], with the program that an environment variable names.
+    public static RedisServer startOf(String variable, Path folder, String... options) throws IOException {
+        String program = System.getenv(variable);
+        if (program == null) throw new IOException(variable + " names no server: see docs/internals/testing.md");
+        return launch(program, folder, options);
+    }
+
     private static RedisServer launch(String program, Path folder, String... options) throws IOException {
         int port = freePort();
         List<String> command = new ArrayList<>(

@@ -23,7 +23,7 @@ public final class Sentinel {
 
     private final Host host;
 
-    /// The names that clients have asked for, each with whether the last one had TLS.
+    /// The names that clients have asked for, each with whether one of them had TLS.
     private final SequencedMap<String, Boolean> asked = new LinkedHashMap<>();
 
     private long metadataIndex;
@@ -40,7 +40,7 @@ public final class Sentinel {
 
     /// Has changes of the master announced under a name, too.
     void remember(String name, boolean isTls) {
-        asked.putLast(name, isTls);
+        asked.putLast(name, isTls || asked.getOrDefault(name, false));
         if (asked.size() > ASKED_MAX) asked.pollFirstEntry();
     }
 

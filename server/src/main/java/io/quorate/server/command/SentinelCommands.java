@@ -96,6 +96,8 @@ record SentinelCommands(Host host) {
         if (execution.argument(2).length > NAME_BYTES_MAX)
             throw new Refusal("ERR a master's name has at most " + NAME_BYTES_MAX + " bytes");
         String name = Arguments.text(execution, 2);
+        // The name becomes a word of the messages to other clients.
+        if (!name.matches("[^\\s\\p{Cntrl}]+")) throw new Refusal("ERR a master's name is one word");
         boolean isTls = isTls(execution);
         execution.effect(() -> host.onAll(its -> its.sentinel().remember(name, isTls)));
         return name;

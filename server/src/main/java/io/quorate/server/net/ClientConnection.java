@@ -576,7 +576,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// else 0.
     long lingeringSeconds() {
         Command last = state.lastCommand;
-        boolean isWaiting = isAbandoned() || last != null && last.name().equals("wait") && !isAnswered();
+        boolean isWaiting = isAbandoned() || last != null && last.name().startsWith("wait") && !isAnswered();
         return isInputOver && isWaiting && outlet.isIdle() ? clients.second() - inputOverSecond : 0;
     }
 

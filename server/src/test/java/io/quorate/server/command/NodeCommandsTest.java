@@ -53,9 +53,9 @@ class NodeCommandsTest {
             assertThatThrownBy(() -> jedis.configSet("port", "1"))
                     .hasMessage(
                             "ERR CONFIG SET failed (possibly related to argument 'port') - can't set immutable config");
-            assertThatThrownBy(() -> jedis.configSet("maxmemory", "100mb"))
+            assertThatThrownBy(() -> jedis.configSet("maxmemory", "much"))
                     .isInstanceOf(JedisDataException.class)
-                    .hasMessageContaining("must be 0: data is on disk and never evicted");
+                    .hasMessageContaining("must be bytes from 0 B");
             assertThat(jedis.configSet("maxmemory", "0")).isEqualTo("OK");
             assertThatThrownBy(() -> jedis.sendCommand(
                             Protocol.Command.CONFIG, "SET", "slowlog-max-len", "7", "maxclients", "none"))

@@ -48,8 +48,7 @@ class ConfigurationTest {
                 "prot=1 | prot: unknown key (the nearest key is port; see docs/reference/configuration.md)",
                 "limits.argument=1 | limits.argument: unknown key (the nearest key is limits.arguments; see"
                         + " docs/reference/configuration.md)",
-                "maxmemory=1gb | maxmemory: 1gb (must be 0: data is on disk and never evicted; rows.cache-bytes sets"
-                        + " the memory for it)",
+                "maxmemory-policy=lifo | maxmemory-policy: lifo (must be one of noeviction, allkeys-lru, allkeys-lfu, volatile-ttl, allkeys-random, volatile-lru, volatile-lfu, volatile-random; noeviction by default)",
                 "port | --set: port (must be key=value)",
                 "port=65000 | admin-port: 0 (means port + 2000, which is 67000, above the highest port, 65535; set a"
                         + " port, or -1 for no admin port)",

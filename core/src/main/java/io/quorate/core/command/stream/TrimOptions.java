@@ -50,6 +50,9 @@ record TrimOptions(
         return trimming == null ? 0 : references.trim(stream, trimming);
     }
 
+    /// Longest name of a producer, and longest token: all its tokens lie in one row.
+    private static final int ONCE_BYTES_MAX = 512;
+
     /// Most nodes that `~` removes unless `LIMIT` says otherwise.
     private static final long NODES_REMOVED_MAX = 100;
     /// The same in entries.
@@ -123,6 +126,8 @@ record TrimOptions(
                         + " requires a non-empty producer ID");
             if (token != null && token.length == 0)
                 throw new Refusal("ERR syntax error, IDMP requires a non-empty idempotent ID");
+            if (producer.length > ONCE_BYTES_MAX || token != null && token.length > ONCE_BYTES_MAX)
+                throw new Refusal("ERR the IDs of IDMP have at most " + ONCE_BYTES_MAX + " bytes");
             once = new Once(producer, token);
         }
 

@@ -1,6 +1,8 @@
 package io.quorate.core.shard.cache;
 
 import io.quorate.core.table.Table;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,12 +31,21 @@ final class Budget {
     /// The part of the bound that is freed beyond need, so that keys are evicted in batches.
     private static final double BATCH = 0.002;
 
+    /// Where nothing can be evicted, the part of the bound by which all shards together may grow in a tick in any case.
+    private static final double STEP = 0.005;
+
+    /// Ticks for which the growth of other shards may be unknown here.
+    private static final int UNHEARD_TICKS = 4;
+
     final Ranks.Clock clock = new Ranks.Clock();
 
     /// By partition.
     final SortedMap<Integer, Share> shares = new TreeMap<>();
 
     private final SortedMap<Integer, Report> reports = new TreeMap<>();
+
+    /// This shard's sizes at the last ticks, the oldest first.
+    private final Deque<Long> ownSizes = new ArrayDeque<>();
 
     private Table table;
     private Set<Integer> partitions = Set.of();
@@ -46,6 +57,9 @@ final class Budget {
 
     /// The most that this shard's partitions should hold until the next tick.
     private double goal = Double.MAX_VALUE;
+
+    /// The same where nothing can be evicted.
+    private double quota = Double.MAX_VALUE;
 
     Budget(Table table) {
         this.table = table;
@@ -76,6 +90,19 @@ final class Budget {
             reports.merge(partition, report, (known, next) -> next.epoch() < known.epoch() ? known : next);
     }
 
+    /// Gives up the share of a partition, and keeps its size until somebody knows better.
+    void leave(int partition) {
+        Share share = shares.remove(partition);
+        if (share != null && !share.meter.isFlushed())
+            reports.put(partition, new Report(share.meter.epoch, share.bytes(), false));
+    }
+
+    void lead(int partition, Share share) {
+        Report former = reports.remove(partition);
+        share.formerBytes = former == null ? 0 : former.bytes();
+        shares.put(partition, share);
+    }
+
     /// Divides the bound anew.
     void tick() {
         reports.keySet().removeAll(shares.keySet());
@@ -87,6 +114,11 @@ final class Budget {
 
         double own = (double) ownBytes();
         double total = own + (double) othersBytes;
+        ownSizes.add(ownBytes());
+        if (ownSizes.size() > UNHEARD_TICKS) ownSizes.removeFirst();
+        double unheard =
+                Math.max(0, own - (double) ownSizes.getFirst()) * (1 / part - 1); // as if they grew as this one does
+        quota = part >= 1 ? bound() : own + Math.max((bound() - total - unheard) / 4, STEP * bound()) * part;
         if (part >= 1) goal = bound();
         else if (total < FULL * bound()) goal = own + (bound() - total) * part / 2;
         else goal = own * FULL * bound() / total + (1 - FULL) * bound() * part;
@@ -121,9 +153,10 @@ final class Budget {
     Answer admit() {
         long own = ownBytes();
         long total = own + othersBytes;
+        if (!mayOthersEvict && shares.values().stream().noneMatch(Share::mayEvict)) {
+            return total >= bound() ? Answer.REFUSE : own > quota ? Answer.WAIT : Answer.GO;
+        }
         boolean isAhead = own > goal + SLACK * bound() * part;
-        if (total < bound()) return isAhead ? Answer.WAIT : Answer.GO;
-        if (!mayOthersEvict && shares.values().stream().noneMatch(Share::mayEvict)) return Answer.REFUSE;
         return isAhead || total > (1 + 2 * SLACK) * bound() ? Answer.WAIT : Answer.GO;
     }
 }

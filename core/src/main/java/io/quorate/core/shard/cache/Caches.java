@@ -61,7 +61,7 @@ public final class Caches {
     private static final long PAUSE_NANOS = 2_000_000;
 
     private static final long PATIENCE_NANOS = 5_000_000_000L;
-    private static final Tag<Long> WAITS_SINCE = new Tag<>();
+    private static final Tag<long[]> PAUSES = new Tag<>();
 
     private final ShardContext shard;
     private final Evictor evictor;
@@ -82,7 +82,7 @@ public final class Caches {
     /// @param isWatched true for the heads that a client's transaction watches
     public Caches(ShardContext shard, PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched) {
         this.shard = shard;
-        evictor = new Evictor(storage, counts, isWatched);
+        evictor = new Evictor(storage, counts, isWatched, this::followTables);
         rankCountMax = storage.memory().readBytesMax() / RANK_BYTES;
     }
 
@@ -144,6 +144,10 @@ public final class Caches {
             if (budget.equals(last)) continue;
             last = budget;
             Budget.Answer answer = budget.admit();
+            if (answer == Budget.Answer.REFUSE && meters.values().stream().anyMatch(Meter::isFlushed)) {
+                tick();
+                answer = budget.admit();
+            }
             if (answer == Budget.Answer.REFUSE) return refusal(budget, "is full");
             if (budget.isOver()) shard.env().schedule(0, () -> evictor.goOn(budget));
             if (answer == Budget.Answer.WAIT) return await(request, budget);
@@ -153,7 +157,10 @@ public final class Caches {
 
     private Verdict await(Request request, Budget budget) {
         long now = shard.env().monotonicNanos();
-        if (now - request.state(WAITS_SINCE, () -> now) > PATIENCE_NANOS)
+        long[] firstAndLast = request.state(PAUSES, () -> new long[] {now, now});
+        if (now - firstAndLast[1] > PATIENCE_NANOS / 2) firstAndLast[0] = now; // it has waited for something else since
+        firstAndLast[1] = now;
+        if (now - firstAndLast[0] > PATIENCE_NANOS)
             return refusal(budget, "is full, and its keys cannot be evicted now");
         return shard.scheduler().delay(request, WaitReason.TURN, PAUSE_NANOS);
     }
@@ -195,17 +202,19 @@ public final class Caches {
         for (KnownTables.Entry entry : tables) {
             Table table = entry.table();
             if (!table.name().equals(TableName.DEFAULT)) names.put(table.name(), table.name());
-            if (!table.capacity().isBounded() || entry.isClosing()) continue;
-            bounded.add(table.name());
+            if (!table.capacity().isBounded()) continue;
             Set<Integer> its = new TreeSet<>();
             partitions.siteOf(table.name()).ifPresent(site -> site.areas().forEach(area -> its.add(area.partition())));
+            if (its.isEmpty()) continue; // the table comes or goes
+            bounded.add(table.name());
             budgets.computeIfAbsent(table.name(), _ -> new Budget(table)).follow(table, its);
         }
         // Keys leave `default` with a table that adopts them.
         Set<String> all =
                 new TreeSet<>(tables.stream().map(entry -> entry.table().name()).toList());
         if (!all.equals(known))
-            Optional.ofNullable(budgets.get(TableName.DEFAULT)).ifPresent(budget -> budget.shares.clear());
+            Optional.ofNullable(budgets.get(TableName.DEFAULT))
+                    .ifPresent(budget -> List.copyOf(budget.shares.keySet()).forEach(budget::leave));
         known = all;
         budgets.forEach((name, budget) -> {
             if (!bounded.contains(name)) budget.shares.clear();
@@ -219,22 +228,27 @@ public final class Caches {
             if (meter.isValid() && meter.isOf(shard.partitions().spanVersion(number)) && isNeeded(number)) continue;
             meter.end();
             meters.remove(number);
-            for (Budget budget : budgets.values()) budget.shares.remove(number);
+            for (Budget budget : budgets.values()) budget.leave(number);
         }
         for (Partition partition : shard.partitions().all()) {
             int number = partition.number();
             if (!isNeeded(number) || !partition.log().isServing()) continue;
             Meter meter = meters.computeIfAbsent(
                     number,
-                    _ -> new Meter(shard.env(), partition, shard.partitions().spanVersion(number), key -> {
-                        Budget budget = budgetOf(key);
-                        return budget == null ? null : budget.shares.get(number);
-                    }));
+                    _ -> new Meter(
+                            shard.env(),
+                            partition,
+                            shard.partitions().spanVersion(number),
+                            key -> {
+                                Budget budget = budgetOf(key);
+                                return budget == null ? null : budget.shares.get(number);
+                            },
+                            this::tick));
             for (Budget budget : budgets.values()) {
                 if (!budget.liesIn(number) || budget.shares.containsKey(number)) continue;
                 Eviction eviction = budget.table().capacity().eviction();
                 int sampleMax = Math.max(SAMPLE_KEYS_MIN, SAMPLE_KEYS / budget.partitionCount());
-                budget.shares.put(
+                budget.lead(
                         number,
                         new Share(meter, eviction, new Ranks(eviction, budget.clock, () -> ranksOfShare), sampleMax));
                 meter.count();

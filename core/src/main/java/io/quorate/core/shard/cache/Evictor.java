@@ -23,6 +23,7 @@ import io.quorate.core.table.Durability;
 /// Deletes the coldest keys of tables that are over their budgets, in rounds over the partitions of a shard.
 ///
 /// @param isWatched true for the heads that a client's transaction watches
+/// @param followTables takes from the budgets what the newest tables no longer allow
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched) {
+record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched, Runnable followTables) {
     /// Most keys of a round: some hundred microseconds of the shard's time.
     private static final int KEYS_MAX = 256;
 
@@ -111,6 +112,7 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
     /// @return false if another round would find the same
     private boolean evict(Budget budget, Share share, List<Scan> scans, Transaction transaction) {
         Partition partition = share.meter.partition;
+        followTables.run();
         if (!takesWrites(share) || !share.equals(budget.shares.get(partition.number()))) return false;
         List<Page> pages = read(scans, transaction);
         boolean isSearch = scans.getFirst().filter().isBulk();
@@ -125,6 +127,7 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
                     if (!isSearch) share.ranks.remove(Spots.of(row.key()));
                     continue;
                 }
+                share.hasFoundAny = true;
                 Key key = Key.ofHead(row.key());
                 if (!transaction.isPast(head) && isFree(partition, key, head))
                     victims.add(new Victim(key, head, share.ranks.coldness(Spots.of(row.key()))));
@@ -144,6 +147,7 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
         if (!isSearch) return !evicted.isEmpty();
         Optional<RowKey> next = Meter.after(scans.getFirst(), pages.getFirst());
         share.hand = next.orElse(Key.headsFrom(0, 0));
+        if (next.isEmpty()) share.endLap();
         return next.isPresent();
     }
 

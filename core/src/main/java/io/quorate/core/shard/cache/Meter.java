@@ -27,6 +27,7 @@ final class Meter {
 
     private final Timers timers;
     private final long spanVersion;
+    private final Runnable onFlush;
     private final Function<byte[], @Nullable Share> shares;
 
     /// The row at which the count goes on; null once all keys are counted.
@@ -34,9 +35,16 @@ final class Meter {
 
     private long countNumber;
     private boolean isOver;
+    private boolean isFlushed;
 
     /// @param shares finds the share of a key; null if its table has no bound
-    Meter(Timers timers, Partition partition, long spanVersion, Function<byte[], @Nullable Share> shares) {
+    Meter(
+            Timers timers,
+            Partition partition,
+            long spanVersion,
+            Function<byte[], @Nullable Share> shares,
+            Runnable onFlush) {
+        this.onFlush = onFlush;
         this.timers = timers;
         this.partition = partition;
         this.spanVersion = spanVersion;
@@ -52,6 +60,11 @@ final class Meter {
     /// True if the shares are still those of the partition.
     boolean isValid() {
         return !isOver && partition.log().epoch() == epoch;
+    }
+
+    /// True if keys were deleted by ranges, so that the former sizes say nothing.
+    boolean isFlushed() {
+        return isFlushed;
     }
 
     boolean isOf(long presentSpanVersion) {
@@ -77,8 +90,12 @@ final class Meter {
 
     private void wrote(WriteSet writeSet) {
         for (WriteSet.Change change : writeSet.changes()) {
-            if (change instanceof WriteSet.Change.DeleteRange range)
-                isOver |= range.from().kind() <= RowKey.HEAD_SPACE;
+            if (change instanceof WriteSet.Change.DeleteRange range
+                    && range.from().kind() <= RowKey.HEAD_SPACE) {
+                isOver = true;
+                isFlushed = true;
+                timers.schedule(0, onFlush);
+            }
             if (!(change instanceof WriteSet.Change.OfRow row) || !isHead(row.key())) continue;
             Share share = shareOf(row.key());
             if (share == null) continue;

@@ -38,6 +38,15 @@ final class Share {
     /// The row at which the next search for cold keys begins, where [#knowsAll] is false.
     RowKey hand = Key.headsFrom(0, 0);
 
+    /// True if the search, in its present lap, has met a key that may be evicted.
+    boolean hasFoundAny;
+
+    /// The size that the partition had before its count began.
+    long formerBytes;
+
+    /// True if a whole lap has met no such key, and none was written since.
+    private boolean isBarren;
+
     private final Eviction eviction;
     private final int sampleMax;
     private Sizes sizes;
@@ -60,7 +69,8 @@ final class Share {
 
     /// The size of the keys; only of some until the partition is counted.
     long bytes() {
-        return sizes.bytes();
+        // A quota must not open meanwhile. An eviction must not go by a size that it cannot lower.
+        return eviction == Eviction.NONE && !meter.isCounted() ? Math.max(formerBytes, sizes.bytes()) : sizes.bytes();
     }
 
     /// True if each key that may be evicted has a rank.
@@ -69,7 +79,12 @@ final class Share {
     }
 
     boolean mayEvict() {
-        return eviction != Eviction.NONE && (ranks.count() > 0 || !knowsAll());
+        return eviction != Eviction.NONE && (knowsAll() ? ranks.count() > 0 : !isBarren);
+    }
+
+    void endLap() {
+        isBarren = !hasFoundAny;
+        hasFoundAny = false;
     }
 
     /// True if the table's policy allows the eviction of a key.
@@ -85,8 +100,13 @@ final class Share {
     void put(RowKey row, Head head, boolean isWritten) {
         long spot = Spots.of(row);
         sizes.put(spot, sizeOf(row, head));
-        if (mayEvict(row, head)) ranks.put(spot, head, isWritten);
-        else ranks.remove(spot);
+        if (!mayEvict(row, head)) {
+            ranks.remove(spot);
+            return;
+        }
+        ranks.put(spot, head, isWritten);
+        hasFoundAny = true;
+        isBarren = false;
     }
 
     void remove(long spot) {
@@ -101,6 +121,7 @@ final class Share {
     /// Has the keys counted again if the estimate has become too coarse.
     void refine() {
         if (!meter.isCounted() || !sizes.isCoarse()) return;
+        formerBytes = sizes.bytes();
         sizes = new Sizes(sampleMax);
         meter.count();
     }

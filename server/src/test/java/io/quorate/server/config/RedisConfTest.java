@@ -1,0 +1,73 @@
+package io.quorate.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+/// `quorate config --from`.
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RedisConfTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aTranslatedFileIsReadBackAndOtherLinesAreListedWithoutSecrets() throws IOException {
+        Files.writeString(folder.resolve("more.conf"), "maxmemory-policy allkeys-lru\nport 7000\n");
+        Path conf = Files.writeString(folder.resolve("redis.conf"), """
+                # as Debian has it
+                bind 127.0.0.1 -::1 10.0.0.5
+                port 6379
+                daemonize yes
+                save 900 1
+                requirepass "a b#\\"c"
+                masterauth hidden
+                rename-command CONFIG hidden
+                maxmemory 2g
+                appendfsync everysec
+                hash-max-ziplist-entries 64
+                notify-keyspace-events ""
+                databases 64
+                user app on >secret ~* +@all
+                include mo*.conf
+                """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+
+        String text = RedisConf.translate(conf);
+        Configuration read =
+                Sources.file(Configuration.defaults(), Files.writeString(folder.resolve("quorate.conf"), text));
+        assertThat(Stream.of(
+                                Keys.HOST,
+                                Keys.PORT,
+                                Keys.REQUIREPASS,
+                                Keys.MAXMEMORY,
+                                Keys.MAXMEMORY_POLICY,
+                                Keys.DURABILITY,
+                                Keys.HASH_ENTRIES)
+                        .map(key -> read.print(key)))
+                .containsExactly("10.0.0.5", "7000", "a b#\"c", "2000000000", "allkeys-lru", "buffered", "64");
+        assertThat(read.userLines()).hasSize(1);
+        assertThat(text)
+                .contains(
+                        "line 4: daemonize yes",
+                        "line 5: save 900 1",
+                        "line 7: masterauth ...",
+                        "line 8: rename-command CONFIG ...",
+                        "line 13: databases 64")
+                .doesNotContain("hidden");
+    }
+
+    @Test
+    void theAdviceForALineOfRedisIsTaken() throws IOException {
+        Path file = Files.writeString(folder.resolve("quorate.conf"), "bind 0.0.0.0\n");
+        assertThatThrownBy(() -> Sources.file(Configuration.defaults(), file))
+                .hasMessageContaining("write host = 0.0.0.0");
+        assertThat(Sources.file(Configuration.defaults(), Files.writeString(file, "host = 0.0.0.0\n"))
+                        .get(Keys.HOST))
+                .isEqualTo("0.0.0.0");
+    }
+}
