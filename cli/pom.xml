@@ -15,7 +15,7 @@
 
   <properties>
     <!-- ClassArchive writes the archive. A process with another class path ignores it. -->
-    <quorate.test.flags>${quorate.brief.flags} "-XX:AOTCache=${project.build.directory}/class-archive/node.aot" -Xlog:cds*=off -Xlog:aot*=off</quorate.test.flags>
+    <quorate.test.flags>${quorate.brief.flags} -XX:+UseSerialGC "-XX:AOTCache=${project.build.directory}/class-archive/node.aot" -Xlog:cds*=off -Xlog:aot*=off</quorate.test.flags>
   </properties>
 
   <dependencies>

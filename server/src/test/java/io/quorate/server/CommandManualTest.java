@@ -42,7 +42,7 @@ class CommandManualTest {
                 .filter(row -> row.matches())
                 .flatMap(row -> List.of(row.group(1).split(" ")).stream())
                 .toList();
-        assertThat(missing).contains("MODULE", "DEBUG");
+        assertThat(missing).contains("PSYNC", "DEBUG");
         try (var node = RunningNode.start(folder)) {
             CommandTable commands = node.node().commands();
             assertThat(missing)

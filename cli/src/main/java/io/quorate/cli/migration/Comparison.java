@@ -2,8 +2,6 @@ package io.quorate.cli.migration;
 
 import io.quorate.cli.progress.Progress;
 import io.quorate.core.rdb.Elements;
-/// Compares all keys of some masters with a target, by value and deadline. It changes no key, but has the next run
-/// copy those that differ.
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,6 +17,8 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// Compares all keys of some masters with a target, by value and deadline. It changes no key, but has the next run
+/// copy those that differ.
 final class Comparison {
     private static final int SHOWN = 20;
 

@@ -19,13 +19,13 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-/// Writes all keys and libraries of a node or a cluster to an RDB file, as they were at one moment.
-///
-/// The moment is that of `BULK PLAN ... SNAPSHOT`. Tables without leaders and with salt have none, and are scanned.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Writes all keys and libraries of a node or a cluster to an RDB file, as they were at one moment.
+///
+/// The moment is that of `BULK PLAN ... SNAPSHOT`. Tables without leaders and with salt have none, and are scanned.
 public final class Export {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
 

@@ -6,7 +6,6 @@ import io.quorate.core.collection.StreamId;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.rdb.Elements;
-/// Writes a collection to an RDB file, page by page, in a plain form.
 import io.quorate.core.rdb.Form;
 import io.quorate.core.rdb.PackedStrings;
 import io.quorate.core.wire.ByteSink;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// Writes a collection to an RDB file, page by page, in a plain form.
 final class LargeExport {
     private static final String PENDING_AT_ONCE = "1000";
 

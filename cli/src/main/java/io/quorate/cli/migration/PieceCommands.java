@@ -5,7 +5,6 @@ import io.quorate.core.collection.StreamId;
 import io.quorate.core.collection.StreamPart;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.Elements;
-/// The commands that add a piece of a collection to a key.
 import io.quorate.core.rdb.Form;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
+/// The commands that add a piece of a collection to a key.
 record PieceCommands(String key, HeldDeadlines held) {
     /// Most elements of a command, and most commands of a batch.
     private static final int AT_ONCE = 1_000;

@@ -7,16 +7,16 @@ import io.quorate.core.rdb.PackedStrings;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
 /// Finds the end of a value in an RDB file, and cuts large collections into pieces on the way.
 ///
 /// Most forms are `| count | unit ... |`, and any run of their units is a value of the same form.
 ///
 /// @param version that of the file
 /// @param scratch the folder for the pieces
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-
 public record ValueReader(Input input, int version, Path scratch) {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int MODULE = 7;

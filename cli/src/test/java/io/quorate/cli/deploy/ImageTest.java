@@ -12,9 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The command lines of the Containerfile and of the Compose file, on the image's files.
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ImageTest {
     /// Needs quotes in a settings file, and so shows that it arrives unchanged.
     private static final String PASSWORD = "a \"long\" pass#word";

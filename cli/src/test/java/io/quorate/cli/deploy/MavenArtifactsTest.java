@@ -9,9 +9,12 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// `./quorate install`, and the project `src/test/consumer`, which knows nothing but the installed artifacts.
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class MavenArtifactsTest {
     @Test
     void aProjectOutsideTheCheckoutBuildsAndRuns(@TempDir Path folder) throws Exception {

@@ -1,7 +1,6 @@
 package io.quorate.cli.migration;
 
 import io.quorate.core.rdb.Elements;
-/// Fills a server with values of all types and forms, and reads everything back by plain commands.
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
+/// Fills a server with values of all types and forms, and reads everything back by plain commands.
 final class Contents {
     static final String DEADLINE = "4102444800000";
 

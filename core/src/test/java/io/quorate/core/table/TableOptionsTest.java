@@ -127,7 +127,7 @@ class TableOptionsTest {
                 "replication=quorum w=0 | w=0 (must be 1 to n)",
                 "replication=quorum conflict=first | conflict=first (must be one of lww, siblings, crdt)",
                 "replication=quorum sloppy=yes | sloppy=yes is not built yet",
-                "AS quick | AS quick (must be strong, causal, available or fast)",
+                "AS quick | AS quick (must be strong, causal, available, fast or cache)",
                 "AS | must be followed by a preset",
                 "n=0 | n=0 (must be 1 to 9)",
                 "n=10 | n=10 (must be 1 to 9)",

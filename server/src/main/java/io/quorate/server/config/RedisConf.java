@@ -80,7 +80,7 @@ public final class RedisConf {
     static String advice(String line, boolean isSecret) {
         var conf = new RedisConf();
         conf.take("", line.strip());
-        if (conf.settings.isEmpty()) return "this line has no meaning here";
+        if (conf.settings.isEmpty()) return "it has no meaning here, and quorate config --from translates such a file";
         var setting = conf.settings.firstEntry();
         return "write "
                 + line(setting.getKey(), isSecret ? "..." : setting.getValue()).replace("= ...", "= \"...\"");

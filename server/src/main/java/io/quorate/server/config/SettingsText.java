@@ -130,10 +130,7 @@ final class SettingsText {
         Matcher directive = DIRECTIVE.matcher(content);
         if (directive.matches() && !directive.group(1).equals("include")) {
             String name = directive.group(1);
-            throw wrong(
-                    number,
-                    "has the syntax of redis.conf: " + RedisConf.advice(content, isSecret(name))
-                            + "; quorate config --from " + source + " translates the file");
+            throw wrong(number, "has the syntax of redis.conf: " + RedisConf.advice(content, isSecret(name)));
         }
     }
 

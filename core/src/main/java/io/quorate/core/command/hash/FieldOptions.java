@@ -1,7 +1,6 @@
 package io.quorate.core.command.hash;
 
 import io.quorate.core.collection.Members;
-/// The arguments of `HGETEX` and `HSETEX` behind the key, in any order.
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Numbers;
@@ -15,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// The arguments of `HGETEX` and `HSETEX` behind the key, in any order.
 final class FieldOptions {
     private final Execution execution;
     private final boolean isSetting;

@@ -1,6 +1,6 @@
 /// Commands on streams and their consumer groups. Begin at [Streams].
 ///
-/// May use `collection`, `command`, `command.element`, `rdb`, `store`.
+/// May use `collection`, `command`, `command.element`, `command.string`, `partition`, `rdb`, `store`, `wire`.
 @NullMarked
 package io.quorate.core.command.stream;
 

@@ -15,7 +15,6 @@ import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Attachments.Tag;
-/// A shard's part in keeping the tables with `max-bytes` within their bounds. Without such tables it does nothing.
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
@@ -43,6 +42,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
+/// A shard's part in keeping the tables with `max-bytes` within their bounds. Without such tables it does nothing.
 public final class Caches {
     /// The other shards of a cluster.
     public record Cluster(Supplier<List<ShardId>> others, IntFunction<Optional<ShardId>> leaderOf) {}

@@ -20,10 +20,6 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.Durability;
-/// Deletes the coldest keys of tables that are over their budgets, in rounds over the partitions of a shard.
-///
-/// @param isWatched true for the heads that a client's transaction watches
-/// @param followTables takes from the budgets what the newest tables no longer allow
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +30,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
+/// Deletes the coldest keys of tables that are over their budgets, in rounds over the partitions of a shard.
+///
+/// @param isWatched true for the heads that a client's transaction watches
+/// @param followTables takes from the budgets what the newest tables no longer allow
 record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched, Runnable followTables) {
     /// Most keys of a round: some hundred microseconds of the shard's time.
     private static final int KEYS_MAX = 256;

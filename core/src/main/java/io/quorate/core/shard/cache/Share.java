@@ -15,7 +15,7 @@ final class Share {
     private static final byte[] STAGED = "_spark-staging:".getBytes(StandardCharsets.US_ASCII);
 
     /// Keeps of a head row what [#sizeOf] and a deletion need.
-    record Heads(@Override boolean isBulk) implements Scan.Filter {
+    record Heads(boolean isBulk) implements Scan.Filter {
         private static final long PAGE_BYTES = 1 << 20;
 
         @Override

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-/// Finds out who has synced all that a connection has written: `WAITAOF`.
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
+/// Finds out who has synced all that a connection has written: `WAITAOF`.
 public record SyncCounts(ShardEnv env, CommitLog log, ReplicaCounts counts) {
     /// @param hasLeader true if the leaders have synced the writes
     /// @param followerCount number of other replicas that have

@@ -6,7 +6,6 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
-import io.quorate.core.script.Outcome;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.Fetches;

@@ -43,6 +43,7 @@ class DeclarationsTest {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             for (Command command : new CommandTable(DataCommands.all(CommandLimits.of(1))).listed()) {
+                if (isNewer(command)) continue;
                 Reply.Array answer = (Reply.Array) redis.run("COMMAND", "INFO", command.name());
                 if (answer.elements().getFirst() instanceof Reply.Array(List<Reply> info))
                     compare(command, info, redis.version());
@@ -53,6 +54,23 @@ class DeclarationsTest {
                             .isTrue();
             }
         }
+    }
+
+    /// `DELEX` and `DELIFEQ` differ: their replies tell whether a guess of the value is right, so they count as reads.
+    @Tag("slow")
+    @Test
+    void newerCommandsAreDeclaredAsTheNewestRedisDeclaresThem(@TempDir Path folder) throws IOException {
+        try (RedisServer redis = RedisServer.startOf("QUORATE_NEWEST_REDIS", folder)) {
+            for (Command command : DataCommands.all(CommandLimits.of(1))) {
+                if (!isNewer(command) || command.name().startsWith("del")) continue;
+                Reply.Array answer = (Reply.Array) redis.run("COMMAND", "INFO", command.name());
+                compare(command, ((Reply.Array) answer.elements().getFirst()).elements(), redis.version());
+            }
+        }
+    }
+
+    private static boolean isNewer(Command command) {
+        return command.docs().since().matches("[89]\\..*");
     }
 
     private static void compare(Command command, List<Reply> info, RedisVersion version) {

@@ -234,8 +234,8 @@ class DumpsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1a | 13 | a stream of Redis 8, which cannot be kept here",
-                "16 | 80 | a hash with fields that expire, which cannot be kept here",
+                "1c | 14 | an array, which cannot be kept here",
+                "16 | 12 | a hash with fields that expire, which cannot be kept here",
                 "18 | 82 | a set with members that expire, which cannot be kept here",
                 "1a | 82 | written in RDB version 82, in a format that is not known here",
                 "63 | 14 | written in RDB version 14, in a format that is not known here",

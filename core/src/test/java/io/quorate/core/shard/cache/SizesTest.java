@@ -20,7 +20,7 @@ class SizesTest {
         var spots = new Spots();
         Map<Long, Integer> model = new TreeMap<>();
         for (int step = 0; step < 50_000; step++) {
-            long spot = 1 + random.nextInt(3_000);
+            long spot = 1L + random.nextInt(3_000);
             long expected = model.containsKey(spot) ? model.get(spot) : Spots.NONE;
             assertThat(spots.get(spot)).isEqualTo(expected);
             if (random.nextInt(3) == 0) {
