@@ -265,8 +265,10 @@ final class Doubts implements Replay.Observer {
             }
         }
         boolean isGone = copy.payload() == null && !copy.name().startsWith(database + GUESSED);
-        if (isGone || loader.expiredCount() > expiredBefore)
+        if (isGone || loader.expiredCount() > expiredBefore) {
+            loader.flush();
             targets.of(database).ask("DEL", key);
+        }
     }
 
     private static int databaseOf(String name) {

@@ -2,6 +2,7 @@ package io.quorate.cli.migration;
 
 import io.quorate.cli.progress.Progress;
 import io.quorate.cli.rdb.RdbWriter;
+import io.quorate.core.bulk.PageWriter;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.server.client.RespClient;
@@ -28,11 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// The moment is that of `BULK PLAN ... SNAPSHOT`. Tables without leaders and with salt have none, and are scanned.
 public final class Export {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
-
-    /// The kinds of rows in a page of `BULK READ`.
-    private static final int STRING = 1;
-
-    private static final int HASH = 2;
 
     private final Server from;
     private final PrintWriter out;
@@ -124,22 +120,24 @@ public final class Export {
     private void readPartition(Target own, String token, Keys keys, Progress progress) throws IOException {
         String cursor = "0";
         do {
-            List<?> page = list(own.ask("BULK", "READ", token, cursor, "DB", "" + keys.database));
+            List<?> page = list(own.ask("BULK", "READ", token, cursor, "DB", "" + keys.database, "DUMPS"));
             cursor = (String) page.getFirst();
-            List<String> small = new ArrayList<>();
-            List<String> others = new ArrayList<>();
-            for (var rows = new ByteSource(bytes((String) page.get(1))); rows.remaining() > 0; ) {
-                int kind = rows.getByte();
-                (kind <= HASH ? small : others).add(Digest.text(rows.getSized()));
-                for (long left = kind == HASH ? 2 * rows.getVarint() : 1; left > 0; left--)
-                    rows.skip((int) rows.getVarint());
-                if (kind != STRING && kind != HASH) {
+            long before = keyCount;
+            List<String> large = new ArrayList<>();
+            for (var rows = new ByteSource(bytes(page.get(1))); rows.remaining() > 0; ) {
+                boolean isDumped = rows.getByte() == PageWriter.DUMPED;
+                String key = Digest.text(rows.getSized());
+                if (isDumped) {
+                    keys.writer.put(keys.database, key, rows.getLong(), rows.getSized());
+                    keyCount++;
+                } else {
+                    large.add(key);
+                    rows.skip((int) rows.getVarint()); // its type
                     long _ = rows.getVarint();
                 }
             }
-            keys.copy(small, false);
-            keys.copyBySize(others);
-            progress.advance(small.size() + (long) others.size(), "");
+            keys.copyBySize(large);
+            progress.advance(keyCount - before, "");
             LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos((Long) page.get(2)));
         } while (!cursor.equals("0"));
     }

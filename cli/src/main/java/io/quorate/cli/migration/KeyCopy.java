@@ -23,8 +23,7 @@ final class KeyCopy {
     /// @param deadline value from [Expiry#receive()]
     private record Value(String key, String payload, long deadline) {
         String[] restore() {
-            String[] request = {"RESTORE", key, "" + Math.max(0, deadline), payload, "REPLACE", "ABSTTL"};
-            return request;
+            return Loader.request(key, deadline, Export.bytes(payload));
         }
 
         Copied copied() {
@@ -47,6 +46,8 @@ final class KeyCopy {
     private final Leftovers leftovers;
     private final @Nullable Ledger ledger;
     private final int payloadBytesMax;
+    private List<Value> sent = List.of();
+    private Target.@Nullable Pending pending;
     private long keyCount;
     private long byteCount;
 
@@ -74,6 +75,13 @@ final class KeyCopy {
     }
 
     void copy(List<String> keys) throws IOException {
+        begin(keys);
+        finish();
+    }
+
+    /// Copies keys, of which the last may be on their way until the next call. Those of the call before are not.
+    void begin(List<String> keys) throws IOException {
+        if (keys.isEmpty()) finish();
         long[] sizes = sizes(keys);
         int from = 0;
         long bytes = 0;
@@ -110,8 +118,19 @@ final class KeyCopy {
         List<Value> values = read(keys);
         values.removeIf(this::isTooLong);
         if (ledger != null) ledger.add(values.stream().map(Value::copied).toList());
-        List<@Nullable Object> answers =
-                target.askAll(values.stream().map(Value::restore).toList());
+        List<String[]> requests = values.stream().map(Value::restore).toList();
+        finish();
+        sent = values;
+        pending = target.begin(requests);
+    }
+
+    /// Waits for the keys that are on their way.
+    void finish() throws IOException {
+        Target.Pending replies = pending;
+        if (replies == null) return;
+        pending = null;
+        List<Value> values = sent;
+        List<@Nullable Object> answers = replies.await();
         List<Refused> refused = new ArrayList<>();
         for (int i = 0; i < answers.size(); i++) {
             String refusal = refusal(answers.get(i));
@@ -194,6 +213,7 @@ final class KeyCopy {
     /// @param bytes approximate size
     /// @return whether the key holds a collection; a stream is copied as a whole
     private boolean copyCollection(String key, long bytes) throws IOException {
+        finish();
         Form.Kind kind;
         switch (String.valueOf(source.ask("TYPE", key))) {
             case "list" -> kind = Form.Kind.LIST;

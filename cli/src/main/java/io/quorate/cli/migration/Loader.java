@@ -24,6 +24,8 @@ final class Loader implements RdbReader.Listener {
     private final @Nullable KeyJournal journal;
     private final Runnable onBatch;
     private final List<Waiting> waiting = new ArrayList<>();
+    private List<Waiting> sent = List.of();
+    private Target.@Nullable Pending pending;
     private int database;
     private long waitingBytes;
     private long keyCount;
@@ -60,6 +62,7 @@ final class Loader implements RdbReader.Listener {
 
     @Override
     public void library(String code) throws IOException {
+        flush();
         if (targets.of(0).ask("FUNCTION", "LOAD", "REPLACE", code) instanceof RespClient.Refused(String why)) {
             leftovers.addRefused(why, "library " + code.lines().findFirst().orElse(""));
         }
@@ -83,17 +86,36 @@ final class Loader implements RdbReader.Listener {
         }
         waiting.add(new Waiting(key, deadlineMillis, payload));
         waitingBytes += payload.length;
-        if (waiting.size() == KEYS_AT_ONCE || waitingBytes >= BYTES_AT_ONCE) flush();
+        if (waiting.size() == KEYS_AT_ONCE || waitingBytes >= BYTES_AT_ONCE) send();
     }
 
     /// Writes the keys that wait.
     void flush() throws IOException {
+        send();
+        awaitSent();
+    }
+
+    /// Begins to write the keys that wait. The next ones are read meanwhile.
+    private void send() throws IOException {
         if (journal != null) journal.flush();
         if (waiting.isEmpty()) return;
-        List<String[]> requests = waiting.stream().map(Loader::request).toList();
-        List<@Nullable Object> answers = targets.of(database).askAll(requests);
+        List<String[]> requests = waiting.stream()
+                .map(each -> request(each.key(), each.deadlineMillis(), each.payload()))
+                .toList();
+        awaitSent();
+        sent = List.copyOf(waiting);
+        pending = targets.of(database).begin(requests);
+        waiting.clear();
+        waitingBytes = 0;
+    }
+
+    private void awaitSent() throws IOException {
+        Target.Pending replies = pending;
+        if (replies == null) return;
+        pending = null;
+        List<@Nullable Object> answers = replies.await();
         for (int i = 0; i < answers.size(); i++) {
-            Waiting each = waiting.get(i);
+            Waiting each = sent.get(i);
             String refusal = answers.get(i) instanceof RespClient.Refused(String why) ? why : null;
             Form.Kind kind = Dump.of(each.payload()).form().kind();
             boolean isCollection = kind != Form.Kind.STRING && kind != Form.Kind.STREAM;
@@ -105,24 +127,23 @@ final class Loader implements RdbReader.Listener {
             }
             note(each.key(), refusal);
         }
-        waiting.clear();
-        waitingBytes = 0;
         onBatch.run();
     }
 
-    private static String[] request(Waiting each) {
-        String millis = Long.toString(Math.max(0, each.deadlineMillis()));
+    /// The request that writes a whole value. A string needs no `RESTORE`, which costs more.
+    static String[] request(String key, long deadlineMillis, byte[] payload) {
+        String millis = Long.toString(deadlineMillis < 0 ? 0 : Math.max(1, deadlineMillis));
         try {
-            if (each.payload()[0] == Form.STRING.code()) {
-                String text = Digest.text(Dump.of(each.payload()).elements().next());
-                return each.deadlineMillis() < 0
-                        ? new String[] {"SET", each.key(), text}
-                        : new String[] {"SET", each.key(), text, "PXAT", millis};
+            if (payload[0] == Form.STRING.code()) {
+                String text = Digest.text(Dump.of(payload).elements().next());
+                return deadlineMillis < 0
+                        ? new String[] {"SET", key, text}
+                        : new String[] {"SET", key, text, "PXAT", millis};
             }
         } catch (MalformedException _) {
             // The target refuses it below.
         }
-        return new String[] {"RESTORE", each.key(), millis, Digest.text(each.payload()), "REPLACE", "ABSTTL"};
+        return new String[] {"RESTORE", key, millis, Digest.text(payload), "REPLACE", "ABSTTL"};
     }
 
     private void note(String key, @Nullable String refusal) {

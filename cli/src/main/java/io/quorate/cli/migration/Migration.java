@@ -175,12 +175,14 @@ public record Migration(
         // At least once: cursor 0 means both the beginning and the end of `SCAN`.
         do {
             Portion portion = source.portion(place.cursor());
-            copy.copy(portion.keys());
+            copy.begin(portion.keys());
+            if (place.keyCount() > 0) bookmark.write(place); // all keys in front of this portion have arrived
             place = new Bookmark.Place(
                     portion.next(), place.keyCount() + portion.keys().size());
-            if (!portion.isLast()) bookmark.write(place);
+
             progress.advance(portion.keys().size(), "");
         } while (!place.cursor().equals("0"));
+        copy.finish();
         progress.close();
     }
 

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,12 @@ final class Target implements AutoCloseable {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_MILLIS = 200;
 
+    /// Connections for one batch. A node reads the former values of one connection's keys one after the other.
+    private static final int LANES = 8;
+
+    private static final int LANE_REQUESTS_MIN = 64;
+
+    private final List<Target> lanes = new ArrayList<>();
     private final Server server;
     private final int database;
     private final Predicate<String> waitsOn;
@@ -71,6 +79,37 @@ final class Target implements AutoCloseable {
             if (open.isEmpty()) return answers;
             await(began, trouble);
         }
+    }
+
+    /// Replies that are on their way.
+    interface Pending {
+        List<@Nullable Object> await() throws IOException;
+    }
+
+    /// As [#askAll], in any order and on further connections. The caller may do other work until it awaits the replies.
+    Pending begin(List<String[]> requests) {
+        List<FutureTask<List<@Nullable Object>>> tasks = new ArrayList<>();
+        int each = Math.max(LANE_REQUESTS_MIN, Math.ceilDiv(requests.size(), LANES));
+        for (int from = 0; from < requests.size(); from += each) {
+            if (lanes.size() == tasks.size()) lanes.add(new Target(server, database, waitsOn));
+            Target lane = lanes.get(tasks.size());
+            List<String[]> part = requests.subList(from, Math.min(requests.size(), from + each));
+            tasks.add(new FutureTask<>(() -> lane.askAll(part)));
+            Thread.startVirtualThread(tasks.getLast());
+        }
+        return () -> {
+            List<@Nullable Object> replies = new ArrayList<>(requests.size());
+            try {
+                for (var task : tasks) replies.addAll(task.get());
+                return replies;
+            } catch (ExecutionException failure) {
+                if (failure.getCause() instanceof IOException cause) throw cause;
+                throw new IllegalStateException(failure);
+            } catch (InterruptedException interrupt) {
+                Thread.currentThread().interrupt();
+                throw new MigrationException("interrupted");
+            }
+        };
     }
 
     /// Pauses before another attempt.
@@ -170,6 +209,7 @@ final class Target implements AutoCloseable {
 
     @Override
     public void close() {
+        lanes.forEach(Target::close);
         RespClient open = client;
         client = null;
         try {

@@ -43,11 +43,15 @@ final class HeadEncoder implements Scan.Filter {
     /// Adds an encoded row to a reply, unless its key has expired. The client fetches a hash with expired fields.
     ///
     /// @param isPast tells whether a deadline has passed
-    static void copy(Page.Row row, LongPredicate isPast, PageWriter reply) {
+    static void copy(Page.Row row, LongPredicate isPast, HeadPages.Dumper dumper, PageWriter reply) {
         var source = new ByteSource(row.value());
         if (isPast.test(source.getLong())) return;
         if (isPast.test(source.getLong())) {
             reply.alone(row.key().bytes(), Key.HEAD_PREFIX, TypeName.of(Head.HASH), 0);
+        } else if (source.getByte() == PageWriter.DUMPED) {
+            Key key = Key.ofHead(row.key());
+            Head head = Head.decode(source.getBytes(source.remaining()));
+            dumper.dump(key, head).ifPresent(payload -> reply.dumped(key, head, payload));
         } else {
             reply.encoded(row.value(), DEADLINES_BYTES);
         }
@@ -71,7 +75,10 @@ final class HeadEncoder implements Scan.Filter {
         sink.truncate(0);
         sink.putLong(head.deadlineMillis());
         sink.putLong(type == Head.HASH ? head.fieldDeadlineMillis() : Long.MAX_VALUE);
-        if (type == Head.STRING && (isInHead || !request.hasValues())) {
+        if (request.hasDumps() && isInHead) {
+            sink.putByte(PageWriter.DUMPED);
+            sink.putBytes(part); // the shard dumps it
+        } else if (type == Head.STRING && (isInHead || !request.hasValues())) {
             writer.string(key, Key.HEAD_PREFIX, head);
         } else if (type == Head.HASH && !request.needsFields()) {
             writer.hash(key, Key.HEAD_PREFIX, NO_FIELDS);

@@ -3,6 +3,7 @@ package io.quorate.core.bulk;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderIndex;
 import io.quorate.core.store.Page;
@@ -16,10 +17,15 @@ import java.util.function.LongPredicate;
 
 /// Reads a page of a partition with a leader, in one pass over its head rows.
 public final class HeadPages {
+    /// Serializes a value that lies in its head row; empty if all its fields have expired.
+    public interface Dumper {
+        Optional<byte[]> dump(Key key, Head head);
+    }
+
     private HeadPages() {}
 
     /// Carries out `BULK READ` in database 0.
-    public static Reply read(Execution execution, KnownTables tables, Pace pace) {
+    public static Reply read(Execution execution, KnownTables tables, Pace pace, Dumper dumper) {
         PageRequest request = PageRequest.of(execution.arguments());
         if (request.isEnd()) return PageWriter.confirmed();
         Rest rest = Rest.of(request, tables);
@@ -42,7 +48,8 @@ public final class HeadPages {
                 next = Optional.of(row.key());
                 break;
             }
-            if (!isBounded || keys.contains(Key.bytesOfHead(row.key().bytes()))) HeadEncoder.copy(row, isPast, writer);
+            if (!isBounded || keys.contains(Key.bytesOfHead(row.key().bytes())))
+                HeadEncoder.copy(row, isPast, dumper, writer);
         }
         Optional<RowKey> cursor = isOrdered
                 ? next.map(rest::atKey).or(rest::afterRange)

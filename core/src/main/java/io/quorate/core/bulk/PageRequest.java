@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param conditions values that fields of hashes must have
 /// @param hasValues false if strings are returned without their values
 /// @param ignoresCase true if a name that a hash lacks stands for its fields of that name in another case
+/// @param hasDumps true if small values of all types come as `DUMP` has them, with their deadlines
 public record PageRequest(
         Token token,
         Optional<RowKey> cursor,
@@ -30,7 +31,8 @@ public record PageRequest(
         List<Condition> conditions,
         boolean hasValues,
         boolean ignoresCase,
-        int database) { // / The name of the command.
+        int database,
+        boolean hasDumps) { // / The name of the command.
     public static final String COMMAND = "bulk|read";
 
     /// The cursor behind the last page.
@@ -63,6 +65,7 @@ public record PageRequest(
         boolean hasValues = true;
         boolean ignoresCase = false;
         int database = 0;
+        boolean hasDumps = false;
         var words = new Words(arguments, 4);
         while (words.hasNext()) {
             switch (words.option()) {
@@ -76,12 +79,15 @@ public record PageRequest(
                 case "WHERE" -> conditions.add(new Condition(words.next(), words.next()));
                 case "NOVALUES" -> hasValues = false;
                 case "ANYCASE" -> ignoresCase = true;
+                case "DUMPS" -> hasDumps = true;
                 case "DB" -> database = words.number("DB", 0, RowKey.DATABASES_MAX - 1);
                 default -> throw new Refusal(Errors.SYNTAX);
             }
         }
         if (conditions.size() > FIELDS_MAX) throw new Refusal("ERR WHERE is given more than " + FIELDS_MAX + " times");
-        if (database != 0 && !token.hasCut()) throw new Refusal("ERR DB needs a token of BULK PLAN ... SNAPSHOT");
+        if ((database != 0 || hasDumps) && !token.hasCut())
+            throw new Refusal("ERR DB and DUMPS need a token of BULK PLAN ... SNAPSHOT");
+        if (hasDumps && (!hasValues || fields.isPresent())) throw new Refusal("ERR DUMPS excludes NOVALUES and FIELDS");
         if (!hasValues && fields.isPresent()) throw new Refusal("ERR NOVALUES and FIELDS exclude each other");
         String word = Errors.quoted(arguments[3]);
         boolean isRow = !word.equals(ZERO) && !word.equals(END);
@@ -97,7 +103,8 @@ public record PageRequest(
                 conditions,
                 hasValues,
                 ignoresCase,
-                database);
+                database,
+                hasDumps);
     }
 
     /// The row at which the page begins.

@@ -2,6 +2,7 @@ package io.quorate.core.bulk;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSink;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// hash:         | 2 u8 | key sized | count varint | (name sized | value sized) ... |
 /// chosen:       | 3 u8 | key sized | for each chosen field: 0 u8 if absent, else 1 u8 and value sized |
 /// key alone:    | 4 u8 | key sized | type sized | entries of a stream varint |
+/// dumped:       | 5 u8 | key sized | deadline i64, or -1 | payload sized |
 /// ```
 ///
 /// A key stands alone if its value is large, a stream, or of another type. The client fetches such a value itself.
@@ -27,6 +29,7 @@ public final class PageWriter {
     private static final int HASH = 2;
     private static final int CHOSEN = 3;
     private static final int ALONE = 4;
+    public static final int DUMPED = 5;
     private static final byte[] NO_BYTES = {};
 
     private final PageRequest request;
@@ -90,6 +93,13 @@ public final class PageWriter {
         begin(ALONE, key, from);
         sink.putSized(type.getBytes(StandardCharsets.US_ASCII));
         sink.putVarint(entryCount);
+    }
+
+    /// Adds a key with its deadline and its reply to `DUMP`.
+    void dumped(Key key, Head head, byte[] payload) {
+        begin(DUMPED, key.bytes(), 0);
+        sink.putLong(head.expires() ? head.deadlineMillis() : -1);
+        sink.putSized(payload);
     }
 
     /// Adds a row that another writer of the same request has encoded.

@@ -14,6 +14,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.key.Dumps;
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Member;
@@ -36,7 +37,7 @@ final class BulkCommands {
         PLAN [TABLE <name>] [MATCH <pattern>] [RANGE <min> <max>] [EVENTUAL | SNAPSHOT | ASOF <token>]
             Return the partitions that have these keys, each with its copies and a token.
         READ <token> <cursor> [SLOTS <first> <last>] [MATCH <pattern>] [COUNT <count>]
-             [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES] [ANYCASE] [DB <index>]
+             [FIELDS <count> <field> ...] [WHERE <field> <value> ...] [NOVALUES] [ANYCASE] [DB <index>] [DUMPS]
                 Return the next cursor, a page of rows, and a pause in microseconds. Cursor 0 begins and ends.
         PACE <rows>
             Count rows that were read by other commands, and return a pause in microseconds.
@@ -80,9 +81,10 @@ final class BulkCommands {
                         .complexity("O(N) where N is the `COUNT`")
                         .summary("Returns the next cursor, a page of keys with their content as one string, and the"
                                 + " microseconds to wait before the next page. Cursor 0 begins and ends.")
-                        .syntax("token cursor [SLOTS first last] [MATCH pattern] [COUNT count]"
-                                + " [FIELDS numfields [field [field ...]]]"
-                                + " [WHERE field value [WHERE field value ...]] [NOVALUES] [ANYCASE] [DB index]")
+                        .syntax(
+                                "token cursor [SLOTS first last] [MATCH pattern] [COUNT count]"
+                                        + " [FIELDS numfields [field [field ...]]]"
+                                        + " [WHERE field value [WHERE field value ...]] [NOVALUES] [ANYCASE] [DB index] [DUMPS]")
                         .reach(Selection::reachOfToken)
                         .does(this::read))
                 .subcommand(named("bulk|pace", 3)
@@ -115,7 +117,11 @@ final class BulkCommands {
     }
 
     private Reply read(Execution execution) {
-        return HeadPages.read(execution, shard.get().knownTables(), shard.get().bulkPace());
+        return HeadPages.read(
+                execution,
+                shard.get().knownTables(),
+                shard.get().bulkPace(),
+                (key, head) -> Dumps.payload(execution.transaction(), key, head));
     }
 
     private Reply pace(Execution execution) {

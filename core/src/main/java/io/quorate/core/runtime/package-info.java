@@ -3,12 +3,12 @@
 /// Begin at [NodeRuntime], which builds a cluster's node from its ports. [NodeServices] has the parts that a single
 /// node has, too. Used by `server` and `sim`.
 ///
-/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `command.scatter`, `commitlog`,
-/// `control`, `identity`, `log`, `membership`, `node`, `node.admin`, `node.host`, `node.metadata`, `node.transport`,
-/// `partition`, `publish`, `route`, `rpc`, `rule`, `script`, `shard`, `shard.auth`, `shard.cache`, `shard.coordinator`,
-/// `shard.env`, `shard.forwarding`, `shard.load`, `shard.move`, `shard.partition`, `shard.readindex`,
-/// `shard.replicated`, `shard.request`, `shard.script`, `shard.slots`, `shard.stamp`, `store`, `table`, `tracking`,
-/// `txn`, `users`, `wire`.
+/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `command.key`, `command.scatter`,
+/// `commitlog`, `control`, `identity`, `log`, `membership`, `node`, `node.admin`, `node.host`, `node.metadata`,
+/// `node.transport`, `partition`, `publish`, `route`, `rpc`, `rule`, `script`, `shard`, `shard.auth`, `shard.cache`,
+/// `shard.coordinator`, `shard.env`, `shard.forwarding`, `shard.load`, `shard.move`, `shard.partition`,
+/// `shard.readindex`, `shard.replicated`, `shard.request`, `shard.script`, `shard.slots`, `shard.stamp`, `store`,
+/// `table`, `tracking`, `txn`, `users`, `wire`.
 @NullMarked
 package io.quorate.core.runtime;
 

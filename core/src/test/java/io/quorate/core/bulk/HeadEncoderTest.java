@@ -12,6 +12,7 @@ import io.quorate.core.store.Scan;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +63,11 @@ class HeadEncoderTest {
         List<Page.Row> rows = new ArrayList<>();
         new Scan(new RowKey(key), RowKey.startOf(RowKey.END_OF_DATA_SPACES), 1, encoder).keep(key, head.row(), rows);
         var sink = new ByteSink(0);
-        HeadEncoder.copy(rows.getFirst(), millis -> millis < nowMillis, new PageWriter(request, sink));
+        HeadEncoder.copy(
+                rows.getFirst(),
+                millis -> millis < nowMillis,
+                (_, _) -> Optional.empty(),
+                new PageWriter(request, sink));
         return new String(sink.toByteArray(), ISO_8859_1);
     }
 

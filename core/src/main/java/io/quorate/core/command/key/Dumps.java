@@ -38,6 +38,7 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// `DUMP` and `RESTORE`: values in Redis's own serialized form.
@@ -82,6 +83,12 @@ public final class Dumps {
         if (writer == null) return Reply.NULL;
         ByteSink payload = writer.end();
         return new Reply.Bulk(payload.array(), 0, payload.size());
+    }
+
+    /// The payload of a value; empty for a hash whose fields are all past their deadlines.
+    public static Optional<byte[]> payload(Transaction transaction, Key key, Head head) {
+        return Optional.ofNullable(writer(transaction, key, head))
+                .map(writer -> writer.end().toByteArray());
     }
 
     /// @return null for a hash whose fields are all past their deadlines
