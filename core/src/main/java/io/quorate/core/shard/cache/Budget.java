@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The size of a table with a bound, as one shard knows it, and the part of the bound that the shard may use.
 ///
@@ -48,7 +49,7 @@ final class Budget {
     private final Deque<Long> ownSizes = new ArrayDeque<>();
 
     private Table table;
-    private Set<Integer> partitions = Set.of();
+    private Set<Integer> partitions = new TreeSet<>();
     private long othersBytes;
     private boolean mayOthersEvict;
 

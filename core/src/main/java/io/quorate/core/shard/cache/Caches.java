@@ -72,7 +72,7 @@ public final class Caches {
     /// The names of all tables but `default`.
     private ByPrefix<String> names = new ByPrefix<>();
 
-    private Set<String> known = Set.of();
+    private Set<String> known = new TreeSet<>();
     private long version = -1;
     private int ranksOfShare = RANKS_MIN;
 
