@@ -156,7 +156,7 @@ class RedisComparisonTest extends BesideRedis {
                 "COMMAND GETKEYS object nosuch a",
                 "COMMAND LIST FILTERBY foo bar",
                 "COMMAND LIST FILTERBY MODULE x",
-                "COMMAND LIST FILTERBY PATTERN mse*x",
+                "COMMAND LIST FILTERBY PATTERN mse*nx",
                 "SLOWLOG",
                 "SLOWLOG nosuch",
                 "SLOWLOG RESET | SLOWLOG GET",
