@@ -3,6 +3,8 @@ package io.quorate.cli.migration;
 import io.quorate.cli.progress.Progress;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.core.bulk.PageWriter;
+import io.quorate.core.rdb.DumpWriter;
+import io.quorate.core.rdb.Form;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.server.client.RespClient;
@@ -71,8 +73,7 @@ public final class Export {
                     "keys");
             for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
                 if (from.database().orElse(database) != database) continue;
-                for (List<?> partition : plan) {
-                    String token = (String) field(partition, "token");
+                for (String token : tokensWithKeys(own, plan, database)) {
                     readPartition(
                             own,
                             token,
@@ -115,6 +116,21 @@ public final class Export {
             for (Object partition : list(own.ask(words.toArray(String[]::new)))) partitions.add((List<?>) partition);
         }
         return partitions;
+    }
+
+    /// Most partitions have no keys in the databases above 0, which one batch of requests finds out.
+    private List<String> tokensWithKeys(Target own, List<List<?>> plan, int database) throws IOException {
+        List<String> tokens = plan.stream()
+                .map(partition -> (String) field(partition, "token"))
+                .toList();
+        if (database == 0) return tokens;
+        List<@Nullable Object> pages = own.askAll(tokens.stream()
+                .map(token -> new String[] {"BULK", "READ", token, "0", "DB", "" + database, "COUNT", "1", "NOVALUES"})
+                .toList());
+        List<String> found = new ArrayList<>();
+        for (int i = 0; i < tokens.size(); i++)
+            if (!list(pages.get(i)).subList(0, 2).equals(List.of("end", ""))) found.add(tokens.get(i));
+        return found;
     }
 
     private void readPartition(Target own, String token, Keys keys, Progress progress) throws IOException {
@@ -193,7 +209,8 @@ public final class Export {
             for (int i = 0; i < keys.size(); i++) {
                 String key = keys.get(i);
                 if (replies.get(2 * i) instanceof RespClient.Refused(String why)) {
-                    if (!copyInPages(key)) leftovers.addRefused(why, key);
+                    if (!(why.contains("has salt") ? copySalted(key) : copyInPages(key)))
+                        leftovers.addRefused(why, key);
                 } else if (replies.get(2 * i + 1) instanceof RespClient.Refused(String why)) {
                     leftovers.addRefused(why, key);
                 } else if (replies.get(2 * i) instanceof String payload
@@ -203,6 +220,27 @@ public final class Export {
                     keyCount++;
                 }
             }
+        }
+
+        /// A key with salt has no `DUMP` and no deadline.
+        ///
+        /// @return false if it cannot be read
+        private boolean copySalted(String key) throws IOException {
+            Object type = ask("TYPE", key);
+            boolean isHash = "hash".equals(type);
+            Object value = ask(isHash ? "HGETALL" : "set".equals(type) ? "SMEMBERS" : "GET", key);
+            if (value instanceof RespClient.Refused) return false;
+            List<?> parts = value instanceof List<?> all
+                    ? all
+                    : Stream.ofNullable(value).toList();
+            if (parts.isEmpty()) return true; // deleted meanwhile
+            DumpWriter dump = value instanceof String text
+                    ? DumpWriter.string(text.length())
+                    : DumpWriter.collection(isHash ? Form.HASH : Form.SET, isHash ? parts.size() / 2 : parts.size());
+            for (Object part : parts) dump.put(bytes(part));
+            writer.put(database, key, Expiry.NEVER, dump.end().toByteArray());
+            keyCount++;
+            return true;
         }
 
         /// @return false if the key is no collection

@@ -109,6 +109,32 @@ class PeersTest {
     }
 
     @Test
+    void keysWithSaltAreExportedWhole() throws IOException {
+        ask(port, "TABLE", "CREATE", "hot", "salt=4");
+        try {
+            for (int i = 0; i < 9; i++) {
+                ask(port, "INCR", "hot:count");
+                ask(port, "SADD", "hot:set", "member" + i);
+                ask(port, "HSET", "hot:hash", "field" + i, "value");
+            }
+            assertThat(new Export(Server.of("127.0.0.1:" + port), new PrintWriter(said))
+                            .run(folder.resolve("dump.rdb"), false))
+                    .as(said::toString)
+                    .isTrue();
+        } finally {
+            ask(port, "TABLE", "DROP", "hot", "FORCE");
+        }
+        try (var redis = RedisServer.startFromPath(folder)) {
+            assertThat(Arrays.asList(
+                            ask(redis.port(), "DBSIZE"),
+                            ask(redis.port(), "GET", "hot:count"),
+                            ask(redis.port(), "SCARD", "hot:set"),
+                            ask(redis.port(), "HLEN", "hot:hash")))
+                    .containsExactly(3L, "9", 9L, 9L);
+        }
+    }
+
+    @Test
     void damageChangesNothingAndForeignTypesAreNamed() throws IOException {
         try (var source = RedisServer.startOf(NEWEST, folder)) {
             source.run("MSET", "a", "first value", "b", "second value");
@@ -214,14 +240,19 @@ class PeersTest {
     void maxmemoryEvictsWithEventsAndSparesWatchedAndStagedKeys() throws IOException {
         try (var client = new RespClient(port);
                 var watcher = new RespClient(port);
+                var nearCache = new RespClient(port);
                 var listener = new RespClient(port)) {
             client.call("CONFIG", "SET", "notify-keyspace-events", "Ee");
             listener.call("SUBSCRIBE", "__keyevent@0__:evicted");
+            client.call("CLIENT", "TRACKING", "ON", "REDIRECT", "" + nearCache.call("CLIENT", "ID"));
+            nearCache.call("SUBSCRIBE", "__redis__:invalidate");
             client.call("MSET", "watched", "1", "_spark-staging:t", "1", "oldest", "1");
             watcher.call("WATCH", "watched");
+            client.call("GET", "oldest");
             client.call("CONFIG", "SET", "maxmemory", "50kb", "maxmemory-policy", "allkeys-lru");
             for (int i = 0; i < 1_000; i++) client.call("SET", "key" + i, "v".repeat(500));
             assertThat(listener.receive()).asString().contains("evicted");
+            assertThat(nearCache.receive()).asString().contains("[oldest]");
             assertThat(client.call("MGET", "watched", "_spark-staging:t", "oldest", "key999"))
                     .isEqualTo(Arrays.asList("1", "1", null, "v".repeat(500)));
             assertThat((Long) client.call("DBSIZE")).isBetween(90L, 112L);
