@@ -16,10 +16,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Execution(ExecutionMode.CONCURRENT) // the longest class of the module, which would end alone
 class ControllerTest {
     /// Short compared to the time after which a suspected node has failed.
     private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
