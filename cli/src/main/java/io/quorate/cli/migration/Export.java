@@ -243,7 +243,7 @@ public final class Export {
             return true;
         }
 
-        /// @return false if the key is no collection
+        /// @return false if the key is not a collection
         private boolean copyInPages(String key) throws IOException {
             var collection = new Paging(this::ask, key, String.valueOf(ask("TYPE", key)));
             if (!collection.hasPages() || !(ask("PEXPIRETIME", key) instanceof Long deadline)) return false;

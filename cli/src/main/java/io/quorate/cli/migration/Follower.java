@@ -30,7 +30,7 @@ final class Follower implements AutoCloseable {
     private static final long IDLE_MILLIS = 100;
     private static final long RETRY_MILLIS = 1_000;
 
-    /// What all followers of an import share.
+    /// The shared state of an import's followers.
     ///
     /// @param folder for journals and spools
     /// @param news takes lines for the user, from any thread

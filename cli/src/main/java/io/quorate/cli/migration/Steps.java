@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// What an import has to know about the commands that Redis logs.
+/// Rules for replaying the commands that Redis logs.
 final class Steps {
     private static final CommandTable KNOWN = new CommandTable(DataCommands.all(CommandLimits.of(Integer.MAX_VALUE)));
 
@@ -25,7 +25,7 @@ final class Steps {
 
     private Steps() {}
 
-    /// Those of some commands that the target needs, in the form in which it takes them.
+    /// Drops the commands that the target does not need, and rewrites the others for it.
     static List<Step> needed(List<Step> steps, Targets targets) {
         List<Step> needed = new ArrayList<>(steps.size());
         for (Step step : steps) {

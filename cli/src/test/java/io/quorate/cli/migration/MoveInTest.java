@@ -95,7 +95,7 @@ class MoveInTest {
                     killed.awaitLine(line -> line.contains("going on from"));
                     before.awaitMore(LINES);
                 }
-                // Its first deadline passes before the target hears of the second.
+                // The session's first deadline passes before the target hears of the second.
                 redis.run("HSET", "session", "a", "1");
                 redis.run("PEXPIRE", "session", "300");
                 redis.run("PEXPIREAT", "session", Contents.DEADLINE);

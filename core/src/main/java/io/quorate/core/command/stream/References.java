@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the deletion of a stream's entries does about the consumer groups that still refer to them.
+/// The treatment of consumer groups that still refer to deleted stream entries.
 enum References {
     /// Entries stay pending.
     KEEPREF,

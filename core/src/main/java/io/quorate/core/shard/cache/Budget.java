@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /// Other shards report with a delay. So between two ticks a shard takes only its part of the free room, and in a full
 /// table all shards shrink in proportion to their sizes.
 final class Budget {
-    /// What is to become of a write that may add data.
+    /// The decision on a write that may add data.
     enum Answer {
         GO,
         WAIT,
@@ -45,7 +45,7 @@ final class Budget {
 
     private final SortedMap<Integer, Report> reports = new TreeMap<>();
 
-    /// This shard's sizes at the last ticks, the oldest first.
+    /// The shard's sizes in bytes at the last ticks, the oldest first.
     private final Deque<Long> ownSizes = new ArrayDeque<>();
 
     private Table table;
@@ -91,7 +91,7 @@ final class Budget {
             reports.merge(partition, report, (known, next) -> next.epoch() < known.epoch() ? known : next);
     }
 
-    /// Gives up the share of a partition, and keeps its size until somebody knows better.
+    /// Gives up the share of a partition, and keeps its size until the next leader reports.
     void leave(int partition) {
         Share share = shares.remove(partition);
         if (share != null && !share.meter.isFlushed())

@@ -25,7 +25,7 @@ final class CacheMessages implements PeerService {
     /// Interval at which unchanged sizes are reported again.
     private static final long REPEAT_NANOS = 1_000_000_000;
 
-    /// Most uses between two ticks. Of more, the first stand for the others.
+    /// Most uses that are reported in a tick. Later ones are dropped.
     private static final int USES_MAX = 16_384;
 
     private final Map<String, Budget> budgets;
