@@ -248,8 +248,13 @@ final class CommandExecutor {
         if (longScript.isOf(request.connection())) longScript.startAnew();
         return new Verdict.Wait(WaitReason.ROWS, () -> {
             request.fetch(missing, error -> shard.scheduler().wake(request, error == null ? null : Reply.error(error)));
-            if (request.source() == null) lookAhead.behind(request);
+            lookBehind(request);
         });
+    }
+
+    /// Has the store read the keys of the requests that are queued behind one that waits for rows.
+    void lookBehind(Request waiting) {
+        if (waiting.source() == null) lookAhead.behind(waiting);
     }
 
     // ---- Beside the shard's thread ----

@@ -6,6 +6,8 @@ import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.store.Key;
+import java.util.List;
 
 /// Has the store read the keys of queued requests while a request before them waits for the disk. Otherwise each
 /// request of a pipeline would wait for its own read, one after the other.
@@ -31,6 +33,7 @@ record LookAhead(RequestParser parser, RequestRouter router) {
         if (MultiState.isOpen(connection)) return;
         Progress progress = connection.state(STATE, Progress::new);
         long number = connection.dequeuedCount();
+        if (progress.seenCount >= number + REQUESTS_MAX) return;
         for (Connection.Incoming next : connection.incoming()) {
             if (++number > connection.dequeuedCount() + REQUESTS_MAX) return;
             if (number <= progress.seenCount) continue;
@@ -46,9 +49,9 @@ record LookAhead(RequestParser parser, RequestRouter router) {
             if (!request.options().prefixes().isEmpty()) return; // a prefix must not act before admission
             Partition its = router.targetOf(request).partition();
             if (!its.log().isServing()) return;
-            request.invocation().keys().stream()
-                    .limit(KEYS_MAX)
-                    .forEach(key -> its.rows().expect(key.head()));
+            List<Key> keys = request.invocation().keys();
+            for (int i = 0; i < Math.min(keys.size(), KEYS_MAX); i++)
+                its.rows().expect(keys.get(i).head());
         } catch (Refusal refused) {
             // The request is refused in its turn.
         }

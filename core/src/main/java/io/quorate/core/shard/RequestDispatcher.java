@@ -73,6 +73,11 @@ record RequestDispatcher(
     }
 
     @Override
+    public void queuedBehind(Request waiting) {
+        executor.lookBehind(waiting);
+    }
+
+    @Override
     public void dispatch(Request request) {
         Connection connection = request.connection();
         Verdict verdict = admission.admit(request);

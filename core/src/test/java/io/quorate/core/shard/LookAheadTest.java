@@ -26,7 +26,7 @@ class LookAheadTest {
         List.of("GET a", "GET b", "GET hot", "GET", "NOSUCH x", "ZDIFF 9 y", "MGET c d")
                 .forEach(client::say);
         node.settle();
-        assertThat(expected(node.store)).containsExactly("0:c", "0:d");
+        assertThat(expected(node.store)).containsExactly("0:b", "0:c", "0:d");
         assertThat(client.heard()).hasSize(7);
     }
 
@@ -36,10 +36,10 @@ class LookAheadTest {
         node.store.isWarm = false;
         var client = node.connect();
         for (int i = 0; i < 200; i++) client.say("GET k" + i);
-        assertThat(node.store.step()).isTrue();
+
         assertThat(node.store.expected).hasSize(LookAhead.REQUESTS_MAX);
         node.settle();
-        assertThat(expected(node.store)).hasSize(198).doesNotHaveDuplicates();
+        assertThat(expected(node.store)).hasSize(199).doesNotHaveDuplicates();
     }
 
     @Test
@@ -53,7 +53,7 @@ class LookAheadTest {
         cluster.settle();
         cluster.node(1).store.letGo();
         cluster.rest();
-        assertThat(expected(cluster.node(1).store)).containsExactly("3:{t}c");
+        assertThat(expected(cluster.node(1).store)).containsExactly("3:{t}b", "3:{t}c");
         assertThat(client.heard()).containsExactly("nil", "nil", "nil");
     }
 }

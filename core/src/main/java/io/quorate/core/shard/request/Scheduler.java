@@ -23,6 +23,9 @@ public final class Scheduler {
         /// @return false if the request has not begun, because an earlier one of its connection waits again
         boolean begin(Connection connection, byte[][] words, Address address);
 
+        /// Learns that a request was queued behind one that waits for rows.
+        void queuedBehind(Request waiting);
+
         /// Takes a parsed request through the stages.
         void dispatch(Request request);
 
@@ -58,6 +61,9 @@ public final class Scheduler {
         if (connection.isClosed()) return;
         if (connection.isBehind() || !stages.get().mayBegin(connection, words)) {
             connection.incoming.add(new Connection.Incoming(words, address));
+            Request parked = connection.parked;
+            if (parked != null && connection.waitsFor == WaitReason.ROWS)
+                errors.passOn(() -> stages.get().queuedBehind(parked));
         } else {
             begin(connection, words, address);
         }
