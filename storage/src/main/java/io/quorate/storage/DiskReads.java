@@ -29,7 +29,6 @@ final class DiskReads implements AutoCloseable {
     private final RocksDB db;
     private final Garbage garbage;
     private final ReadOptions ordinary = new ReadOptions();
-    private final ReadOptions uncached = new ReadOptions().setFillCache(false);
 
     /// @param garbage is told of the dead rows that scans step over
     DiskReads(RocksDB db, Garbage garbage) {
@@ -46,22 +45,6 @@ final class DiskReads implements AutoCloseable {
     byte[] row(Run run, RowKey key) throws RocksDBException {
         byte[] value = db.get(ordinary, run.keyOf(key));
         return value == null ? OrderedStore.ABSENT : value;
-    }
-
-    /// Reads a row for [ExpectedRows]. The block of a long value goes into the block cache instead.
-    ///
-    /// @return the value, [OrderedStore#ABSENT] or [OrderedStore#NOT_RESIDENT]
-    byte[] expected(Run run, RowKey key) {
-        try {
-            byte[] room = new byte[ExpectedRows.VALUE_BYTES_MAX];
-            int length = db.get(uncached, run.keyOf(key), room);
-            if (length == RocksDB.NOT_FOUND) return OrderedStore.ABSENT;
-            if (length <= room.length) return Arrays.copyOf(room, length);
-            Page _ = prefix(run, key);
-        } catch (RocksDBException failure) {
-            // Reported to the request that reads the row.
-        }
-        return OrderedStore.NOT_RESIDENT;
     }
 
     /// The page that a scan of one row's prefix gives for a value or [OrderedStore#ABSENT].
@@ -161,6 +144,5 @@ final class DiskReads implements AutoCloseable {
     @Override
     public void close() {
         ordinary.close();
-        uncached.close();
     }
 }

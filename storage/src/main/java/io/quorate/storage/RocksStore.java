@@ -60,6 +60,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final Executor shard;
     private final MemoryReads memoryReads;
     private final DiskReads diskReads;
+    private final AheadReads aheadReads;
     private final ExpectedRows expected;
     private final DiskWrites diskWrites;
     private final AbsenceFilter tokens;
@@ -106,12 +107,13 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         var garbage = new Garbage();
         memoryReads = new MemoryReads(database.db(), garbage);
         diskReads = new DiskReads(database.db(), garbage);
+        aheadReads = new AheadReads(database.db());
         diskWrites = new DiskWrites(database, garbage);
         compactions = new Compactions(database.db(), folder, garbage, diskWrites::flush);
         waitingReadsMax = config.waitingReadsMax();
         readers = threads("rows-read", config.readerCount(), waitingReadsMax);
-        ahead = threads("rows-ahead", AHEAD_THREADS, ExpectedRows.COUNT_MAX);
-        expected = new ExpectedRows(ahead, diskReads::expected);
+        ahead = threads("rows-ahead", AHEAD_THREADS, AHEAD_THREADS);
+        expected = new ExpectedRows(ahead, AHEAD_THREADS, aheadReads::read);
         longScans = threads("rows-scan", 1, waitingReadsMax);
         bulkScans = threads(
                 "rows-bulk", Math.max(1, Runtime.getRuntime().availableProcessors() / 2 / storeCount), waitingReadsMax);
@@ -324,7 +326,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// Drops cached pages and rows before it reports the outcome, so that nobody reads rows from before the change.
     private void changed(Outcome outcome, Consumer<Outcome> then) {
         memoryReads.changed();
-        expected.clear();
+        expected.changed();
         then.accept(outcome);
     }
 
@@ -432,6 +434,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
             views.forEach(RowsView::letGo);
             memoryReads.close();
             diskReads.close();
+            aheadReads.close();
             diskWrites.close();
             compactions.close();
             database.close();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,29 @@ class DamagedRowsTest {
         }
         // Damage to some bytes goes unnoticed because nothing reads them, such as the padding of the footer.
         assertThat(reported).isGreaterThan(PLACES);
+    }
+
+    @Test
+    void rowsThatAreReadTogetherAreNeverWrongOrAbsentInADamagedFile() throws IOException {
+        int unreadCount = 0;
+        Path file = files(whole, ".sst").stream().sorted().toList().getLast();
+        for (int place = 0; place < PLACES; place += 2) {
+            Path copy = copyOf(whole);
+            flipBit(copy.resolve(file.getFileName()), Files.size(file) * place / PLACES);
+            try (var database = RocksDatabase.open(copy, RocksConfig.DEFAULT);
+                    var reads = new AheadReads(database.db())) {
+                List<byte[]> values = reads.read(IntStream.range(0, ExpectedRows.TOGETHER_MAX)
+                        .mapToObj(i -> StoreDriver.key("k2-" + i).bytes())
+                        .toList());
+                for (int i = 0; i < values.size(); i++) {
+                    if (OrderedStore.isNotResident(values.get(i))) unreadCount++;
+                    else assertThat(values.get(i)).isEqualTo(value(2, i));
+                }
+            } catch (UnusableStoreException _) {
+                // The damage was found at the start.
+            }
+        }
+        assertThat(unreadCount).isPositive();
     }
 
     @Test
