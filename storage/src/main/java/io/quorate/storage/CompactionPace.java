@@ -1,6 +1,7 @@
 package io.quorate.storage;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.rocksdb.RateLimiter;
@@ -12,6 +13,9 @@ import org.rocksdb.RocksDBException;
 ///
 /// A compaction takes a whole core for as long as it lasts. On a small machine that halves the throughput, although a
 /// store with light writes has minutes to finish it. Heavy writes, and a growing level 0, lift the limit.
+///
+/// If compactions fall behind all the same, writes are slowed down instead. Otherwise they would run at full speed into
+/// the limit of level 0, and then stop for a whole compaction.
 final class CompactionPace implements AutoCloseable {
     /// Time between two calls of [#look].
     static final long LOOK_MILLIS = 500;
@@ -37,6 +41,15 @@ final class CompactionPace implements AutoCloseable {
 
     private static final long URGENT_BYTES = 640L << 20;
 
+    /// Pauses for the writes that fill one write buffer, with [#URGENT_FILES] files. Each further file doubles them.
+    private static final long BUFFER_NANOS = 2_000_000_000;
+
+    /// Longest pause for one write. Snapshots and marks wait behind it.
+    private static final long PAUSE_NANOS_MAX = 2_000_000_000;
+
+    /// Time after which a pause looks whether it is still needed.
+    private static final long PAUSE_STEP_NANOS = 20_000_000;
+
     /// Share of the processors' time from which on they are short.
     private static final double BUSY_LOAD = 0.7;
 
@@ -48,6 +61,7 @@ final class CompactionPace implements AutoCloseable {
     private final LongAdder written = new LongAdder();
     private double bytesASecond;
     private int flushCount;
+    private volatile boolean hasEnded;
 
     /// Limits flushes and compactions. Their reads count, too: one that drops dead rows writes little.
     RateLimiter limiter() {
@@ -95,6 +109,25 @@ final class CompactionPace implements AutoCloseable {
         return isUrgent || load < BUSY_LOAD ? UNLIMITED : SLOW_BYTES + REWRITES * newBytesASecond;
     }
 
+    /// Waits before a write, while level 0 has too many files.
+    ///
+    /// @param bufferShare the size of the write, as a share of a write buffer
+    void pause(RocksDB db, double bufferShare) throws RocksDBException {
+        long began = System.nanoTime();
+        while (!hasEnded) {
+            long files = Long.parseLong(db.getProperty("rocksdb.num-files-at-level0"));
+            long left = pauseNanos(files, bufferShare) - (System.nanoTime() - began);
+            if (left <= 0) return;
+            LockSupport.parkNanos(Math.min(left, PAUSE_STEP_NANOS));
+        }
+    }
+
+    static long pauseNanos(long level0Files, double bufferShare) {
+        if (level0Files < URGENT_FILES) return 0;
+        double nanos = bufferShare * BUFFER_NANOS * Math.pow(2, (double) (level0Files - URGENT_FILES));
+        return (long) Math.min(nanos, PAUSE_NANOS_MAX);
+    }
+
     private static boolean isFlushing(RocksDB db) {
         try {
             return db.getLongProperty("rocksdb.num-immutable-mem-table") > 0;
@@ -103,8 +136,9 @@ final class CompactionPace implements AutoCloseable {
         }
     }
 
-    /// Lifts the limit for good, so that RocksDB can close.
+    /// Lifts the limit and ends the pauses for good, so that RocksDB can close.
     synchronized void end() {
+        hasEnded = true;
         flushCount++;
         limiter.setBytesPerSecond(UNLIMITED);
     }

@@ -29,6 +29,7 @@ final class DiskWrites implements AutoCloseable {
     private final Garbage garbage;
     private final CompactionPace pace;
     private final Scrub scrub;
+    private final long bufferBytes;
     private final ReadOptions uncached = new ReadOptions().setFillCache(false);
     /// RocksDB refuses a write when all write buffers are full. If it waited instead, a full disk, which keeps it
     /// from flushing one, would block the call without an error.
@@ -44,6 +45,7 @@ final class DiskWrites implements AutoCloseable {
         db = database.db();
         pace = database.pace();
         scrub = database.scrub();
+        bufferBytes = database.writeBufferBytes();
         this.garbage = garbage;
         marks = new TreeMap<>(database.applied());
     }
@@ -132,6 +134,7 @@ final class DiskWrites implements AutoCloseable {
 
     private OrderedStore.Outcome take(WriteBatch rocksBatch, BatchGarbage left) {
         try {
+            pace.pause(db, (double) rocksBatch.getDataSize() / bufferBytes);
             while (!isTaken(rocksBatch)) LockSupport.parkNanos(STALL_PAUSE_NANOS);
             left.addTo(garbage);
             pace.wrote(rocksBatch.getDataSize());

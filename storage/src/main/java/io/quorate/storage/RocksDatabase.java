@@ -224,6 +224,10 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
+    long writeBufferBytes() {
+        return options.writeBufferSize();
+    }
+
     CompactionPace pace() {
         return pace;
     }
@@ -316,8 +320,7 @@ final class RocksDatabase implements AutoCloseable {
                 .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER)
                 .setMemtableWholeKeyFiltering(true)
                 .setEnableWriteThreadAdaptiveYield(false)
-                // When compaction falls behind, writes are stopped but never slowed down: they queue in the shard,
-                // which limits how many it accepts.
+                // RocksDB's own slowdown refuses a write that must not wait. CompactionPace slows writes instead.
                 .setLevel0SlowdownWritesTrigger(LEVEL_0_FILES_MAX)
                 .setLevel0StopWritesTrigger(LEVEL_0_FILES_MAX)
                 .setSoftPendingCompactionBytesLimit(0)
