@@ -25,8 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Fills a server, and then gives it as many reads as writes of random keys. The servers run one after the other: in
-/// turns each would catch up on its compactions, and hide a decline.
+/// Fills the servers, and then gives each as many reads as writes of random keys. They take turns, so that a change in
+/// the machine's speed meets both. The one that waits is frozen: it would catch up on its compactions, and hide a
+/// decline.
 public final class LargeBenchmark {
     private static final int CONNECTIONS = 50;
     private static final int PIPELINE = 16;
@@ -58,47 +59,79 @@ public final class LargeBenchmark {
         out.println(options.keyCount() + " keys with values of " + VALUE_BYTES + " bytes, " + CONNECTIONS
                 + " connections with pipelines of " + PIPELINE + ", no syncs. Each server has "
                 + options.memoryBytes() / 1_000_000 + " MB, and the page cache of this machine.");
-        List<LongRun> runs = new ArrayList<>();
-        runs.add(measure(ServerCommand.quorate(options.launcher()).withMemory(options.memoryBytes())));
-        if (ServerCommand.isInstalled("kvrocks")) {
+        ServerCommand quorate = ServerCommand.quorate(options.launcher()).withMemory(options.memoryBytes());
+        try (var own = start(quorate)) {
+            if (!ServerCommand.isInstalled("kvrocks")) {
+                out.println("kvrocks: left out; put it on the path (micromamba create -p DIR -c conda-forge kvrocks)");
+                return report(measure(List.of(own)));
+            }
             long cacheMebibytes = (options.memoryBytes() - KVROCKS_OTHER_BYTES) >> 20;
-            runs.add(measure(
-                    ServerCommand.KVROCKS.with(List.of("--rocksdb.block_cache_size", Long.toString(cacheMebibytes)))));
-        } else {
-            out.println("kvrocks: left out; put it on the path (micromamba create -p DIR -c conda-forge kvrocks)");
+            List<String> cache = List.of("--rocksdb.block_cache_size", Long.toString(cacheMebibytes));
+            try (var peer = start(ServerCommand.KVROCKS.with(cache))) {
+                return report(measure(List.of(own, peer)));
+            }
         }
-        return report(runs);
     }
 
-    private LongRun measure(ServerCommand command) throws IOException {
-        try (var server = ServerProcess.start(command, Durability.BUFFERED, options.folder())) {
-            out.println(server.version() + " (" + command + ")");
-            Request write = Request.set(VALUE_BYTES);
-            fill(server);
-            long writtenBefore = writtenBytes(server);
-            long residentBytes = 0;
-            List<LoadResult> windows = new ArrayList<>();
-            for (int window = 1; window <= WINDOW_COUNT; window++) {
-                var plan = new LoadPlan(
-                        List.of(Share.all(server.address(), keys)),
-                        keys,
-                        Workload.mixed(Request.get(), write, 0.5),
-                        CONNECTIONS,
-                        PIPELINE,
-                        Duration.ZERO,
-                        options.length().dividedBy(WINDOW_COUNT),
-                        window);
-                windows.add(LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE));
-                residentBytes = Math.max(residentBytes, server.residentBytes());
-                out.println("  " + window + ": " + windows.getLast().summary());
-            }
-            return new LongRun(
-                    command.name(),
-                    windows,
-                    sizeOf(server.data().toFile()),
-                    writtenBytes(server) - writtenBefore,
-                    residentBytes);
+    private ServerProcess start(ServerCommand command) throws IOException {
+        out.println(command.name() + ": " + command);
+        return ServerProcess.start(command, Durability.BUFFERED, options.folder());
+    }
+
+    /// One server's figures so far.
+    private static final class Side {
+        final ServerProcess server;
+        final long writtenBefore;
+        final List<LoadResult> windows = new ArrayList<>();
+        long residentBytes;
+
+        Side(ServerProcess server) throws IOException {
+            this.server = server;
+            writtenBefore = writtenBytes(server);
         }
+
+        LongRun result() throws IOException {
+            long written = writtenBytes(server) - writtenBefore;
+            return new LongRun(server.name(), windows, sizeOf(server.data().toFile()), written, residentBytes);
+        }
+    }
+
+    private List<LongRun> measure(List<ServerProcess> servers) throws IOException {
+        List<Side> sides = new ArrayList<>();
+        try {
+            for (ServerProcess server : servers) {
+                out.println(server.version());
+                fill(server);
+                sides.add(new Side(server));
+                server.freeze();
+            }
+            for (int window = 1; window <= WINDOW_COUNT; window++) {
+                for (Side side : sides) takeTurn(side, window);
+            }
+            List<LongRun> runs = new ArrayList<>();
+            for (Side side : sides) runs.add(side.result());
+            return runs;
+        } finally {
+            for (ServerProcess server : servers) server.thaw();
+        }
+    }
+
+    private void takeTurn(Side side, int window) throws IOException {
+        var plan = new LoadPlan(
+                List.of(Share.all(side.server.address(), keys)),
+                keys,
+                Workload.mixed(Request.get(), Request.set(VALUE_BYTES), 0.5),
+                CONNECTIONS,
+                PIPELINE,
+                Duration.ZERO,
+                options.length().dividedBy(WINDOW_COUNT),
+                window);
+        side.server.thaw();
+        LoadResult result = LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE);
+        side.server.freeze();
+        side.windows.add(result);
+        side.residentBytes = Math.max(side.residentBytes, side.server.residentBytes());
+        out.println("  " + window + ", " + side.server.name() + ": " + result.summary());
     }
 
     private void fill(ServerProcess server) throws IOException {

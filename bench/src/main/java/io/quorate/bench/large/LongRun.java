@@ -5,7 +5,7 @@ import java.util.List;
 
 /// One server's mixed load.
 ///
-/// @param windows of equal length, without a pause between them
+/// @param windows of equal length; the server does not run between them
 /// @param diskBytes size of the server's files at the end
 /// @param writtenBytes bytes that it has written to the disk under the load
 /// @param residentBytes its most memory at the end of a window

@@ -121,6 +121,22 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
+    /// Stops all threads of the server, by SIGSTOP. [#close()] waits 20 seconds for a frozen server.
+    public void freeze() throws IOException {
+        if (!signal("STOP")) throw new IOException(name + " has ended; its output:\n" + logTail());
+    }
+
+    /// Lets a frozen server run on, unless it has ended.
+    public void thaw() throws IOException {
+        boolean _ = signal("CONT");
+    }
+
+    private boolean signal(String signal) throws IOException {
+        if (!process.isAlive()) return false;
+        Process kill = new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + process.pid()).start();
+        return kill.onExit().join().exitValue() == 0;
+    }
+
     /// Starts the server again after a [#crash()], with the same folder and port. Does not wait until it is ready.
     public void restart() throws IOException {
         process = spawn();

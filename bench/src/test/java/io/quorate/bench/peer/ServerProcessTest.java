@@ -39,6 +39,18 @@ class ServerProcessTest {
     }
 
     @Test
+    void aThawedServerAnswersAndOneThatHasEndedCannotBeFrozen() throws IOException {
+        try (var server = ServerProcess.start(ChildServer.command("constant"), Durability.FSYNC, parent)) {
+            server.freeze();
+            server.thaw();
+            assertThat(ServerProcess.answersPing(server.address())).isTrue();
+            server.crash();
+            server.thaw();
+            assertThatThrownBy(server::freeze).hasMessageStartingWith("constant has ended");
+        }
+    }
+
+    @Test
     void aServerThatEndsAtOnceIsToldWithWhatItSaid() throws IOException {
         var command = new ServerCommand("broken", List.of("sh", "-c", "echo bad option; exit 3", "{port}", "{data}"));
         assertThatThrownBy(() -> ServerProcess.start(command, Durability.FSYNC, parent))
