@@ -34,6 +34,11 @@ final class MemoryReads implements AutoCloseable {
     /// Time after which a scan reads no further block from the files, and is left to a reader's thread.
     private static final long FILES_MICROS_MAX = 3_000;
 
+    /// After so many heads in a row that were not in memory, only one of so many is looked for. A search in vain takes
+    /// a
+    /// third as long as the read that follows.
+    static final int COLD_HEADS = 16;
+
     private final RocksDB db;
     private final Garbage garbage;
     private final LookedPages looked = new LookedPages();
@@ -47,6 +52,9 @@ final class MemoryReads implements AutoCloseable {
     private final ByteBuffer valueBuffer = ByteBuffer.allocateDirect(VALUE_BYTES);
     /// Null if files are never read.
     private @Nullable InlineReads inline;
+
+    /// Heads that were asked for since one was answered from memory.
+    private long coldCount;
 
     /// @param garbage is told of the dead rows that scans step over
     MemoryReads(RocksDB db, Garbage garbage) {
@@ -67,6 +75,19 @@ final class MemoryReads implements AutoCloseable {
         keyBuffer.put(run.prefix()).put(key).flip();
         valueBuffer.clear();
         if (inline != null && inline.begin()) return getFromFiles(inline, run, row);
+        if (row.kind() != RowKey.HEAD_SPACE) return getFromMemory(run, row);
+        if (++coldCount > COLD_HEADS && coldCount % COLD_HEADS != 0) return OrderedStore.NOT_RESIDENT;
+        byte[] value = getFromMemory(run, row);
+        if (!OrderedStore.isNotResident(value)) coldCount = 0;
+        return value;
+    }
+
+    /// True while hardly any head is in memory.
+    boolean areHeadsCold() {
+        return coldCount > COLD_HEADS;
+    }
+
+    private byte[] getFromMemory(Run run, RowKey row) {
         KeyMayExist found = db.keyMayExist(memoryOnly, keyBuffer, valueBuffer);
         return switch (found.exists) {
             case kNotExist -> OrderedStore.ABSENT;

@@ -230,8 +230,16 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         AbsenceFilter filter = KeptRows.isOnce(key) ? tokens : keys;
         if (run == null || filter.lacks(key)) return ABSENT;
         byte[] value = expected.get(run, key);
-        if (value == null) value = memoryReads.get(run, key);
+        if (value == null) value = lookUp(run, key);
         if (OrderedStore.isAbsent(value)) filter.missed(key);
+        return value;
+    }
+
+    private byte[] lookUp(Run run, RowKey key) {
+        byte[] value = memoryReads.get(run, key);
+        // The fetch that follows is then read together with others.
+        if (OrderedStore.isNotResident(value) && key.kind() == RowKey.HEAD_SPACE && memoryReads.areHeadsCold())
+            expected.expect(run, key);
         return value;
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.quorate.core.store.KeptRows;
+import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,37 @@ class RocksStoreTest {
                     .isTrue();
             assertThat(answerOf(driver.fetch("k500"))).hasSize(100);
             assertThat(driver.store.get(0, key("k500"))).hasSize(100);
+        }
+    }
+
+    @Test
+    void headsAreFoundWhileMostAreColdAndFromMemoryOnceTheyAreWarm() throws UnusableStoreException {
+        int count = 4 * MemoryReads.COLD_HEADS;
+        List<RowKey> heads = IntStream.range(0, count)
+                .mapToObj(i -> Key.of(new byte[] {(byte) i}).head())
+                .toList();
+        var puts = heads.stream()
+                .map(head -> new WriteSet.Change.Put(head, head.bytes()))
+                .toArray(WriteSet.Change[]::new);
+        try (var driver = new StoreDriver(folder)) {
+            // The start reads the first block, which this row ends.
+            driver.apply(1, new WriteSet.Change.Put(Key.headsFrom(0, 0), new byte[8_192]));
+            driver.apply(2, puts);
+            driver.flush();
+        }
+        try (var driver = new StoreDriver(folder)) {
+            for (RowKey head : heads) assertThat(driver.store.get(0, head)).isSameAs(OrderedStore.NOT_RESIDENT);
+            for (RowKey head : heads) {
+                OrderedStore.Fetched<byte[]> fetched = driver.await(then -> driver.store.fetch(0, head, then));
+                assertThat(answerOf(fetched)).isEqualTo(head.bytes());
+            }
+
+            driver.apply(3, puts);
+            for (RowKey head : heads.subList(0, MemoryReads.COLD_HEADS)) {
+                byte[] _ = driver.store.get(0, head);
+            }
+            for (RowKey head : heads.subList(MemoryReads.COLD_HEADS, count))
+                assertThat(driver.store.get(0, head)).isEqualTo(head.bytes());
         }
     }
 
