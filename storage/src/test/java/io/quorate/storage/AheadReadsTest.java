@@ -41,7 +41,6 @@ class AheadReadsTest {
     @Test
     void eachKeyOfACallGetsItsOwnAnswerInAnyOrder() throws UnusableStoreException, RocksDBException {
         try (var database = RocksDatabase.open(folder, RocksConfig.DEFAULT);
-                var reads = new AheadReads(database.db());
                 var flush = new FlushOptions().setWaitForFlush(true)) {
             for (int index = 0; index < LENGTHS.length; index++) {
                 if (LENGTHS[index] != ABSENT) database.db().put(key(index), value(index));
@@ -55,7 +54,11 @@ class AheadReadsTest {
                 List<byte[]> keys = new ArrayList<>();
                 for (int index : indexes) keys.add(key(index));
 
-                List<byte[]> values = reads.read(keys);
+                // A new reader each time: after the large value, the next calls would read their rows singly.
+                List<byte[]> values;
+                try (var reads = new AheadReads(database.db())) {
+                    values = reads.read(keys);
+                }
 
                 assertThat(values).hasSize(count);
                 for (int i = 0; i < count; i++) check(indexes[i], values.get(i));
