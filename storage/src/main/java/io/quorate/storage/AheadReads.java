@@ -21,7 +21,7 @@ final class AheadReads implements AutoCloseable {
     /// Bytes of values after which a call opens no further file.
     private static final long CALL_BYTES_MAX = 1 << 20;
 
-    /// Length of a value after which so many rows are read singly: one call holds the blocks of all its rows.
+    /// After a value of more bytes, [#SINGLE_ROWS] rows are read singly: one call holds the blocks of all its rows.
     private static final int LARGE_BYTES = 64 << 10;
 
     private static final int SINGLE_ROWS = 1_024;

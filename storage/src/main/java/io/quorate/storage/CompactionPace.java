@@ -41,7 +41,7 @@ final class CompactionPace implements AutoCloseable {
 
     private static final long URGENT_BYTES = 640L << 20;
 
-    /// Pauses for the writes that fill one write buffer, with [#URGENT_FILES] files. Each further file doubles them.
+    /// Total pause while one write buffer fills, with [#URGENT_FILES] files in level 0. Each further file doubles it.
     private static final long BUFFER_NANOS = 2_000_000_000;
 
     /// Longest pause for one write. Snapshots and marks wait behind it.

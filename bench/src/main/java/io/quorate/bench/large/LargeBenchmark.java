@@ -78,7 +78,7 @@ public final class LargeBenchmark {
         return ServerProcess.start(command, Durability.BUFFERED, options.folder());
     }
 
-    /// One server's figures so far.
+    /// A server and the figures of its turns.
     private static final class Side {
         final ServerProcess server;
         final long writtenBefore;
