@@ -44,6 +44,11 @@ final class RowCache {
     /// The largest recent value counts for 1/256 less after each look: some ten seconds of ticks halve it.
     private static final int FADING_SHIFT = 8;
 
+    /// With so much spare memory, an unused cache skips [#REST_TICKS] looks: half a second.
+    private static final long AMPLE_BYTES = 256L << 20;
+
+    private static final int REST_TICKS = 9;
+
     /// Bytes of the cache for each slot that the index may grow to; a slot takes eight more. At most three of four
     /// are used. So a cache whose size is a power of two is full with rows of 86 bytes; smaller rows fill the index
     /// first.
@@ -91,6 +96,9 @@ final class RowCache {
 
     /// Size of the largest recent value.
     private long largestBytes;
+
+    /// Ticks without a look at the spare memory that are left, unless the cache is used.
+    private int restTicks;
 
     /// @param bytesMax most memory for the rows, bytes, at most [#BYTES_MAX]
     RowCache(long bytesMax, CacheBlocks blocks) {
@@ -350,14 +358,29 @@ final class RowCache {
         if (copiedBytes > COPIED_BYTES_MAX) fit();
     }
 
+    /// As [#fit], but rarely while the cache is unused and much memory is spare: each look reads files of the system.
+    void tick() {
+        if (copiedBytes > 0 || restTicks == 0) {
+            fit();
+            return;
+        }
+        restTicks--;
+        fade();
+    }
+
+    private void fade() {
+        largestBytes -= largestBytes >> FADING_SHIFT;
+    }
+
     /// Returns chunks, with their rows, as far as the node needs the memory. A chunk takes some milliseconds, so one
     /// call returns no more than the copies of recent values may need, and two of the largest chunks.
     void fit() {
         long returnedBytesMax = 2L * CHUNK_BYTES_MAX + COPIES_MAX * largestBytes;
-        largestBytes -= largestBytes >> FADING_SHIFT;
+        fade();
         copiedBytes = 0;
         if (chunks.size() <= CHUNKS_MIN) return;
         long spare = Math.max(spareBytes(), -returnedBytesMax);
+        restTicks = spare >= AMPLE_BYTES ? REST_TICKS : 0;
         for (; spare < 0 && chunks.size() > CHUNKS_MIN; spare += chunkBytes) {
             int last = chunks.size() - 1;
             if (last == open) {

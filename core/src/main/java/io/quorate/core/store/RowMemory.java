@@ -70,7 +70,7 @@ public final class RowMemory {
 
     /// Shrinks the cache if the node needs its memory; called every tick.
     public void tick() {
-        cache.fit();
+        cache.tick();
     }
 
     RowCache cache() {

@@ -19,6 +19,7 @@ class RowCacheTest {
     private static final class Blocks implements CacheBlocks {
         private long bytes;
         private long bytesMax = Long.MAX_VALUE;
+        private int lookCount;
 
         @Override
         public ByteBuffer take(int size) {
@@ -36,6 +37,7 @@ class RowCacheTest {
 
         @Override
         public long spareBytes(long expectedBytes) {
+            lookCount++;
             return bytesMax - bytes - expectedBytes;
         }
     }
@@ -258,6 +260,29 @@ class RowCacheTest {
         assertThat(full - blocks.bytes).isBetween(8L << 20, 9L << 20);
         for (int i = 0; i < 7; i++) cache.fit();
         assertThat(blocks.bytes).isLessThan(3 << 20);
+    }
+
+    @Test
+    void anUnusedCacheLooksRarelyWhileMuchMemoryIsSpare() {
+        var blocks = new Blocks();
+        var cache = new RowCache(32 << 20, blocks);
+        for (int i = 0; i < 4_000; i++) cache.put(0, version(i, 10_000, 1));
+        assertThat(looksIn(100, blocks, cache::tick)).isEqualTo(10);
+        assertThat(looksIn(100, blocks, () -> {
+                    cache.get(0, key(3_999), NEWEST);
+                    cache.tick();
+                }))
+                .isEqualTo(100);
+
+        blocks.bytesMax = 64 << 20;
+        assertThat(looksIn(10, blocks, cache::tick)).isOne();
+        assertThat(looksIn(100, blocks, cache::tick)).isEqualTo(100);
+    }
+
+    private static int looksIn(int tickCount, Blocks blocks, Runnable tick) {
+        blocks.lookCount = 0;
+        for (int i = 0; i < tickCount; i++) tick.run();
+        return blocks.lookCount;
     }
 
     @Test
