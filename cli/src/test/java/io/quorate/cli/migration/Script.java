@@ -12,11 +12,13 @@ final class Script implements AutoCloseable {
     /// Far longer than any step takes, even on a busy machine.
     private static final long WITHIN_NANOS = TimeUnit.MINUTES.toNanos(3);
 
+    private final String command;
     private final Process process;
     private final List<String> lines = new ArrayList<>();
     private boolean isAtEnd;
 
     Script(String... words) throws IOException {
+        command = String.join(" ", words);
         process = new ProcessBuilder(words)
                 .directory(Packages.installed("applications").toFile())
                 .redirectErrorStream(true)
@@ -64,7 +66,7 @@ final class Script implements AutoCloseable {
 
     private synchronized void await(BooleanSupplier isSo) throws InterruptedException {
         for (long until = System.nanoTime() + WITHIN_NANOS; !isSo.getAsBoolean(); ) {
-            if (isAtEnd || until - System.nanoTime() < 0) throw new AssertionError("it has said only " + lines);
+            if (isAtEnd || until - System.nanoTime() < 0) throw new AssertionError(command + " has said only " + lines);
             TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
         }
     }
