@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node's port with TLS, as its clients and its operator see it.
 @Tag("slow")
@@ -278,11 +280,12 @@ class TlsPortTest {
         }
     }
 
-    @Test
-    void largeValuesAndRepliesByWayOfTheFileArriveWhole() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"io-threads=1", "io-threads=3"})
+    void largeValuesAndRepliesByWayOfTheFileArriveWhole(String threads) throws Exception {
         String large = "0123456789abcdef".repeat(1 << 16);
         int count = 16;
-        try (var node = start("limits.output-pause-bytes=256kb", "limits.unanswered-requests=1");
+        try (var node = start(threads, "limits.output-pause-bytes=256kb", "limits.unanswered-requests=1");
                 var client = connect(node, trusted)) {
             client.call("SET", "large", large);
             // More than the sockets hold. The last requests wait unread, so the node takes the client for stuck.
@@ -293,17 +296,19 @@ class TlsPortTest {
         }
     }
 
-    @Test
-    void aLargeRequestRightBehindTheHandshakeIsAnswered() throws Exception {
-        try (var node = start()) {
+    @ParameterizedTest
+    @ValueSource(strings = {"io-threads=1", "io-threads=3"})
+    void aLargeRequestRightBehindTheHandshakeIsAnswered(String threads) throws Exception {
+        try (var node = start(threads)) {
             String request = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$500000\r\n" + "v".repeat(500_000) + "\r\nQUIT\r\n";
             assertThat(talk(socket(node, "TLSv1.3"), request)).isEqualTo("+OK\r\n+OK\r\n");
         }
     }
 
-    @Test
-    void aClientThatClosesItsSendingSideGetsItsReplies() throws Exception {
-        try (var node = start()) {
+    @ParameterizedTest
+    @ValueSource(strings = {"io-threads=1", "io-threads=3"})
+    void aClientThatClosesItsSendingSideGetsItsReplies(String threads) throws Exception {
+        try (var node = start(threads)) {
             for (boolean saysSo : new boolean[] {true, false}) {
                 try (var plain = new Socket(
                                 InetAddress.getLoopbackAddress(), node.node().tlsPort());
@@ -323,9 +328,10 @@ class TlsPortTest {
         }
     }
 
-    @Test
-    void oneClientTooManyIsToldSoOverTls() throws Exception {
-        try (var node = start("maxclients=1");
+    @ParameterizedTest
+    @ValueSource(strings = {"io-threads=1", "io-threads=3"})
+    void oneClientTooManyIsToldSoOverTls(String threads) throws Exception {
+        try (var node = start(threads, "maxclients=1");
                 var first = connect(node, trusted)) {
             first.call("PING");
             assertThat(talk(socket(node, "TLSv1.3"), "")).isEqualTo("-ERR max number of clients reached\r\n");
