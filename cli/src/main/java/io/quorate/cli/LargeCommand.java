@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "large",
         description = {
-            "Measures a node with more data than memory under reads and writes, and then Apache Kvrocks. Takes an hour.",
+            "Measures a node with more data than memory under reads and writes, in turns with Kvrocks. Takes an hour.",
             "Status 1 if a target is missed."
         },
         mixinStandardHelpOptions = true,

@@ -51,7 +51,7 @@ public final class RedisConf {
             Map.entry("loadmodule", "there are no modules"),
             Map.entry("unixsocket.*", "there are only TCP ports"),
             Map.entry("client-output-buffer-limit", "see limits.output-bytes and limits.subscriber-bytes"),
-            Map.entry("io-threads.*", "a node chooses its threads; see shards"));
+            Map.entry("io-threads.*", "a node chooses its threads; see the setting io-threads"));
 
     private final SequencedMap<String, String> settings = new LinkedHashMap<>();
     private final List<String> users = new ArrayList<>();

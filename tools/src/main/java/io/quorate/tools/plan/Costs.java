@@ -18,7 +18,7 @@ final class Costs {
         SINGLE_READ("GET 64", 11.2),
         SINGLE_SYNCED("SET fsync 64", 13.5),
         SINGLE_BUFFERED("SET buffered 64", 14.0),
-        READ("read 64 plain port", 30),
+        READ("read 64 plain port", 41),
         SYNCED("write 64", 104),
         BUFFERED("buffered write 64", 77);
 
