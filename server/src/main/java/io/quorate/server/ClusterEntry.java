@@ -8,7 +8,6 @@ import io.quorate.core.control.Standing;
 import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Table;
-import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.log.NodeLog;
 import java.util.List;
 import java.util.Optional;
@@ -74,22 +73,13 @@ final class ClusterEntry {
                 refused);
     }
 
-    /// Opens the files of as many shards as the cluster has, if the heap has room for them.
+    /// Opens the files of as many shards as the cluster has.
     private void withShards(Standing standing, Runnable then) {
-        int founded = standing.cluster()
-                .flatMap(Standing.Belonging::founding)
-                .map(formed -> Founding.metadata(formed).shards().count())
-                .orElse(1);
+        int founded = ClusterPorts.foundedShardCount(standing);
         int count = Math.max(founded, ports.shardCount());
         Runnable mark = () -> storage.needsShards(founded).ifPresentOrElse(refused, then);
         if (count <= storage.shards().size()) {
             mark.run();
-            return;
-        }
-        int most = MemoryPlan.ofThisProcess().shardCountMax();
-        if (count > most) {
-            refused.accept("the cluster has " + count + " shards, and this node's heap has room for " + most
-                    + ": raise QUORATE_MEMORY or QUORATE_HEAP");
             return;
         }
         reopening.reopen(count, reopened -> {

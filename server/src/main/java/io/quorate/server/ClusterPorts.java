@@ -3,6 +3,7 @@ package io.quorate.server;
 import io.netty.channel.EventLoop;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Description;
+import io.quorate.core.control.Founding;
 import io.quorate.core.control.Introduction;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Seed;
@@ -290,6 +291,22 @@ final class ClusterPorts {
         return Math.max(shardCountMin, heard);
     }
 
+    /// The number of shards with which a founder's cluster began; 1 for a node that has joined.
+    static int foundedShardCount(Standing standing) {
+        return standing.cluster()
+                .flatMap(Standing.Belonging::founding)
+                .map(formed -> Founding.metadata(formed).shards().count())
+                .orElse(1);
+    }
+
+    private Optional<String> lackOfHeap(Standing settled) {
+        int count = Math.max(foundedShardCount(settled), shardCount());
+        int most = MemoryPlan.ofThisProcess().shardCountMax();
+        if (count <= most) return Optional.empty();
+        return Optional.of("the cluster has " + count + " shards, and this node's heap has room for " + most
+                + ": raise QUORATE_MEMORY or QUORATE_HEAP");
+    }
+
     /// Tells the cluster from now on how many shards the process runs.
     void run(int shardCount) {
         newcomer = newcomer.running(shardCount);
@@ -322,6 +339,11 @@ final class ClusterPorts {
     private Gathering listen(Optional<List<Table>> tables, Consumer<Standing> gathered, Consumer<String> refused) {
         var its = new Gathering(
                 network, file, standing, newcomer, addresses.list(), division, initial, tables, new Gathering.Owner() {
+                    @Override
+                    public Optional<String> objection(Standing settled) {
+                        return lackOfHeap(settled);
+                    }
+
                     @Override
                     public void gathered(Standing settled) {
                         stopGathering();

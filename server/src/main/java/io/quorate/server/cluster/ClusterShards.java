@@ -83,6 +83,7 @@ public final class ClusterShards implements PeerBridge.OtherShards {
 
             @Override
             public void post(int shard, Consumer<Node> task) {
+                if (shard >= count()) return; // the cluster has more shards, so this process is ending
                 threads.post(shard, () -> task.accept(get(shard).node()));
             }
         };

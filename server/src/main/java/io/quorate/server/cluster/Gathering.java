@@ -25,8 +25,12 @@ import java.util.function.IntSupplier;
 ///
 /// On the node's thread, which may block on the disk: no client is served yet.
 public final class Gathering implements PeerListener {
-    /// Receives the result. Either call is the last one.
+    /// Receives the result, by one last call of [#gathered] or [#refused].
     public interface Owner {
+        /// The reason why the node must not belong to a cluster, before its data folder says that it does; empty if
+        /// there is none.
+        Optional<String> objection(Standing standing);
+
         /// The node belongs to a cluster, and its data folder says so.
         void gathered(Standing standing);
 
@@ -103,6 +107,8 @@ public final class Gathering implements PeerListener {
     private final class ArrivalEnv implements Arrival.Env {
         @Override
         public Optional<String> keep(Standing standing) {
+            Optional<String> objection = standing.cluster().flatMap(_ -> owner.objection(standing));
+            if (objection.isPresent()) return objection;
             try {
                 file.write(standing);
                 return Optional.empty();
