@@ -97,8 +97,7 @@ public final class Hosts implements AutoCloseable {
 
     /// The words that run a command on a host.
     ///
-    /// Not `ip netns exec`, which gives the command its own mounts: a disk that was cut off would stay
-    /// mounted there, and be the same broken one after the next mount.
+    /// Not `ip netns exec`, which gives the command its own mounts: it would not follow those of a [MountedDisk].
     public List<String> before(int host) {
         return List.of("nsenter", "--net=" + NAMESPACES.resolve(name(host)));
     }

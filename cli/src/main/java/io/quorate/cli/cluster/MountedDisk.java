@@ -27,6 +27,9 @@ public final class MountedDisk implements AutoCloseable {
     private static final long EXT4_IOC_SHUTDOWN = 0x8004587dL;
     private static final int EXT4_GOING_FLAGS_NOLOGFLUSH = 2;
 
+    /// Waits until no loop device has the file `$1`.
+    private static final String AWAIT_RELEASE = "while losetup --associated \"$1\" | grep -q .; do sleep 0.1; done";
+
     private static final Set<Path> MOUNTED = ConcurrentHashMap.newKeySet();
 
     static {
@@ -113,7 +116,18 @@ public final class MountedDisk implements AutoCloseable {
     /// Mounts the file system again after a cut, so that it recovers as after a loss of power. It must not be in use.
     public void powerUp() throws IOException {
         unmount();
+        release();
         mount();
+    }
+
+    /// A process with mounts of its own, such as a container, may still have a copy of the mount. The next mount would
+    /// then be the same broken file system. Deleting the mount point ends all copies. That of a process which is
+    /// ending may stay a moment longer.
+    private void release() throws IOException {
+        Files.delete(folder);
+        Files.createDirectory(folder);
+        String image = parent.resolve("image").toString();
+        SystemCommand.run(List.of("sh", "-c", AWAIT_RELEASE, "sh", image));
     }
 
     private void mountFirst() throws IOException {
