@@ -15,7 +15,7 @@ final class Scripts {
     private static final String FOLDER = "clients";
 
     /// Far longer than any script takes, even with a slow network and a busy machine.
-    private static final int MINUTES_MAX = 5;
+    private static final int MINUTES_MAX = 10;
 
     private Scripts() {}
 
