@@ -75,9 +75,8 @@ final class ClusterEntry {
 
     /// Opens the files of as many shards as the cluster has.
     private void withShards(Standing standing, Runnable then) {
-        int founded = ClusterPorts.foundedShardCount(standing);
-        int count = Math.max(founded, ports.shardCount());
-        Runnable mark = () -> storage.needsShards(founded).ifPresentOrElse(refused, then);
+        int count = ports.shardCount(standing);
+        Runnable mark = () -> storage.needsShards(ShardCounts.founded(standing)).ifPresentOrElse(refused, then);
         if (count <= storage.shards().size()) {
             mark.run();
             return;

@@ -3,7 +3,6 @@ package io.quorate.server;
 import io.netty.channel.EventLoop;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Description;
-import io.quorate.core.control.Founding;
 import io.quorate.core.control.Introduction;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Seed;
@@ -26,7 +25,6 @@ import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Durability;
 import io.quorate.server.config.Keys;
-import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.config.Ports;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.guard.Audit;
@@ -158,11 +156,8 @@ final class ClusterPorts {
             Description own = description(configuration, addresses);
             boolean bringsUsers = !belongs && (configuration.declaresUsers() || storage.hasUsers());
             if (bringsUsers) own = own.bringingUsers();
-            int wished = configuration.count(Keys.SHARDS);
-            if (wished == 0 && !belongs)
-                wished = MemoryPlan.ofThisProcess()
-                        .shardCount(Runtime.getRuntime().availableProcessors());
-            own = own.running(Math.max(wished, storage.shards().size()));
+            own = own.running(Math.max(
+                    ShardCounts.wished(configuration, belongs), storage.shards().size()));
             var newcomer = new Newcomer(standing.process(), own.builtFrom(Build.commit()));
             storage.standing().write(standing);
             PeerBridge network = network(loop, transport, peers, bugs);
@@ -281,30 +276,9 @@ final class ClusterPorts {
         return newcomer;
     }
 
-    /// The least number of shards: that of the settings and, for a node that joins, that of the members that it hears.
-    int shardCount() {
-        int heard = network.heard().stream()
-                .filter(said -> said.state() instanceof Introduction.State.Settled)
-                .mapToInt(said -> said.newcomer().description().shardCount())
-                .min()
-                .orElse(1);
-        return Math.max(shardCountMin, heard);
-    }
-
-    /// The number of shards with which a founder's cluster began; 1 for a node that has joined.
-    static int foundedShardCount(Standing standing) {
-        return standing.cluster()
-                .flatMap(Standing.Belonging::founding)
-                .map(formed -> Founding.metadata(formed).shards().count())
-                .orElse(1);
-    }
-
-    private Optional<String> lackOfHeap(Standing settled) {
-        int count = Math.max(foundedShardCount(settled), shardCount());
-        int most = MemoryPlan.ofThisProcess().shardCountMax();
-        if (count <= most) return Optional.empty();
-        return Optional.of("the cluster has " + count + " shards, and this node's heap has room for " + most
-                + ": raise QUORATE_MEMORY or QUORATE_HEAP");
+    /// The least number of shards: that of the settings, and that of the cluster.
+    int shardCount(Standing settled) {
+        return Math.max(shardCountMin, ShardCounts.ofCluster(settled, network.heard()));
     }
 
     /// Tells the cluster from now on how many shards the process runs.
@@ -341,7 +315,7 @@ final class ClusterPorts {
                 network, file, standing, newcomer, addresses.list(), division, initial, tables, new Gathering.Owner() {
                     @Override
                     public Optional<String> objection(Standing settled) {
-                        return lackOfHeap(settled);
+                        return ShardCounts.lackOfHeap(shardCount(settled));
                     }
 
                     @Override

@@ -9,7 +9,6 @@ import io.quorate.core.store.DividedStore;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
-import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.users.AccountsFile;
 import io.quorate.storage.DataFolder;
@@ -46,15 +45,6 @@ final class Storage implements AutoCloseable {
         this.shards = List.copyOf(shards);
     }
 
-    /// A folder never loses shards, so a number that exhausts the heap must not reach it.
-    private static void refuseTooManyShards(Configuration configuration) throws StartException {
-        int wished = configuration.count(Keys.SHARDS);
-        int most = MemoryPlan.ofThisProcess().shardCountMax();
-        if (wished <= most) return;
-        throw new StartException("shards: " + wished + " (the heap has room for " + most
-                + ": set fewer, or raise QUORATE_MEMORY or QUORATE_HEAP)");
-    }
-
     /// Opens the data folder, and creates it if it is missing. A cluster's node sets damaged data aside. Blocks on the
     /// disk.
     ///
@@ -62,7 +52,7 @@ final class Storage implements AutoCloseable {
     /// @param shard runs tasks on the first shard's thread
     /// @throws StartException if the folder cannot be used
     static Storage open(Configuration configuration, int shardCount, Executor shard) throws StartException {
-        refuseTooManyShards(configuration);
+        ShardCounts.checkSetting(configuration);
         Path path = Path.of(configuration.get(Keys.DATA)).toAbsolutePath().normalize();
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         @Nullable Rejoining rejoining = null;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node joins a cluster that has more shards than its heap has room for.
+/// A node joins or forms a cluster that has more shards than its heap has room for.
 @Tag("slow")
 class SmallJoinerTest {
     @TempDir
@@ -30,6 +30,25 @@ class SmallJoinerTest {
             }
             try (var larger = NodeProcess.run(List.of(), joining);
                     var client = new RespClient(larger.port())) {
+                assertThat(client.text("INFO", "quorate")).contains("\nshards:5");
+            }
+        }
+    }
+
+    @Test
+    void aFounderIsRefusedAndFormsTheClusterWithMoreHeap() throws IOException {
+        int firstPort = FreePorts.next();
+        int secondPort = FreePorts.next();
+        String both = "127.0.0.1:" + firstPort + ",127.0.0.1:" + secondPort;
+        String[] founding = start("n2", secondPort, "--join", both);
+        try (var first = NodeProcess.run(List.of(), start("n1", firstPort, "--join", both, "--set", "shards=5"))) {
+            try (var small = NodeProcess.run(List.of("-Xmx128m"), founding)) {
+                assertThat(small.awaitEnd()).as(small::output).isNotZero();
+                assertThat(small.output()).contains("the cluster has 5 shards", "QUORATE_MEMORY");
+            }
+            try (var larger = NodeProcess.run(List.of(), founding);
+                    var client = new RespClient(larger.port())) {
+                first.port();
                 assertThat(client.text("INFO", "quorate")).contains("\nshards:5");
             }
         }
