@@ -28,7 +28,8 @@ public final class MountedDisk implements AutoCloseable {
     private static final int EXT4_GOING_FLAGS_NOLOGFLUSH = 2;
 
     /// Waits until no loop device has the file `$1`.
-    private static final String AWAIT_RELEASE = "while losetup --associated \"$1\" | grep -q .; do sleep 0.1; done";
+    private static final String AWAIT_RELEASE =
+            "while held=$(losetup --associated \"$1\") || exit; [ -n \"$held\" ]; do sleep 0.1; done";
 
     private static final Set<Path> MOUNTED = ConcurrentHashMap.newKeySet();
 

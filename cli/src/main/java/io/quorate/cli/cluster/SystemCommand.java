@@ -29,10 +29,12 @@ final class SystemCommand {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             }
-            boolean hasEnded = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-            if (!hasEnded) process.destroyForcibly();
+            if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                throw new IOException(String.join(" ", command) + ": did not end within " + SECONDS_MAX + " s");
+            }
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!hasEnded || process.exitValue() != 0) throw new IOException(String.join(" ", command) + ": " + said);
+            if (process.exitValue() != 0) throw new IOException(String.join(" ", command) + ": " + said);
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupt);

@@ -48,8 +48,7 @@ class SmallJoinerTest {
             }
             try (var larger = NodeProcess.run(List.of(), founding);
                     var client = new RespClient(larger.port())) {
-                first.port();
-                assertThat(client.text("INFO", "quorate")).contains("\nshards:5");
+                assertThat(client.text("INFO", "quorate")).as(first::output).contains("\nshards:5");
             }
         }
     }
