@@ -27,7 +27,7 @@ public final class MountedDisk implements AutoCloseable {
     private static final long EXT4_IOC_SHUTDOWN = 0x8004587dL;
     private static final int EXT4_GOING_FLAGS_NOLOGFLUSH = 2;
 
-    /// Waits until no loop device has the file `$1`.
+    /// Waits until no loop device has the file `$1`. [SystemCommand] limits the time.
     private static final String AWAIT_RELEASE =
             "while held=$(losetup --associated \"$1\") || exit; [ -n \"$held\" ]; do sleep 0.1; done";
 
@@ -122,8 +122,8 @@ public final class MountedDisk implements AutoCloseable {
     }
 
     /// A process with mounts of its own, such as a container, may still have a copy of the mount. The next mount would
-    /// then be the same broken file system. Deleting the mount point ends all copies. That of a process which is
-    /// ending may stay a moment longer.
+    /// then be the same broken file system. Deleting the mount point ends all copies. Only a process that is just
+    /// exiting keeps its copy a moment longer, so this also waits for the loop device.
     private void release() throws IOException {
         Files.delete(folder);
         Files.createDirectory(folder);
