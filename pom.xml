@@ -19,6 +19,9 @@
 
   <!-- Each module has one reason to change and keeps one heavy library to itself. -->
   <modules>
+    <module>base</module>
+    <module>commands</module>
+    <module>replication</module>
     <module>core</module>
     <module>storage</module>
     <module>verify</module>
@@ -102,6 +105,42 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-base</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-commands</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-commands</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-replication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-replication</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-core</artifactId>
@@ -347,8 +386,8 @@
         </configuration>
       </plugin>
 
-      <!-- Wall: forbidden calls in all modules (default locale, charset and time zone; JDK internals). `core`
-           and `sim` have an additional list, core/src/forbidden/signatures.txt. -->
+      <!-- Wall: forbidden calls in all modules (default locale, charset and time zone; JDK internals). The core
+           and `sim` have an additional list, base/src/forbidden/signatures.txt. -->
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
@@ -444,6 +483,103 @@
   </build>
 
   <profiles>
+    <!-- The four modules of the core. -->
+    <profile>
+      <id>pure</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java/io/quorate/core</exists>
+        </file>
+      </activation>
+      <properties>
+        <!-- LibrariesStoryTest holds three nodes, each with several copies of 34 MiB of libraries. -->
+        <quorate.test.flags>${quorate.brief.flags} -Xms512m -Xmx1500m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quorate.test.flags>
+      </properties>
+
+      <build>
+        <plugins>
+          <!-- Two test classes at a time: the core has no threads and no static state. Not set in a resource, which
+               the jar of tests would carry into other modules. -->
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <properties>
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.enabled = true
+                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                  junit.jupiter.execution.parallel.config.strategy = fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+                </configurationParameters>
+              </properties>
+            </configuration>
+          </plugin>
+
+          <!-- Fixtures, and contract tests of the ports: `storage` runs them on real implementations, and `sim` on
+               simulated ones. -->
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+
+          <!-- Wall: no library that could introduce a thread or a clock. -->
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-dependencies</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>*</exclude>
+                      </excludes>
+                      <includes>
+                        <include>io.quorate</include>
+                        <include>org.jspecify:jspecify</include>
+                        <include>*:*:*:*:test</include>
+                      </includes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+
+          <!-- Wall: no calls that make two runs with the same seed differ. -->
+          <plugin>
+            <groupId>de.thetaphi</groupId>
+            <artifactId>forbiddenapis</artifactId>
+            <executions>
+              <execution>
+                <id>pure</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <bundledSignatures>
+                    <bundledSignature>jdk-system-out</bundledSignature>
+                  </bundledSignatures>
+                  <signaturesFiles>
+                    <signaturesFile>${project.basedir}/../base/src/forbidden/signatures.txt</signaturesFile>
+                  </signaturesFiles>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Wall: warnings of javac, Error Prone and NullAway are errors. -->
     <profile>
       <id>lint</id>
@@ -512,7 +648,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Not maven.test.skip: other modules could then not resolve the jar of core's tests, which is empty here. -->
+          <!-- Not maven.test.skip: other modules could then not resolve the core's jars of tests, which are empty here. -->
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>

@@ -36,7 +36,13 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-core</artifactId>
+      <artifactId>quorate-base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-commands</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -26,6 +26,24 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-commands</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-replication</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -54,7 +72,7 @@
                 <bundledSignature>jdk-system-out</bundledSignature>
               </bundledSignatures>
               <signaturesFiles>
-                <signaturesFile>${project.basedir}/../core/src/forbidden/signatures.txt</signaturesFile>
+                <signaturesFile>${project.basedir}/../base/src/forbidden/signatures.txt</signaturesFile>
               </signaturesFiles>
             </configuration>
           </execution>

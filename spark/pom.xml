@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-core</artifactId>
+      <artifactId>quorate-base</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

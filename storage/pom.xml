@@ -20,8 +20,9 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-core</artifactId>
+      <artifactId>quorate-base</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>

@@ -22,7 +22,13 @@
     <!-- Runs a real Redis, and checks the walls between packages. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-core</artifactId>
+      <artifactId>quorate-base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-commands</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

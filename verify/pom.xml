@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-core</artifactId>
+      <artifactId>quorate-base</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

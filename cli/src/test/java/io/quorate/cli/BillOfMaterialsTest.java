@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BillOfMaterialsTest {
     private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
-    private static final List<String> PACKED_MODULES =
-            List.of("core", "storage", "server", "sim", "verify", "bench", "doctor", "cli");
+    private static final List<String> PACKED_MODULES = List.of(
+            "base", "commands", "replication", "core", "storage", "server", "sim", "verify", "bench", "doctor", "cli");
     private static final Pattern DEPENDENCY = Pattern.compile(
             "<dependency>\\s*<groupId>(.*?)</groupId>\\s*<artifactId>(.*?)</artifactId>(.*?)</dependency>",
             Pattern.DOTALL);

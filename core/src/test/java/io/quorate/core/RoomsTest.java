@@ -6,18 +6,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Who may use whom, in and from `core`. Single calls are banned in `src/forbidden/signatures.txt`.
+/// Who may use whom, in the four modules of the core. Single calls are banned in `base/src/forbidden/signatures.txt`.
 class RoomsTest {
-    private static final JavaClasses CORE = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.quorate.core");
+    private static final JavaClasses CORE = Walls.classes("core");
 
     @TestFactory
     Stream<DynamicTest> packagesUseWhatTheirSignsName() {

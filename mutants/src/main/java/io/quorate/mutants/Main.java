@@ -1,10 +1,8 @@
 package io.quorate.mutants;
 
-import io.quorate.core.log.Replica;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +131,7 @@ public final class Main implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException, URISyntaxException {
+    public Integer call() throws IOException, InterruptedException {
         demand(workers >= 1, "--workers: " + workers + " (must be at least 1)");
         demand(sample >= 0, "--sample: " + sample + " (must be at least 0)");
         demand(storms >= 0, "--storms: " + storms + " (must be at least 0)");
@@ -147,12 +145,8 @@ public final class Main implements Callable<Integer> {
             isCoverage = true;
             rooms = PROTOCOL_ROOMS;
         }
-        Path classes = Path.of(Replica.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        Planter planter = new Planter(classes, root.resolve("core/src/main/java"), rooms, isOfGuards || isCoverage);
+        Planter planter =
+                new Planter(inCore("target/classes"), inCore("src/main/java"), rooms, isOfGuards || isCoverage);
         List<Mutant> all = planter.find();
         for (String room : rooms) {
             demand(
@@ -174,6 +168,13 @@ public final class Main implements Callable<Integer> {
         if (isCoverage) return cover(measurement, chosen.stream().map(all::get).toList());
         judge(measurement, all, chosen);
         return 0;
+    }
+
+    /// A folder in each module of the core.
+    private List<Path> inCore(String path) {
+        return Stream.of("base", "commands", "replication", "core")
+                .map(module -> root.resolve(module).resolve(path))
+                .toList();
     }
 
     private int cover(Measurement measurement, List<Mutant> branches) throws IOException, InterruptedException {

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Finds the possible mistakes in compiled classes, and writes classes that contain chosen ones.
@@ -42,19 +43,19 @@ final class Planter {
     /// Left out: text for people, and hash codes, of which any is right.
     private static final Set<String> METHODS_LEFT_OUT = Set.of("toString", "hashCode", "<clinit>", "values", "valueOf");
 
-    private final Path classes;
-    private final Path sources;
+    private final List<Path> classes;
+    private final List<Path> sources;
     private final Set<String> rooms;
     private final boolean isOfBranches;
     private final ClassFile format = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
             ClassHierarchyResolver.ofResourceParsing(ClassLoader.getSystemClassLoader())));
     private final Map<Path, SourceText> texts = new HashMap<>();
 
-    /// @param classes the folder with the classes of `core`
-    /// @param sources the folder with their sources
+    /// @param classes the folders with the classes of the core
+    /// @param sources the folders with their sources
     /// @param rooms packages below `io.quorate.core` in which to plant mistakes, with their sub-packages
     /// @param isOfBranches true to plant each [Mistake.LostBranch], false for all other kinds
-    Planter(Path classes, Path sources, Set<String> rooms, boolean isOfBranches) {
+    Planter(List<Path> classes, List<Path> sources, Set<String> rooms, boolean isOfBranches) {
         this.classes = classes;
         this.sources = sources;
         this.rooms = rooms;
@@ -87,7 +88,7 @@ final class Planter {
         for (Path file : classFiles()) {
             ClassModel type = format.parse(file);
             byte[] planted = format.transformClass(type, planting(type, chosen, next));
-            Path place = target.resolve(classes.relativize(file).toString());
+            Path place = target.resolve(type.thisClass().asInternalName() + ".class");
             Files.createDirectories(place.getParent());
             Files.write(place, planted);
         }
@@ -114,11 +115,14 @@ final class Planter {
     }
 
     private List<Path> classFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(classes.resolve(PACKAGE))) {
-            return files.filter(file -> file.toString().endsWith(".class") && !file.endsWith("package-info.class"))
-                    .sorted()
-                    .toList();
+        var byName = new TreeMap<Path, Path>();
+        for (Path root : classes) {
+            try (Stream<Path> files = Files.walk(root.resolve(PACKAGE))) {
+                files.filter(file -> file.toString().endsWith(".class") && !file.endsWith("package-info.class"))
+                        .forEach(file -> byName.put(root.relativize(file), file));
+            }
         }
+        return List.copyOf(byName.values());
     }
 
     private List<Site> sites(ClassModel type, MethodModel method) {
@@ -130,7 +134,11 @@ final class Planter {
                 || method.code().isEmpty()
                 || isLeftOut(type, method)) return List.of();
 
-        SourceText text = text(sources.resolve(PACKAGE + folder + "/" + file + ".java"));
+        SourceText text = text(sources.stream()
+                .map(root -> root.resolve(PACKAGE + folder + "/" + file + ".java"))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow());
         boolean isConstructor = method.methodName().equalsString("<init>");
         List<CodeElement> code = method.code().get().elementList();
         List<Site> sites = new ArrayList<>();

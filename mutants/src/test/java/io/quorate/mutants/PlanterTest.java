@@ -39,7 +39,7 @@ class PlanterTest {
                 .getLocation()
                 .toURI());
         Path sources = Path.of(System.getProperty("quorate.root")).resolve("mutants/src/test/java");
-        Planter planter = new Planter(classes, sources, Set.of("sample"), isOfBranches);
+        Planter planter = new Planter(List.of(classes), List.of(sources), Set.of("sample"), isOfBranches);
         mutants = planter.find();
         Map<Integer, Integer> all = new HashMap<>();
         for (int mutant = 0; mutant < mutants.size(); mutant++) all.put(mutant, mutant);

@@ -35,8 +35,22 @@ class DocumentLinksTest {
     private static final Pattern DECLARED = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
 
     private static final List<String> MODULES = List.of(
-            "core", "storage", "verify", "sim", "mutants", "server", "bench", "doctor", "client", "spark", "cli",
-            "tools", "jobs");
+            "base",
+            "commands",
+            "replication",
+            "core",
+            "storage",
+            "verify",
+            "sim",
+            "mutants",
+            "server",
+            "bench",
+            "doctor",
+            "client",
+            "spark",
+            "cli",
+            "tools",
+            "jobs");
 
     private record Link(Path from, Path to, String heading) {}
 

@@ -24,7 +24,8 @@ class MavenArtifactsTest {
         Path group = release.repository().resolve("io/quorate");
         String version = String.valueOf(
                 Release.list(group.resolve("quorate-client")).getFirst().getFileName());
-        for (String module : List.of("client", "spark", "server", "core", "storage")) {
+        for (String module :
+                List.of("client", "spark", "server", "base", "commands", "replication", "core", "storage")) {
             String name = "quorate-" + module;
             Path sources = group.resolve(name).resolve(version).resolve(name + "-" + version + "-sources.jar");
             assertThat(installed).contains(sources.toString());

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -55,13 +56,18 @@ public final class Walls {
         return tests.stream();
     }
 
+    /// The classes of a module, without its tests.
+    static JavaClasses classes(String module) {
+        return new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .withImportOption(location -> !location.contains("-tests.jar"))
+                .importPackages(ROOT + module);
+    }
+
     /// The packages that each package of a module uses, with one class of it that does.
     static SortedMap<String, SortedMap<String, String>> uses(String module) {
         var uses = new TreeMap<String, SortedMap<String, String>>();
-        var classes = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages(ROOT + module);
-        for (JavaClass user : classes) {
+        for (JavaClass user : classes(module)) {
             SortedMap<String, String> used = uses.computeIfAbsent(user.getPackageName(), _ -> new TreeMap<>());
             for (var dependency : user.getDirectDependenciesFromSelf()) {
                 String target =
@@ -91,7 +97,13 @@ public final class Walls {
     }
 
     private static Path folder(String room) {
-        return Path.of("src/main/java", room.replace('.', '/'));
+        Path inModule = Path.of("src/main/java", room.replace('.', '/'));
+        if (!room.startsWith(ROOT + "core.")) return inModule;
+        return Stream.of("base", "commands", "replication", "core")
+                .map(module -> Path.of("..", module).resolve(inModule))
+                .filter(folder -> Files.exists(folder.resolve("package-info.java")))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(room + " has no package-info.java"));
     }
 
     /// Compares the packages that a package uses with the names on its sign.
