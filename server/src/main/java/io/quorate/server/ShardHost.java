@@ -127,6 +127,8 @@ final class ShardHost implements Figures {
     private final Libraries libraries;
     private final Map<String, Long> events = new TreeMap<>();
     private boolean isDiskFull;
+    /// True if a failed request was logged in this second.
+    private boolean hasLoggedBug;
     /// The forms of rows that the data folder is marked for.
     private final Set<RowForm> preparedForms = EnumSet.noneOf(RowForm.class);
 
@@ -143,7 +145,7 @@ final class ShardHost implements Figures {
         loop = all.threads.loopOf(number);
         storage = all.node.storage();
         files = storage.shards().get(number);
-        files.answerOn(task -> ShardThreads.hand(loop, task));
+        files.answerOn(task -> ShardThreads.hand(loop, () -> complete(task)));
         facts = all.node.facts();
         latency = all.latency;
         denials = new Denials(this, all.denials);
@@ -218,6 +220,16 @@ final class ShardHost implements Figures {
                         name -> shard().caches().usedBytes(name))
                 .commands());
         return commands;
+    }
+
+    /// Runs a completion of the disk or the store. An exception may leave the log half changed, and ends the node.
+    private void complete(Runnable completion) {
+        try {
+            completion.run();
+        } catch (RuntimeException | Error thrown) {
+            if (loop.isShuttingDown()) throw thrown;
+            bug(thrown);
+        }
     }
 
     private void inTurn(Runnable task) {
@@ -307,6 +319,7 @@ final class ShardHost implements Figures {
     }
 
     private void sample() {
+        hasLoggedBug = false;
         sentinel.look();
         rates.sample(commandStats, clients.traffic(), System.nanoTime());
         clients.traffic().history().tick(System.currentTimeMillis());
@@ -428,8 +441,8 @@ final class ShardHost implements Figures {
                         "the read starts again, or is refused");
             case Event.RequestFailed failure -> {
                 // Clients could fill the disk with stack traces. The event counter has them all.
-                if (clients.mayLogMisuse())
-                    NodeLog.bug("request.failed command=" + failure.command(), failure.thrown());
+                if (!hasLoggedBug) NodeLog.bug("request.failed command=" + failure.command(), failure.thrown());
+                hasLoggedBug = true;
             }
             case Event.SegmentRecycled _, Event.BacklogFull _ -> {} // too frequent for the log
         }

@@ -7,6 +7,7 @@ import io.quorate.server.log.NodeLog;
 import io.quorate.server.memory.HeapShrinker;
 import io.quorate.storage.StoreEstimates;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,14 +40,14 @@ final class Watch implements AutoCloseable {
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(NodeLog.loggingBugs(this::look), 0, 1, TimeUnit.SECONDS);
         var shrinker = HeapShrinker.of(MemoryPlan.ofThisProcess().spare(configuration.get()));
-        thread.scheduleWithFixedDelay(shrinker::look, 1, 1, TimeUnit.SECONDS);
+        also(shrinker::look);
     }
 
     /// Runs one more check once a second.
     void also(Runnable check) {
-        thread.scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(NodeLog.loggingBugs(check), 1, 1, TimeUnit.SECONDS);
     }
 
     /// The figures, at most a second old. Any thread may call.
@@ -62,7 +63,7 @@ final class Watch implements AutoCloseable {
     private void look() {
         try {
             vitals = Vitals.read(folder, store.get());
-        } catch (IOException | RuntimeException failure) { // must continue: the next check may succeed
+        } catch (IOException | UncheckedIOException failure) { // must continue: the next check may succeed
             NodeLog.warn("watch.failed", "why", failure);
             return;
         }

@@ -23,7 +23,9 @@ final class Program {
 
     Program(List<?> words) {
         builder = new ProcessBuilder(words.stream().map(String::valueOf).toList());
-        builder.environment().keySet().removeIf(name -> name.matches("QUORATE_.*|SPARK_HOME|REDISCLI_AUTH"));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.matches("QUORATE_(?!BUG_FILE).*|SPARK_HOME|REDISCLI_AUTH"));
     }
 
     static Program of(Object... words) {

@@ -1,6 +1,7 @@
 package io.quorate.server.admin;
 
 import static io.netty.handler.codec.http.HttpResponseStatus.BAD_REQUEST;
+import static io.netty.handler.codec.http.HttpResponseStatus.INTERNAL_SERVER_ERROR;
 import static io.netty.handler.codec.http.HttpResponseStatus.METHOD_NOT_ALLOWED;
 import static io.netty.handler.codec.http.HttpResponseStatus.NOT_FOUND;
 import static io.netty.handler.codec.http.HttpResponseStatus.OK;
@@ -9,6 +10,7 @@ import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.quorate.core.command.Refusal;
 import io.quorate.server.admin.AdminServer.FaultsAnswer;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Guard;
@@ -19,8 +21,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -36,6 +40,8 @@ final class AdminPages {
     private static final Answer NO_ANSWER =
             Answer.text(SERVICE_UNAVAILABLE, "the shard has not answered for " + ANSWER_SECONDS_MAX + " s");
 
+    private static final String BUG = "internal error: this is a bug, and the node's log says more";
+
     private final AdminServer.Source source;
     private final Audit audit;
     private final ConsolePages console;
@@ -47,6 +53,17 @@ final class AdminPages {
     }
 
     Answer answer(AdminRequest request, AdminAccess.Admitted asker) throws InterruptedException {
+        try {
+            return page(request, asker);
+        } catch (CancellationException | RejectedExecutionException _) {
+            return Answer.text(SERVICE_UNAVAILABLE, "stopping");
+        } catch (RuntimeException bug) {
+            NodeLog.bug("admin.failed", bug);
+            return request.isOfConsole() ? ConsolePages.internalError(BUG) : Answer.text(INTERNAL_SERVER_ERROR, BUG);
+        }
+    }
+
+    private Answer page(AdminRequest request, AdminAccess.Admitted asker) throws InterruptedException {
         if (request.isOfConsole()) return console.answer(request, asker);
         var faults = source.faults();
         if (faults.isPresent() && request.path().equals("/faults")) return faults(request, asker, faults.get());
@@ -101,6 +118,8 @@ final class AdminPages {
     }
 
     /// The answer of the shard's thread; empty if it takes too long, or if there is no shard.
+    ///
+    /// @throws IllegalStateException if the shard has met a bug
     static <T> Optional<T> inTime(Future<T> asked) throws InterruptedException {
         if (asked.isCancelled()) return Optional.empty();
         try {
@@ -109,8 +128,8 @@ final class AdminPages {
             asked.cancel(false);
             return Optional.empty();
         } catch (ExecutionException failure) {
-            NodeLog.bug("admin.failed", failure);
-            return Optional.empty();
+            if (failure.getCause() instanceof Refusal) return Optional.empty(); // another shard has not answered
+            throw new IllegalStateException("the shard has failed to answer", failure.getCause());
         }
     }
 }

@@ -68,6 +68,10 @@ record ConsolePages(AdminServer.Source source, Guard guard) {
         }
     }
 
+    static Answer internalError(String why) {
+        return json(ConsoleApi.Answer.error(HttpResponseStatus.INTERNAL_SERVER_ERROR.code(), why));
+    }
+
     private static Answer json(ConsoleApi.Answer answer) {
         return json(HttpResponseStatus.valueOf(answer.status()), answer.body().toString());
     }

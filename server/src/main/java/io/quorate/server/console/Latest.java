@@ -74,13 +74,21 @@ final class Latest {
                 error = Optional.of("the other nodes have not answered yet");
                 tell();
             });
-            question.ask(
-                    answer -> {
-                        value = Optional.of(answer);
-                        valueNanos = timers.monotonicNanos();
-                        end(Optional.empty());
-                    },
-                    why -> end(Optional.of(why)));
+            try {
+                question.ask(
+                        answer -> {
+                            value = Optional.of(answer);
+                            valueNanos = timers.monotonicNanos();
+                            end(Optional.empty());
+                        },
+                        why -> end(Optional.of(why)));
+            } catch (RuntimeException bug) {
+                // No answer will come, so the next request must not wait for one.
+                isAsked = false;
+                wasAsked = false;
+                waiting.clear();
+                throw bug;
+            }
         }
 
         private void end(Optional<String> why) {

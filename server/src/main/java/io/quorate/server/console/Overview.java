@@ -156,7 +156,7 @@ record Overview(ConsoleApi.Parts parts, Survey survey) {
                     .put("data-bytes", usage.dataBytes())
                     .put("memory-bytes", usage.memoryBytes())
                     .put("clients", usage.clientCount())
-                    .put("requests-per-second", heard.rate());
+                    .put("requests-per-second", heard.lastStep().rate());
         });
     }
 

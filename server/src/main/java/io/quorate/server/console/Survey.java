@@ -15,10 +15,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// Gathers the [NodeReport]s of all nodes, and keeps the last one of each, and the sum of their histories.
@@ -39,24 +37,16 @@ final class Survey implements PeerService {
     /// Longer than the round trip to any region.
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
 
-    /// Time after the end of a step in which all nodes close it.
-    private static final long CLOSING_MILLIS = 1_500;
-
     /// The last report of a node.
     ///
     /// @param nanos the time of its arrival
-    /// @param lastStep the number of the node's newest step, by its clock
-    /// @param rate its requests a second in that step
-    record Heard(NodeReport report, long nanos, long lastStep, double rate) {}
+    record Heard(NodeReport report, long nanos, HistorySums.LastStep lastStep) {}
 
     private final ConsoleApi.Parts parts;
     private final PeerChannel channel;
     private final PeerCalls<NodeReport> calls;
     private final Map<NodeId, Heard> heard = new HashMap<>();
-    private final NavigableMap<Long, RequestHistory.Step> sums = new TreeMap<>();
-
-    /// The first step that some nodes may not have reported yet.
-    private long openStep;
+    private final HistorySums sums = new HistorySums();
 
     /// Time until which the slow requests are asked for, too.
     private long slowUntilNanos;
@@ -85,7 +75,7 @@ final class Survey implements PeerService {
     void ask(Runnable then) {
         long beganMillis = System.currentTimeMillis();
         boolean withSlow = slowUntilNanos - parts.env().monotonicNanos() > 0;
-        take(self(), NodeReport.of(parts, lastStepOf(self()), withSlow));
+        take(self(), NodeReport.of(parts, lastStepOf(self()).number(), withSlow));
         List<ShardId> others = new ArrayList<>();
         parts.cluster().map(ClusterNode::node).ifPresent(node -> {
             heard.keySet()
@@ -101,37 +91,23 @@ final class Survey implements PeerService {
                         (to, request) -> channel.send(to, sink -> {
                             sink.putByte(QUESTION);
                             request.encode(sink);
-                            sink.putVarint(lastStepOf(to.node()));
+                            sink.putVarint(lastStepOf(to.node()).number());
                             sink.putByte(withSlow ? 1 : 0);
                         }))
                 .onAnswer((from, report) -> take(from.node(), report))
                 .onEnd(_ -> {
-                    openStep = (beganMillis - CLOSING_MILLIS) / RequestHistory.STEP_MILLIS;
+                    sums.surveyed(beganMillis);
                     then.run();
                 });
     }
 
-    private long lastStepOf(NodeId node) {
-        return of(node).map(Heard::lastStep).orElse(0L);
+    private HistorySums.LastStep lastStepOf(NodeId node) {
+        return of(node).map(Heard::lastStep).orElse(HistorySums.LastStep.NONE);
     }
 
     private void take(NodeId from, NodeReport report) {
-        long now = System.currentTimeMillis();
-        // The steps of a node whose clock is far off are moved to this node's time.
-        long shift = (now - report.wallMillis()) / RequestHistory.STEP_MILLIS;
-        long last = lastStepOf(from);
-        double rate = of(from).map(Heard::rate).orElse(0.0);
-        for (Map.Entry<Long, RequestHistory.Step> step :
-                report.steps().tailMap(last + 1).entrySet()) {
-            sums.computeIfAbsent(step.getKey() + shift, _ -> new RequestHistory.Step())
-                    .add(step.getValue());
-            last = step.getKey();
-            rate = (double) step.getValue().requestCount() * 1_000 / RequestHistory.STEP_MILLIS;
-        }
-        sums.headMap(now / RequestHistory.STEP_MILLIS - RequestHistory.STEPS_MAX, false)
-                .clear();
-        last = Math.min(last, report.wallMillis() / RequestHistory.STEP_MILLIS); // its clock may have been set back
-        heard.put(from, new Heard(report.withoutSteps(), parts.env().monotonicNanos(), last, rate));
+        var last = sums.add(lastStepOf(from), report.steps(), report.wallMillis(), System.currentTimeMillis());
+        heard.put(from, new Heard(report.withoutSteps(), parts.env().monotonicNanos(), last));
     }
 
     /// The last report of a node; empty if it has sent none.
@@ -150,7 +126,7 @@ final class Survey implements PeerService {
 
     /// The sums of the steps that all nodes have closed.
     SortedMap<Long, RequestHistory.Step> history() {
-        return sums.headMap(openStep, false);
+        return sums.closed();
     }
 
     @Override

@@ -39,6 +39,8 @@ public final class LogLines extends Formatter {
         handler.setFormatter(new LogLines(node));
         root.addHandler(handler);
         if (LogManager.getLogManager() instanceof LastingLogManager lasting) lasting.installed();
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, thrown) -> NodeLog.bug(NodeLog.line("bug", "thread", thread.getName()), thrown));
     }
 
     @Override

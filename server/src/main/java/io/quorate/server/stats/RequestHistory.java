@@ -134,6 +134,9 @@ public final class RequestHistory {
             each.after(known)
                     .forEach((number, step) ->
                             sums.computeIfAbsent(number, _ -> new Step()).add(step));
-        return sums.headMap(all.stream().mapToLong(each -> each.number).min().orElseThrow());
+        // Not a view, which would throw when it is asked about later steps.
+        sums.tailMap(all.stream().mapToLong(each -> each.number).min().orElseThrow())
+                .clear();
+        return sums;
     }
 }

@@ -71,6 +71,9 @@ export class Feed {
   /** True if that is the node's word, and not its silence. */
   isRefused = false;
 
+  /** True if the node has answered that it has met a bug. */
+  isBug = false;
+
   #valueMs = 0;
   #askedMs = -Infinity;
 
@@ -93,6 +96,7 @@ export class Feed {
       this.error = null;
     } catch (failure) {
       this.isRefused = failure instanceof Refusal && failure.status < 500;
+      this.isBug = failure instanceof Refusal && failure.status === 500;
       if (this.isRefused) this.value = null;
       this.error = failure instanceof Refusal ? failure.message : 'the node does not answer';
     }

@@ -22,7 +22,7 @@ const isSilent = () => cluster.error !== null && !cluster.isRefused;
 const isDark = () => (document.documentElement.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : '')) === 'dark';
 
 function status() {
-  if (isSilent()) return badge('critical', 'No answer');
+  if (isSilent()) return badge('critical', cluster.isBug ? 'Internal error' : 'No answer');
   switch (cluster.value?.status) {
     case 'healthy': return badge('good', 'Healthy');
     case 'degraded': return badge('warning', 'Degraded');
@@ -53,7 +53,9 @@ function connection() {
     .map(node => h('a', { href: `${node.report?.console}${location.hash}` }, node.name));
   return h('div.frame', {}, sign('critical'),
     isSilent()
-      ? [h('span', {}, `${now.node}, which serves this page, is down or busy (${cluster.error}). The page goes on when it is back.`),
+      ? [h('span', {}, cluster.isBug
+        ? `${now.node} is up, but has failed to make this page (${cluster.error}).`
+        : `${now.node}, which serves this page, is down or busy (${cluster.error}). The page goes on when it is back.`),
         h('span', { 'aria-live': 'off' }, `All below is stale: ${span(cluster.ageMs)} old.`)]
       : h('span', {}, `${now.node} hears no majority. Leaders, replicas and tables are stale: as it last knew them.`),
     others.length > 0 && [h('span', {}, 'Other consoles:'), ...others]);

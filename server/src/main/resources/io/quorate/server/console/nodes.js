@@ -31,7 +31,7 @@ let seenStatus = null;
 
 /** @param {Member} node @returns {{tone: Tone, words: string}} */
 function stateOf(node) {
-  if (cluster.error && node.name === cluster.value?.node) return { tone: 'critical', words: 'down' };
+  if (cluster.error && !cluster.isBug && node.name === cluster.value?.node) return { tone: 'critical', words: 'down' };
   if (node.reach === 'down') {
     if (!cluster.value?.['hears-majority']) return { tone: 'critical', words: 'not heard' };
     return { tone: 'critical', words: node.condition === 'dead' ? 'dead' : 'down' };

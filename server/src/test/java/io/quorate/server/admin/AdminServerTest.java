@@ -2,7 +2,10 @@ package io.quorate.server.admin;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.NoBugs;
+import io.quorate.core.command.Refusal;
 import io.quorate.server.AdminAnswers;
 import io.quorate.server.RunningNode;
 import io.quorate.server.authority.Authority;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,5 +89,14 @@ class AdminServerTest {
         } finally {
             for (Socket socket : idle) socket.close();
         }
+    }
+
+    @Test
+    void aBugIsNotTakenForLoadNorLoadForABug() throws Exception {
+        RuntimeException bug = NoBugs.provoked();
+        assertThatThrownBy(() -> AdminPages.inTime(CompletableFuture.failedFuture(bug)))
+                .hasCause(bug);
+        assertThat(AdminPages.inTime(CompletableFuture.failedFuture(new Refusal("TRYAGAIN"))))
+                .isEmpty();
     }
 }

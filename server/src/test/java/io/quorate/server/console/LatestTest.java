@@ -1,6 +1,7 @@
 package io.quorate.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.rpc.Timers;
 import java.time.Duration;
@@ -76,5 +77,19 @@ class LatestTest implements Timers {
         look();
         pass(0);
         assertThat(told.getLast()).isEqualTo(new Latest.Known<>(Optional.of("new"), 0, Optional.empty()));
+    }
+
+    @Test
+    void aQuestionThatHasThrownIsAskedAgainAtOnce() {
+        Latest.Question<String> broken = (_, _) -> {
+            throw new IllegalStateException("broken");
+        };
+        assertThatThrownBy(() -> latest.get("q", Duration.ofSeconds(5), broken, told::add))
+                .hasMessage("broken");
+        look();
+        questions.getFirst().accept("a");
+        pass(2 * SECOND);
+
+        assertThat(told).singleElement().matches(known -> known.error().isEmpty());
     }
 }

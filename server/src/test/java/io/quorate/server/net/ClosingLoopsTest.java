@@ -8,10 +8,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
+import io.quorate.core.NoBugs;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -47,5 +50,24 @@ class ClosingLoopsTest {
         }
         assertThatThrownBy(() -> new Socket(address.getAddress(), address.getPort()).close())
                 .isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void aTaskThatThrowsIsLoggedAsABugAndRepeated() throws Exception {
+        EventLoopGroup group = Transport.best().newGroup("throws");
+        var runs = new CountDownLatch(2);
+        RuntimeException bug = NoBugs.provoked();
+        String mark = "run " + System.nanoTime();
+        Runnable task = () -> {
+            runs.countDown();
+            if (runs.getCount() == 1) throw new IllegalStateException(mark, bug);
+        };
+        group.scheduleAtFixedRate(task, 0, 1, TimeUnit.MILLISECONDS);
+        runs.await();
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+
+        String file = System.getenv("QUORATE_BUG_FILE");
+        assertThat(file).as("QUORATE_BUG_FILE, which the build sets").isNotNull();
+        assertThat(Files.readString(Path.of(file))).contains(mark);
     }
 }
