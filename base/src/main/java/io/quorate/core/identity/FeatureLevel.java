@@ -17,6 +17,7 @@ package io.quorate.core.identity;
 /// | 6 to 8 | the fifth | the additions whose constants below are 6 to 8 |
 /// | 9 | the sixth | several shards, read indexes for followers |
 /// | 10 | the seventh | tables with `max-bytes` |
+/// | 11 | the eighth | the additions whose constants below are 11 |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -26,7 +27,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 10;
+    public static final int NEWEST = 11;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -98,6 +99,9 @@ public final class FeatureLevel {
 
     /// Tables have `max-bytes` and `evict`. The first such table raises a cluster.
     public static final int CAPACITY = 10;
+
+    /// The level of nodes that take rolling snapshots. No cluster is raised for it.
+    public static final int ROLLING_SNAPSHOTS = 11;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;
