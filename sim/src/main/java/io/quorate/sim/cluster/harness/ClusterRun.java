@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.commitlog.DamagedLogException;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
@@ -112,6 +113,8 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Map<NodeId, Integer> levels = new TreeMap<>();
     private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
     private BiConsumer<PartitionId, Assignment> onServing = (_, _) -> {};
+    private BiConsumer<Metadata, Metadata> onMetadata = (_, _) -> {};
+    private Metadata metadata = Metadata.EMPTY;
     private Consumer<P> onStart = _ -> {};
     private final List<Consumer<P>> onEnd = new ArrayList<>();
     private final Scenario<P> scenario;
@@ -419,6 +422,18 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     /// Adds a receiver of each leader that begins to serve.
     public void onServing(BiConsumer<PartitionId, Assignment> then) {
         onServing = onServing.andThen(then);
+    }
+
+    /// Adds a receiver of the metadata before and after each change, when the first node makes it.
+    public void onMetadata(BiConsumer<Metadata, Metadata> then) {
+        onMetadata = onMetadata.andThen(then);
+    }
+
+    @Override
+    public void changed(Metadata after) {
+        Metadata before = metadata;
+        if (after.index() > before.index()) metadata = after;
+        if (after.index() == before.index() + 1) onMetadata.accept(before, after);
     }
 
     /// Adds a receiver of each process that has started.

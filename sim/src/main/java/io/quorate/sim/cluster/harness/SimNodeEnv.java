@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.harness;
 
+import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.transport.NodeEnv;
@@ -29,6 +30,11 @@ public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundin
     @Override
     public void send(NodeId to, byte[] frame, boolean isUrgent) {
         around.send(self.node(), to, frame);
+    }
+
+    @Override
+    public void changed(Metadata metadata) {
+        around.changed(metadata);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.harness;
 
+import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -20,6 +21,9 @@ public interface Surroundings {
 
     /// A replica serves as leader from now on.
     void serving(int partition, Assignment assignment);
+
+    /// A shard has new metadata.
+    default void changed(Metadata metadata) {}
 
     /// How often all nodes have been given new addresses.
     default int moveCount() {

@@ -36,8 +36,17 @@ public final class Reshaping implements ClusterWorkload {
     static final String STRUCK = "a leader is struck in the middle of a move";
 
     /// The tables whose workloads do not depend on their placement, beside that of [RangeWorkload].
-    private static final List<String> TABLES =
-            List.of(TableName.DEFAULT, "whole", "j", "long", "export", "causal", SaltWorkload.TABLE);
+    private static final List<String> TABLES = List.of(
+            TableName.DEFAULT,
+            "whole",
+            "j",
+            "long",
+            "export",
+            "causal",
+            "pages",
+            "quota",
+            "stamped",
+            SaltWorkload.TABLE);
 
     private static final List<String> DIVISIONS =
             List.of("partition=hash", "partition=one", "partition=range", "partition=range buckets=2");
