@@ -19,6 +19,8 @@ public enum Fault {
     DROPPED_LEARNER,
     /// The controller adds no learner for now.
     POSTPONED_MOVE,
+    /// A leader proposes the partition for a split on the nodes that it hears, however few, as older releases do.
+    SHORT_PARTITION,
     /// A router gives a link up, as if the other process were silent.
     LOST_LINK,
     /// A router closes the receiving end of a link, as if the other process were silent.

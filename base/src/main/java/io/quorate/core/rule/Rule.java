@@ -449,6 +449,16 @@ public enum Rule {
     COPY_HAS_SPAN(Part.MOVE, "answer from a copy that is of another span"),
     /// After a move, a connection's next request waits until its earlier ones are answered (M8).
     CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way"),
+    /// Keys move only to a partition with the copies, zones and regions that they have and should have (M9).
+    MOVE_KEEPS_COPIES(Part.MOVE, "move keys to a partition on whichever nodes the source hears"),
+    /// The target answers a piece once so many of its replicas have it (M9).
+    MOVE_AWAITS_COPIES(Part.MOVE, "let a move take effect once a majority of the target has its keys"),
+    /// The partitions of a new table have all their replicas, even if some of these are silent.
+    NEW_TABLE_HAS_ALL_COPIES(Part.MOVE, "place a new table on whichever nodes the controller hears"),
+    /// A partition that lacks a copy gets it before others move theirs, also on a node with recent trouble.
+    SHORT_SET_GROWS_AT_ONCE(Part.MOVE, "let a partition with too few replicas wait until a node is trusted"),
+    /// The removal of a replica costs no zone, region or up-to-date copy that the table asks for.
+    REMOVAL_KEEPS_COPIES(Part.MOVE, "remove any replica that the ring does not name"),
 
     /// No member is taken for dead while many are silent at once.
     MANY_SILENT_HOLD_REPAIR(Part.REPAIR, "rebuild the replicas of many nodes that are silent at once"),

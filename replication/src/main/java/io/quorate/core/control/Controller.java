@@ -9,6 +9,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PlacementClass;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,10 @@ public final class Controller {
         private final SortedMap<PartitionId, PartitionReport> quiet = new TreeMap<>();
 
         private int changingCount;
+
+        /// Those of the changing partitions that had all their replicas when this decision began.
+        private int movingCount;
+
         private int leavingCount;
         private int followCount;
 
@@ -142,16 +147,29 @@ public final class Controller {
                             partition,
                             state(partition),
                             added -> followCount < FILLING_TIMES * config.setChangesMax() && hasRoom.test(added)));
+            addMissing(hasRoom);
             // Removals come before additions; otherwise a full cluster would hold an extra copy of everything for a
             // long time.
             List.copyOf(quiet.keySet()).forEach(this::remove);
-            byNeed().forEach(partition -> add(partition, hasRoom));
+            for (PartitionId partition : byNeed()) if (changingCount < config.setChangesMax()) add(partition, hasRoom);
             // A node that stops may be the controller, whose end would leave requests parked in a hand-over.
             if (seen.suspected().containsAll(seen.stopping())) quiet.keySet().forEach(this::handOver);
             membership();
             placements();
             leaderless();
             return new Decisions(changes, handOvers);
+        }
+
+        /// Partitions with too few replicas come first, the smallest sets before others. They do not wait for replicas
+        /// that only change their places, which may take hours.
+        private void addMissing(Predicate<Change.LearnerAdded> hasRoom) {
+            List<PartitionId> lacking = quiet.keySet().stream()
+                    .filter(this::lacksCopies)
+                    .sorted(Comparator.comparingInt(partition ->
+                            choice.living(state(partition).established()).size()))
+                    .toList();
+            for (PartitionId partition : lacking)
+                if (changingCount - movingCount < config.setChangesMax()) add(partition, hasRoom);
         }
 
         /// The quiet partitions, those with the fewest living replicas first.
@@ -171,6 +189,7 @@ public final class Controller {
                 return;
             }
             if (state.isChanging()) changingCount++;
+            if (state.isChanging() && !lacksCopies(partition)) movingCount++;
             if (failover.isNeeded(partition, state) || rules.strikes(Fault.NEEDLESS_FAILOVER)) {
                 failover.next(partition, placement(partition), state, preference(partition))
                         .ifPresent(changes::add);
@@ -232,7 +251,6 @@ public final class Controller {
         }
 
         private void add(PartitionId partition, Predicate<Change.LearnerAdded> hasRoom) {
-            if (changingCount >= config.setChangesMax()) return;
             begin(
                     partition,
                     setChange
@@ -316,40 +334,40 @@ public final class Controller {
             }
         }
 
-        /// Places new partitions on running nodes only, so that they can serve at once. Nodes that start later
-        /// receive their replicas then.
+        /// Adds a placement once all its partitions can serve. The buckets of a range table get their leaders in turn,
+        /// because each bucket takes an equal part of the writes.
         private void add(PlacementClass needed) {
-            var living = new Ring(livingMembers(), metadata.placements().initial(metadata.partitioning()));
-            if (living.replicaCount(needed) == 0) return;
-            if (!needed.isRanged())
-                changes.add(new Change.PlacementAdded(
-                        needed, living.replicaSets(needed, metadata.placements().nextId(needed))));
-            else if (changes.stream().noneMatch(Change.PlacementAdded.class::isInstance)) addRanges(needed, living);
-        }
-
-        /// The buckets of a range table get their leaders in turn, because each bucket takes an equal part of the
-        /// writes.
-        private void addRanges(PlacementClass needed, Ring living) {
-            int id = metadata.placements().nextId(needed);
             List<Member> members = livingMembers();
-            var placement = new Placement(
-                    id,
-                    needed,
-                    living.replicaSets(needed).stream()
-                            .map(set -> PartitionState.born(0, set))
-                            .toList());
+            if (members.isEmpty()
+                    || needed.isRanged() && changes.stream().anyMatch(Change.PlacementAdded.class::isInstance)) return;
+            int id = metadata.placements().nextId(needed);
+            int count = Placement.bornCount(needed, metadata.placements().initial(metadata.partitioning()));
+            var anywhere = PartitionState.born(
+                    0, ReplicaSet.of(List.of(members.getFirst().id())));
+            var placement = new Placement(id, needed, Collections.nCopies(count, anywhere));
+            StandIns standIns = standIns();
             List<ReplicaSet> sets = new ArrayList<>();
             List<Change> pins = new ArrayList<>();
-            for (int number = 0; number < needed.buckets(); number++) {
-                List<NodeId> first =
-                        List.of(members.get((id + number) % members.size()).id());
-                placement = placement.with(
-                        number, placement.spans().shares().get(number).pinnedTo(first));
-                sets.add(ReplicaSet.of(living.replicas(placement, number)));
-                pins.add(new Change.Pinned(new PartitionId(id, number), first));
+            for (int number = 0; number < count; number++) {
+                if (needed.isRanged()) {
+                    List<NodeId> first =
+                            List.of(members.get((id + number) % members.size()).id());
+                    placement = placement.with(
+                            number, placement.spans().shares().get(number).pinnedTo(first));
+                    pins.add(new Change.Pinned(new PartitionId(id, number), first));
+                }
+                sets.add(standIns.first(standIns.ring().preferenceList(placement, number), needed));
             }
+            if (!sets.stream().allMatch(choice::hasLivingMajority)) return;
             changes.add(new Change.PlacementAdded(needed, sets));
             changes.addAll(pins);
+        }
+
+        private StandIns standIns() {
+            Ring among = rules.hold(Rule.NEW_TABLE_HAS_ALL_COPIES)
+                    ? ring
+                    : new Ring(livingMembers(), metadata.partitioning());
+            return new StandIns(metadata.members(), among, choice::isLiving);
         }
 
         private List<Member> livingMembers() {
@@ -360,12 +378,22 @@ public final class Controller {
 
         private void leaderless() {
             if (!metadata.tables().needNoLeaders()) return;
-            changes.addAll(new LeaderlessCare(metadata, ring, choice)
-                    .next(new Ring(livingMembers(), metadata.partitioning()), config.setChangesMax()));
+            changes.addAll(new LeaderlessCare(metadata, ring, choice).next(standIns(), config.setChangesMax()));
         }
 
+        /// The ring's replicas. A partition with too few does not wait for a silent node if another can stand in.
         private List<NodeId> wanted(PartitionId partition) {
-            return ring.replicas(placement(partition), partition.number());
+            List<NodeId> wanted = ring.replicas(placement(partition), partition.number());
+            ReplicaSet has = state(partition).established();
+            if (has.size() >= wanted.size()) return wanted;
+            return new StandIns(metadata.members(), ring, node -> has.contains(node) || choice.isLiving(node))
+                    .replicas(placement(partition), partition.number());
+        }
+
+        private boolean lacksCopies(PartitionId partition) {
+            return state(partition).established().size()
+                            < ring.replicaCount(placement(partition).of())
+                    && rules.hold(Rule.SHORT_SET_GROWS_AT_ONCE);
         }
 
         private List<NodeId> preference(PartitionId partition) {

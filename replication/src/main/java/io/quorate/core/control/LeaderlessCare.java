@@ -5,6 +5,7 @@ import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Places the partitions of tables without leaders, and moves their replicas when nodes join or leave.
 final class LeaderlessCare {
@@ -21,23 +22,28 @@ final class LeaderlessCare {
 
     /// The next changes.
     ///
-    /// @param living places replicas on running nodes only, so that they can serve at once
+    /// @param standIns places the replicas of new tables
     /// @param changesMax most replica sets that may change at the same time
-    List<Change> next(Ring living, int changesMax) {
+    List<Change> next(StandIns standIns, int changesMax) {
         List<Change> changes = new ArrayList<>();
         for (TableEntry entry : metadata.tables().byName().values()) {
             if (!entry.needsNoLeaders()) continue;
             Optional<LeaderlessPlacement> placement =
                     metadata.leaderless().of(entry.table().name());
             if (placement.isPresent()) move(placement.get(), entry, changes, changesMax);
-            else if (living.replicaCount(entry.table().placement()) > 0) changes.add(placed(entry, living));
+            else if (standIns.ring().replicaCount(entry.table().placement()) > 0)
+                changes.add(placed(entry.table(), standIns));
         }
         return changes;
     }
 
-    private static Change placed(TableEntry entry, Ring living) {
+    private Change placed(Table table, StandIns standIns) {
         return new Change.LeaderlessPlaced(
-                entry.table().name(), living.replicaSets(entry.table().placement()));
+                table.name(),
+                IntStream.range(0, metadata.partitioning().count())
+                        .mapToObj(number -> standIns.first(
+                                standIns.ring().preferenceList(number, table.placement()), table.placement()))
+                        .toList());
     }
 
     private void move(LeaderlessPlacement placement, TableEntry entry, List<Change> changes, int changesMax) {

@@ -72,6 +72,11 @@ public final class Ring {
             preferenceLists.add(inRounds(clockwise(arc, SeatOrder.SEATS_MAX, arc)));
     }
 
+    /// The ring of a cluster's members.
+    public static Ring of(Metadata metadata) {
+        return new Ring(metadata.members().takingPart(), metadata.partitioning());
+    }
+
     /// The numbers of some members, of their zones and of their regions.
     public static TableSetting settingOf(Collection<Member> members, boolean hasTransactions) {
         Map<String, List<String>> zones = new TreeMap<>();
@@ -177,13 +182,6 @@ public final class Ring {
         return preferenceList(placement, number).subList(0, replicaCount(placement.of()));
     }
 
-    /// The nodes that should hold a partition that is about to be added to a placement.
-    public ReplicaSet replicasOfNext(Placement placement, List<NodeId> pins) {
-        return ReplicaSet.of(replicas(
-                placement.with(placement.partitions().getFirst(), pins),
-                placement.partitions().size()));
-    }
-
     /// The best nodes, best first, for a partition that has never split.
     ///
     /// @param partition 0 to the number of partitions - 1
@@ -192,9 +190,14 @@ public final class Ring {
         return preferenceLists.get((int) ((long) partition * SeatOrder.ARCS / partitioning.count()));
     }
 
+    /// As above, in the order of a class.
+    List<NodeId> preferenceList(int partition, PlacementClass placement) {
+        return arranged(preferenceList(partition), placement);
+    }
+
     /// The nodes that should hold a partition of a class, best first; no more than there are nodes.
     public List<NodeId> replicas(int partition, PlacementClass placement) {
-        return arranged(preferenceList(partition), placement).subList(0, replicaCount(placement));
+        return preferenceList(partition, placement).subList(0, replicaCount(placement));
     }
 
     /// Number of replicas that a class gets: the number that it wants, limited by the number of nodes, or of zones

@@ -6,6 +6,7 @@ import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Regions;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,7 @@ final class SetChange {
         ProcessId leader = state.leader().orElseThrow();
         return superfluous(state, wanted)
                 .filter(node -> !leader.node().equals(node)) // the leader hands over first
+                .filter(node -> !isStillNeeded(node, state, report, wanted))
                 .map(state.established()::without)
                 .filter(choice::hasLivingMajority)
                 .map(fewer -> epoch(partition, state, leader, fewer));
@@ -69,12 +71,18 @@ final class SetChange {
             PartitionId partition, PartitionState state, PartitionReport report, List<NodeId> wanted) {
         boolean isComplete = state.established().size() > wanted.size();
         if (state.isChanging() || !report.isServing() || isComplete) return Optional.empty();
-        // A node with recent trouble is given a replica only if another node is leaving, gone or dead.
-        boolean isUrgent = state.established().nodes().stream().anyMatch(this::isGoing);
+        List<NodeId> has = state.established().nodes();
+        if (has.containsAll(wanted)) return Optional.empty();
+        // A node with recent trouble is given a replica only if another node is leaving, gone or dead, or if the
+        // partition lacks a copy, a zone or a region.
+        Redundancy asked = of(wanted);
+        boolean isUrgent = has.stream().anyMatch(this::isGoing)
+                || !of(has).covers(asked) && rules.hold(Rule.SHORT_SET_GROWS_AT_ONCE);
         return wanted.stream()
-                .filter(node -> !state.established().contains(node) && choice.isLiving(node))
+                .filter(node -> !has.contains(node) && choice.isLiving(node))
                 .filter(node -> isUrgent || trust.isSteady(node))
-                .findFirst()
+                .min(Comparator.comparingInt(node ->
+                        of(choice.living(state.established().with(node))).shortfall(asked)))
                 .filter(_ -> !rules.strikes(Fault.POSTPONED_MOVE))
                 .map(node -> new Change.LearnerAdded(partition, node));
     }
@@ -110,11 +118,33 @@ final class SetChange {
                 .isEmpty();
     }
 
-    /// Failed nodes come before living ones, the leader last.
+    private Redundancy of(List<NodeId> nodes) {
+        return Redundancy.of(nodes, metadata.members());
+    }
+
+    /// True if an up-to-date copy on a node that stays makes up for a wanted replica that is silent or behind.
+    private boolean isStillNeeded(NodeId node, PartitionState state, PartitionReport report, List<NodeId> wanted) {
+        List<NodeId> has = state.established().nodes();
+        // A set that is too large takes no learner, so it must not wait if it has further steps to take.
+        if (!has.containsAll(wanted) || has.stream().anyMatch(this::isGoing)) return false;
+        NodeId leader = state.leader().orElseThrow().node();
+        List<NodeId> fresh = new ArrayList<>(choice.living(state.established()));
+        fresh.removeIf(each -> !each.equals(leader) && !report.caughtUp().contains(each));
+        Redundancy needed = of(fresh).min(of(wanted)).numbers();
+        fresh.remove(node);
+        return !of(fresh).covers(needed) && rules.hold(Rule.REMOVAL_KEEPS_COPIES);
+    }
+
+    /// Lost nodes come first, then those that cost no zone or region. Among equals, failed nodes come before living
+    /// ones, and the leader last.
     private Optional<NodeId> superfluous(PartitionState state, List<NodeId> wanted) {
         return state.established().nodes().stream()
                 .filter(node -> !wanted.contains(node))
                 .min(Comparator.comparing((NodeId node) -> metadata.members().isPresent(node))
+                        .thenComparing(node -> choice.isLiving(node) || !isGoing(node))
+                        .thenComparingInt(node -> rules.hold(Rule.REMOVAL_KEEPS_COPIES)
+                                ? of(state.established().without(node).nodes()).shortfall(of(wanted))
+                                : 0)
                         .thenComparing(choice::isLiving)
                         .thenComparing(node -> state.leader()
                                 .filter(leader -> leader.node().equals(node))

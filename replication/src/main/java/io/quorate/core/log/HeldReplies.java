@@ -153,7 +153,7 @@ public final class HeldReplies<R extends HeldReply> {
                 return;
             }
         }
-        if (reply.done > replica.log().committed()) replica.acknowledgedEarly(reply.done);
+        if (reply.done > 0) replica.acknowledged(reply.done);
         leave.accept(reply);
     }
 

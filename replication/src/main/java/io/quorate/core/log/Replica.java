@@ -43,6 +43,9 @@ public final class Replica {
         /// The results of [Reign#held] or [Reign#confirmedRound] may have changed.
         default void reached() {}
 
+        /// The reply to the write at an offset is about to leave.
+        default void acknowledged(long offset) {}
+
         /// The digest to keep of an entry that is cut although its reply may have left.
         ///
         /// @param payload payload of the entry, or an earlier digest
@@ -196,6 +199,12 @@ public final class Replica {
     /// Leader of the promised epoch, if known. Never this node once its reign is over.
     public Optional<NodeId> leader() {
         return leadership.leader();
+    }
+
+    /// Learns that the reply to the write at an offset leaves.
+    void acknowledged(long offset) {
+        if (offset > log.committed()) acknowledgedEarly(offset);
+        listener.acknowledged(offset);
     }
 
     /// Learns that the reply to a command leaves before the command's write is committed.

@@ -3,7 +3,9 @@ package io.quorate.core.node;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Placement;
 import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.membership.Verdict;
@@ -11,7 +13,10 @@ import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.Replicas;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// The conditions under which another node may stop after this process has started.
@@ -19,6 +24,7 @@ import java.util.function.Predicate;
 /// 1. This process and each running node hear each other directly.
 /// 2. The controller is among them, and the metadata is recent and names this process. So a majority runs.
 /// 3. Each replica on this shard is recent.
+/// 4. No partition of this shard that should have a replica here waits for its second or third.
 ///
 /// Nodes that are down are not waited for, nor are partitions that have no majority without them.
 ///
@@ -30,6 +36,9 @@ record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<
 
     /// A mark takes a question, the end of a round of confirmations, and another such round.
     private static final int MARK_ROUND_TRIPS = 3;
+
+    /// The fewest replicas of which one may stop.
+    private static final int SAFE_COUNT = 3;
 
     /// The first condition that is not met, in words for an operator; empty if all are met.
     Optional<String> lack(long nowNanos) {
@@ -55,7 +64,31 @@ record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<
                     && isAwaited(state.current())
                     && !hasAllUntil(id, recentNanos)) behind.add(id);
         });
-        return behind.isEmpty() ? Optional.empty() : Optional.of("partitions behind: " + behind.size());
+        if (!behind.isEmpty()) return Optional.of("partitions behind: " + behind.size());
+        long shortCount = shortCount(metadata);
+        return shortCount == 0 ? Optional.empty() : Optional.of("partitions short of copies: " + shortCount);
+    }
+
+    private long shortCount(Metadata metadata) {
+        Map<PartitionId, ReplicaSet> small = new TreeMap<>();
+        metadata.placements().forEach((id, state) -> {
+            ReplicaSet set = state.established();
+            if (set.size() < SAFE_COUNT
+                    && metadata.shardOf(id) == replicas.shard().number()
+                    && set.nodes().stream().allMatch(this::isRunning)) small.put(id, set);
+        });
+        if (small.isEmpty()) return 0;
+        Ring ring = Ring.of(metadata);
+        return small.entrySet().stream()
+                .filter(each -> {
+                    Placement placement = Objects.requireNonNull(
+                            metadata.placements().byId().get(each.getKey().placement()));
+                    List<NodeId> wanted = ring.replicas(placement, each.getKey().number());
+                    return wanted.contains(self.node())
+                            && each.getValue().size()
+                                    < wanted.stream().filter(this::isRunning).count();
+                })
+                .count();
     }
 
     /// True if any node hears a node, even if this process has never done so.

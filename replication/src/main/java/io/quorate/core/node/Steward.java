@@ -4,9 +4,12 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Move;
+import io.quorate.core.control.MoveCopies;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Ring;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
@@ -335,12 +338,24 @@ final class Steward implements ClusterSight {
                     && system.metadata().apply(proposed.change(), rules) instanceof Metadata.Outcome.Changed;
             // All partitions close at the same time, and these changes do not conflict.
             boolean isInLine = system.isSettled() || proposed.change() instanceof Change.TableClosed;
-            if (isAllowed && isInLine) system.append(proposed.change());
+            if (isAllowed && isInLine) system.append(keepingCopies(proposed.change()));
         } else if (!proposed.isPassedOn()) {
             system.leader()
                     .filter(leader -> !leader.equals(self.node()))
                     .ifPresent(leader -> messenger.send(ShardId.first(leader), proposed.passedOn()));
         }
+    }
+
+    /// Gives a move up in place of making it, if its keys would lose copies (M9). A refusal would leave the source
+    /// frozen. The log is settled, so the change is applied to these very metadata, also by older releases.
+    private Change keepingCopies(Change change) {
+        if (!(change instanceof Change.SpanMoved(Move move)) || !rules.hold(Rule.MOVE_KEEPS_COPIES)) return change;
+        var copies =
+                new MoveCopies(metadata(), Ring.of(metadata()), move.source().partition(), this::isAlive);
+        return copies.canBeKeptBy(move.target().partition())
+                ? change
+                : new Change.MoveGivenUp(
+                        move.target().partition(), move.target().version());
     }
 
     /// False for a table that only its proposer finds blocked: that node may have been cut off itself. False also for a

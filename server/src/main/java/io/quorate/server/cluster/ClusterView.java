@@ -8,7 +8,6 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Placement;
-import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
@@ -144,12 +143,20 @@ public final class ClusterView {
         return its;
     }
 
-    /// True if the partition has its intended replicas, and none of them is moving.
+    /// True if the partition has its intended replicas, and none of them is moving. While one of them is silent,
+    /// members may keep further copies.
     private boolean isInPlace(PartitionId id, PartitionState state) {
         Placement placement = metadata.placements().byId().get(id.placement());
-        return placement != null
-                && !state.isChanging()
-                && state.established().equals(ReplicaSet.of(ring.replicas(placement, id.number())));
+        if (placement == null || state.isChanging()) return false;
+        List<NodeId> wanted = ring.replicas(placement, id.number());
+        List<NodeId> has = state.established().nodes();
+        return has.containsAll(wanted)
+                && (has.size() == wanted.size()
+                        || !wanted.stream().allMatch(node::isAlive)
+                                && has.stream()
+                                        .allMatch(each -> wanted.contains(each)
+                                                || node.isAlive(each)
+                                                        && metadata.members().takesPart(each)));
     }
 
     private Optional<Reign> ledHere(PartitionId id, PartitionState state) {

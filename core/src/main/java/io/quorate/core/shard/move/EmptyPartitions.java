@@ -7,8 +7,11 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.control.Ring;
+import io.quorate.core.control.StandIns;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.rule.Fault;
+import io.quorate.core.rule.Rule;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Finds a partition without keys for a split, and has one added if all are in use by other splits.
+/// Finds a partition without keys for a split, and has one added if all are in use by other splits, or have too few
+/// copies.
 final class EmptyPartitions {
     /// Time for which a partition that has refused a split is left to others.
     private static final long BUSY_NANOS = 100_000_000;
@@ -64,13 +68,14 @@ final class EmptyPartitions {
                 .toList();
         long now = lead.nowNanos();
         Optional<Integer> next = all.stream()
+                .filter(number -> lead.canKeepCopies(lead.id, new PartitionId(placement.id(), number)))
                 .min(Comparator.comparingLong(number -> busyNanos.getOrDefault(number, now - PATIENCE_NANOS) - now));
         boolean areAllBusy = next.filter(busyNanos::containsKey).isPresent()
                 && refusedVersion == lead.row().version()
                 && now - refusedNanos > PATIENCE_NANOS;
         // A few more than there are nodes are enough for all splits that can run at once.
         boolean isAdding = all.isEmpty()
-                || areAllBusy
+                || (next.isEmpty() || areAllBusy)
                         && all.size()
                                 < Moves.SENDING_MAX
                                         * metadata.members().takingPart().size();
@@ -85,11 +90,16 @@ final class EmptyPartitions {
     }
 
     private void add(Metadata metadata, Placement placement, List<NodeId> pins) {
-        List<Member> living = metadata.members().takingPart().stream()
-                .filter(member -> lead.node.isAlive().test(member.id()))
-                .toList();
-        if (living.isEmpty()) return;
-        ReplicaSet replicas = new Ring(living, metadata.partitioning()).replicasOfNext(placement, pins);
+        Ring ring = lead.ring();
+        if (!lead.rules.hold(Rule.MOVE_KEEPS_COPIES) || lead.rules.strikes(Fault.SHORT_PARTITION)) {
+            List<Member> living = metadata.members().takingPart().stream()
+                    .filter(member -> lead.node.isAlive().test(member.id()))
+                    .toList();
+            if (!living.isEmpty()) ring = new Ring(living, metadata.partitioning());
+        }
+        ReplicaSet replicas =
+                new StandIns(metadata.members(), ring, lead.node.isAlive()).replicasOfNext(placement, pins);
+        if (!lead.copiesOf(lead.id).canBeKeptByNew(replicas)) return;
         lead.node
                 .proposer()
                 .accept(new Change.PartitionAdded(

@@ -2,6 +2,8 @@ package io.quorate.core.shard.move;
 
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Move;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.gc.WaiterReplies;
 import io.quorate.core.shard.hold.Hold;
@@ -30,6 +32,12 @@ final class Incoming {
     /// Silence of the source after which the move is given up.
     private static final long SILENCE_NANOS = 10_000_000_000L;
 
+    /// Longest wait for a replica that is behind before the move begins. The source queues its writes meanwhile.
+    private static final long FIRST_NANOS_MAX = 1_000_000_000;
+
+    /// Least time between two looks at the replicas. It grows with the wait.
+    private static final long LOOK_NANOS = 500_000;
+
     final Move move;
     private final Lead lead;
 
@@ -38,8 +46,8 @@ final class Incoming {
 
     private SpanRow.Counts counts = SpanRow.Counts.NONE;
 
-    /// The sequence number of the last piece that is committed.
-    private long sequence;
+    /// The sequence number of the last piece that is committed; -1 before the first.
+    private long sequence = -1;
 
     private long heardNanos;
     private boolean isBusy;
@@ -63,6 +71,11 @@ final class Incoming {
 
     void receive(MoveMessage.Piece piece, BiConsumer<MoveMessage.Status, SpanRow.Counts> answer) {
         heardNanos = lead.nowNanos();
+        if (sequence < 0 && piece.sequence() == 0 && !isBusy) {
+            isBusy = true;
+            awaitCopies(piece, lead.partition.rows().newestLsn(), heardNanos, answer);
+            return;
+        }
         if (piece.sequence() == sequence) answer.accept(MoveMessage.Status.COMMITTED, counts);
         if (piece.sequence() > sequence + 1) answer.accept(MoveMessage.Status.REFUSED, counts);
         if (piece.sequence() != sequence + 1 || isBusy || piece.isLast() && !isHolding()) return;
@@ -78,12 +91,38 @@ final class Incoming {
             counts = attempt.after;
             lead.whenCommitted(isCommitted -> {
                 if (!isCommitted) end();
-                if (isOver) return;
-                isBusy = false;
-                sequence++;
-                answer.accept(MoveMessage.Status.COMMITTED, counts);
+                else awaitCopies(piece, offset, lead.nowNanos(), answer);
             });
         });
+    }
+
+    /// Answers a piece once enough replicas have it (M9), or all that live. Every piece waits, so that the source
+    /// does not freeze while a replica is far behind. The last one is refused if too few live.
+    private void awaitCopies(
+            MoveMessage.Piece piece,
+            long offset,
+            long sinceNanos,
+            BiConsumer<MoveMessage.Status, SpanRow.Counts> answer) {
+        if (isOver) return;
+        PartitionId source = move.source().partition();
+        List<NodeId> holders = lead.partition.log().holders(offset, piece.isLast());
+        boolean isKept = lead.copiesOf(source).areKeptBy(lead.id, holders::contains);
+        boolean isAwaited = !isKept
+                && lead.rules.hold(Rule.MOVE_AWAITS_COPIES)
+                && lead.metadata().placements().find(lead.id).stream()
+                        .flatMap(state -> state.current().nodes().stream())
+                        .anyMatch(node -> lead.node.isAlive().test(node) && !holders.contains(node));
+        long nanos = lead.nowNanos() - sinceNanos;
+        if (isAwaited && (piece.sequence() > 0 || nanos < FIRST_NANOS_MAX)) {
+            lead.env().schedule(Math.max(LOOK_NANOS, nanos / 8), () -> awaitCopies(piece, offset, sinceNanos, answer));
+        } else if (isAwaited || piece.isLast() && !lead.canKeepCopies(source, lead.id)) {
+            end();
+            answer.accept(MoveMessage.Status.REFUSED, counts);
+        } else {
+            isBusy = false;
+            sequence++;
+            answer.accept(MoveMessage.Status.COMMITTED, counts);
+        }
     }
 
     private boolean isHolding() {

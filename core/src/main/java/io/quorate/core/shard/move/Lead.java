@@ -1,8 +1,12 @@
 package io.quorate.core.shard.move;
 
 import io.quorate.core.commitlog.Room;
+import io.quorate.core.control.Members;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.MoveCopies;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Ring;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.load.Gauge;
@@ -38,6 +42,11 @@ final class Lead {
     final Gauge gauge;
     boolean isOver;
 
+    /// The ring of `ringMembers`; null until a move needs it.
+    private @Nullable Ring ring;
+
+    private @Nullable Members ringMembers;
+
     Lead(Partition partition, Moves.Surroundings node) {
         this.partition = partition;
         this.node = node;
@@ -57,6 +66,21 @@ final class Lead {
 
     Metadata metadata() {
         return node.metadata().get();
+    }
+
+    Ring ring() {
+        if (ring == null || !metadata().members().equals(ringMembers)) ring = Ring.of(metadata());
+        ringMembers = metadata().members();
+        return ring;
+    }
+
+    MoveCopies copiesOf(PartitionId source) {
+        return new MoveCopies(metadata(), ring(), source, node.isAlive());
+    }
+
+    /// False if a move would leave its keys with too few copies, as far as this node can tell.
+    boolean canKeepCopies(PartitionId source, PartitionId target) {
+        return copiesOf(source).canBeKeptBy(target) || !rules.hold(Rule.MOVE_KEEPS_COPIES);
     }
 
     /// True if the partition may begin to send or to take keys.

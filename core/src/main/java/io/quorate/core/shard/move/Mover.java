@@ -96,7 +96,7 @@ final class Mover {
                 .orElse(null);
         PartitionState state =
                 to == null ? null : metadata.placements().find(to).orElse(null);
-        if (to == null || state == null || state.leader().isEmpty()) return;
+        if (to == null || state == null || state.leader().isEmpty() || !lead.canKeepCopies(lead.id, to)) return;
         plan = next;
         if (!state.current().nodes().stream()
                 .allMatch(node -> lead.node.hasRoom().test(node, next.bytes()))) {

@@ -66,6 +66,11 @@ public interface PartitionLog {
         return 0;
     }
 
+    /// As [#copyCount], but the replicas themselves, with this one.
+    default List<NodeId> holders(long offset, boolean isSynced) {
+        return List.of();
+    }
+
     /// True if requests have to wait now: see [#park].
     default boolean isPaused() {
         return false;

@@ -132,10 +132,14 @@ final class ReplicatedLog implements AcknowledgingLog {
     }
 
     @Override
-    public int copyCount(long offset, boolean isSynced) {
+    public List<NodeId> holders(long offset, boolean isSynced) {
         Reign reign = replica.reign();
-        if (reign == null) return 0;
-        List<NodeId> holders = reign.holders(offset, isSynced);
+        return reign == null ? List.of() : reign.holders(offset, isSynced);
+    }
+
+    @Override
+    public int copyCount(long offset, boolean isSynced) {
+        List<NodeId> holders = holders(offset, isSynced);
         return holders.size() - (holders.contains(replica.node()) ? 1 : 0);
     }
 
