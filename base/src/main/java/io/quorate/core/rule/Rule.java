@@ -503,6 +503,23 @@ public enum Rule {
     /// A time in which the node stood still is no wait.
     STANDSTILL_SHEDS_NOTHING(Part.OVERLOAD, "refuse the waiting requests after a pause"),
 
+    /// A table with eviction is brought back within its bound.
+    FULL_CACHE_EVICTS(Part.CAPACITY, "evict nothing from a full cache"),
+    /// An eviction deletes no key of another table in the same partition.
+    EVICTION_KEEPS_TO_TABLE(Part.CAPACITY, "evict any key of the partition"),
+    /// A volatile policy evicts no key without a TTL.
+    VOLATILE_EVICTION_NEEDS_TTL(Part.CAPACITY, "evict keys without a TTL under a volatile policy"),
+    /// A key that a client watches is not evicted.
+    EVICTION_SPARES_WATCHED(Part.CAPACITY, "evict a watched key"),
+    /// A key that a transaction holds is not evicted.
+    EVICTION_SPARES_HELD(Part.CAPACITY, "evict a key of a prepared transaction"),
+    /// A full table that can evict nothing refuses writes that may add data.
+    FULL_TABLE_REFUSES(Part.CAPACITY, "write beyond a quota"),
+    /// The size of a table includes the partitions that other shards lead.
+    SIZE_COUNTS_ALL_LEADERS(Part.CAPACITY, "ignore the sizes that other leaders report"),
+    /// After a failover or a move, the leader counts the keys that its partition has.
+    NEW_LEADER_COUNTS_KEYS(Part.CAPACITY, "count only the keys that were written in this reign"),
+
     /// A node has the metadata once all its shards have them.
     REACH_COUNTS_ALL_SHARDS(Part.SHARD, "take the first shard's metadata for that of its node"),
     /// The routes of two shards of a process have different names.
@@ -569,6 +586,9 @@ public enum Rule {
 
         /// More requests than a node can serve.
         OVERLOAD,
+
+        /// Tables with `max-bytes`: eviction and quotas.
+        CAPACITY,
 
         /// Several shards in a node.
         SHARD,

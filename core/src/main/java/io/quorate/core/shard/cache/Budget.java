@@ -1,5 +1,7 @@
 package io.quorate.core.shard.cache;
 
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Table;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -48,6 +50,7 @@ final class Budget {
     /// The shard's sizes in bytes at the last ticks, the oldest first.
     private final Deque<Long> ownSizes = new ArrayDeque<>();
 
+    private final Rules rules;
     private Table table;
     private Set<Integer> partitions = new TreeSet<>();
     private long othersBytes;
@@ -62,7 +65,8 @@ final class Budget {
     /// The same where nothing can be evicted.
     private double quota = Double.MAX_VALUE;
 
-    Budget(Table table) {
+    Budget(Table table, Rules rules) {
+        this.rules = rules;
         this.table = table;
     }
 
@@ -87,7 +91,7 @@ final class Budget {
     }
 
     void hear(int partition, Report report) {
-        if (liesIn(partition))
+        if (liesIn(partition) && rules.hold(Rule.SIZE_COUNTS_ALL_LEADERS))
             reports.merge(partition, report, (known, next) -> next.epoch() < known.epoch() ? known : next);
     }
 
@@ -155,7 +159,8 @@ final class Budget {
         long own = ownBytes();
         long total = own + othersBytes;
         if (!mayOthersEvict && shares.values().stream().noneMatch(Share::mayEvict)) {
-            return total >= bound() ? Answer.REFUSE : own > quota ? Answer.WAIT : Answer.GO;
+            if (total >= bound() && rules.hold(Rule.FULL_TABLE_REFUSES)) return Answer.REFUSE;
+            return own > quota ? Answer.WAIT : Answer.GO;
         }
         boolean isAhead = own > goal + SLACK * bound() * part;
         return isAhead || total > (1 + 2 * SLACK) * bound() ? Answer.WAIT : Answer.GO;

@@ -9,6 +9,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.Partition;
@@ -207,7 +208,8 @@ public final class Caches {
             partitions.siteOf(table.name()).ifPresent(site -> site.areas().forEach(area -> its.add(area.partition())));
             if (its.isEmpty()) continue; // the table comes or goes
             bounded.add(table.name());
-            budgets.computeIfAbsent(table.name(), _ -> new Budget(table)).follow(table, its);
+            budgets.computeIfAbsent(table.name(), _ -> new Budget(table, shard.rules()))
+                    .follow(table, its);
         }
         // Keys leave `default` with a table that adopts them.
         Set<String> all =
@@ -250,15 +252,21 @@ public final class Caches {
                 int sampleMax = Math.max(SAMPLE_KEYS_MIN, SAMPLE_KEYS / budget.partitionCount());
                 budget.lead(
                         number,
-                        new Share(meter, eviction, new Ranks(eviction, budget.clock, () -> ranksOfShare), sampleMax));
-                meter.count();
+                        new Share(
+                                meter,
+                                eviction,
+                                new Ranks(eviction, budget.clock, () -> ranksOfShare),
+                                sampleMax,
+                                shard.rules()));
+                if (shard.rules().hold(Rule.NEW_LEADER_COUNTS_KEYS)) meter.count();
             }
         }
         int shareCount = budgets.values().stream()
                 .filter(budget -> budget.table().capacity().evicts())
                 .mapToInt(budget -> budget.shares.size())
                 .sum();
-        ranksOfShare = Math.clamp(rankCountMax / Math.max(1, shareCount), RANKS_MIN, Integer.MAX_VALUE / 4);
+        ranksOfShare = shard.rules()
+                .limit(Math.clamp(rankCountMax / Math.max(1, shareCount), RANKS_MIN, Integer.MAX_VALUE / 4), 2);
     }
 
     private boolean isNeeded(int partition) {

@@ -1,6 +1,7 @@
 package io.quorate.core.shard.cache;
 
 import io.quorate.core.commitlog.Room;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.OwnRun;
@@ -49,7 +50,7 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
 
     /// Begins a round, if one is due, in the partitions that are not in one.
     void begin(Budget budget) {
-        if (!budget.isOver()) return;
+        if (!budget.isOver() || !storage.rules().hold(Rule.FULL_CACHE_EVICTS)) return;
         List<Share> free = budget.shares.values().stream()
                 .filter(share -> !share.isBusy && share.mayEvict() && takesWrites(share))
                 .toList();
@@ -123,7 +124,9 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
                 share.remove(Spots.of(scans.get(i).from()));
             for (Page.Row row : pages.get(i).rows()) {
                 Head head = Head.decode(row.value(), row.length());
-                if (!share.equals(share.meter.shareOf(row.key())) || !share.mayEvict(row.key(), head)) {
+                boolean isOwn = share.equals(share.meter.shareOf(row.key()))
+                        || !storage.rules().hold(Rule.EVICTION_KEEPS_TO_TABLE);
+                if (!isOwn || !share.mayEvict(row.key(), head)) {
                     if (!isSearch) share.ranks.remove(Spots.of(row.key()));
                     continue;
                 }
@@ -167,9 +170,10 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
 
     /// False if a transaction, or a command that runs in pieces, relies on a key.
     private boolean isFree(Partition partition, Key key, Head head) {
-        if (partition.isProtected(key) || isWatched.test(key.head())) return false;
+        if (partition.isProtected(key)
+                || isWatched.test(key.head()) && storage.rules().hold(Rule.EVICTION_SPARES_WATCHED)) return false;
         RowGate gate = partition.locks().gate(LockTable.Access.WRITE);
-        if (gate == null) return true;
+        if (gate == null || !storage.rules().hold(Rule.EVICTION_SPARES_HELD)) return true;
         boolean changesCounts = key.database() != 0 || head.hasTimes();
         return !gate.stops(key.head(), true)
                 && !gate.stops(RowGate.ANY_WRITE, true)

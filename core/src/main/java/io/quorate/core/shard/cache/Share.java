@@ -1,6 +1,8 @@
 package io.quorate.core.shard.cache;
 
 import io.quorate.core.collection.Extent;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
@@ -49,9 +51,11 @@ final class Share {
 
     private final Eviction eviction;
     private final int sampleMax;
+    private final Rules rules;
     private Sizes sizes;
 
-    Share(Meter meter, Eviction eviction, Ranks ranks, int sampleMax) {
+    Share(Meter meter, Eviction eviction, Ranks ranks, int sampleMax, Rules rules) {
+        this.rules = rules;
         this.meter = meter;
         this.eviction = eviction;
         this.ranks = ranks;
@@ -92,7 +96,7 @@ final class Share {
         byte[] bytes = row.bytes();
         int end = Math.min(bytes.length, Key.HEAD_PREFIX + STAGED.length);
         return eviction != Eviction.NONE
-                && (head.expires() || !eviction.isVolatile())
+                && (head.expires() || !eviction.isVolatile() || !rules.hold(Rule.VOLATILE_EVICTION_NEEDS_TTL))
                 && !Arrays.equals(bytes, Key.HEAD_PREFIX, end, STAGED, 0, STAGED.length);
     }
 

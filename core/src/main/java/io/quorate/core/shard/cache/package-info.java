@@ -7,8 +7,8 @@
 /// Holds: an eviction is an ordinary record of the log, and deletes only keys of a table that asks for it, which no
 /// transaction holds or watches. Reports may be lost, repeated and late: that costs only precision.
 ///
-/// May use `bulk`, `collection`, `command`, `commitlog`, `identity`, `rpc`, `shard.env`, `shard.hold`, `shard.multi`,
-/// `shard.partition`, `shard.request`, `shard.slots`, `store`, `table`, `wire`.
+/// May use `bulk`, `collection`, `command`, `commitlog`, `identity`, `rpc`, `rule`, `shard.env`, `shard.hold`,
+/// `shard.multi`, `shard.partition`, `shard.request`, `shard.slots`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.shard.cache;
 
