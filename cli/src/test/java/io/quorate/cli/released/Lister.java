@@ -24,7 +24,9 @@ final class Lister {
 
     /// The options of tables that the releases know; later ones do not count.
     private static final List<String> OPTIONS =
-            List.of("name replication n zones partition ack read reads durability once r w conflict".split(" ", -1));
+            List.of(("name replication n zones partition ack read reads durability once r w conflict"
+                            + " split-bytes buckets salt max-bytes evict commit-wait")
+                    .split(" ", -1));
 
     private final RespClient client;
     private final Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
@@ -45,6 +47,7 @@ final class Lister {
             for (int database = 0; database < DATABASES; database++) {
                 ask(client, "SELECT", String.valueOf(database));
                 if (hasLeases) lister.locks(database);
+                lister.ranges(database);
                 lister.keys(database);
             }
             return lister.listing;
@@ -83,6 +86,14 @@ final class Lister {
         for (var lock : eachNamed(list("LOCKS"), "name", "token")) add("#lock", lock, database);
     }
 
+    private void ranges(int database) throws IOException {
+        for (var table : tables.entrySet()) {
+            if (!"range".equals(table.getValue().get("partition"))) continue;
+            List<?> ordered = list("RANGE", table.getKey(), "-", "+");
+            if (!ordered.isEmpty()) add("#range", table.getKey(), ordered, database);
+        }
+    }
+
     private void add(Object... parts) {
         listing.others().add(Listing.line(parts));
     }
@@ -92,6 +103,12 @@ final class Lister {
     private void keys(int database) throws IOException {
         List<String> names = new ArrayList<>();
         for (String name : names()) {
+            if (isSalted(name)) {
+                String type = (String) ask(client, "TYPE", name);
+                Object value = value(name, type, ask(client, read(name, type)));
+                listing.keys().put(Listing.name(database, name), new Listing.Key(type, -1, value));
+                continue;
+            }
             if (!"siblings".equals(tableOf(name).get("conflict"))) {
                 names.add(name);
                 continue;
@@ -112,6 +129,11 @@ final class Lister {
                 listing.keys().put(Listing.name(database, some.get(i)), key);
             }
         }
+    }
+
+    /// Salted keys have no deadlines.
+    private boolean isSalted(String key) {
+        return tableOf(key).containsKey("salt");
     }
 
     private Map<String, String> tableOf(String key) {
@@ -154,7 +176,7 @@ final class Lister {
     /// The fields by name, each with its value, and with its deadline if it has one.
     private List<List<Object>> fields(String name, List<List<Object>> fields) throws IOException {
         fields.sort(Comparator.comparing(field -> (String) field.getFirst()));
-        if ("quorum".equals(tableOf(name).get("replication"))) return fields;
+        if ("quorum".equals(tableOf(name).get("replication")) || isSalted(name)) return fields;
         var request = new ArrayList<>(List.of("HPEXPIRETIME", name, "FIELDS", String.valueOf(fields.size())));
         for (List<Object> field : fields) request.add((String) field.getFirst());
         List<?> deadlines = list(request.toArray(String[]::new));

@@ -7,6 +7,7 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,27 @@ final class Mixture {
                 Lister.ask(there, "SUBSCRIBE", "news");
                 Lister.ask(here, "PUBLISH", "news", text);
                 assertThat(there.receive()).isEqualTo(List.of("message", "news", text));
+            }
+        }
+    }
+
+    /// Splits a new range table through each node, and then writes and reads over all its ranges.
+    void checkMoves(String table) throws IOException {
+        for (int node = 0; node < cluster.size(); node++) {
+            try (var client = new RespClient(cluster.port(node))) {
+                if (node == 0) Lister.ask(client, "TABLE", "CREATE", table, "partition=range");
+                List<String> keys = List.of(table + ":0", table + ":1", table + ":2", table + ":3");
+                String value = "through " + node;
+                var write = new ArrayList<>(List.of("MSET"));
+                for (String key : keys) write.addAll(List.of(key, value));
+                Lister.ask(client, write.toArray(String[]::new));
+                Lister.ask(client, "TABLE", "SPLIT", table, keys.get(node + 1));
+
+                var read = new ArrayList<>(List.of("EVAL", "return redis.call('MGET', unpack(KEYS))", "4"));
+                read.addAll(keys);
+                assertThat(Lister.ask(client, read.toArray(String[]::new))).isEqualTo(Collections.nCopies(4, value));
+                assertThat((List<?>) Lister.ask(client, "TABLE", "PARTITIONS", table))
+                        .hasSize(node + 2);
             }
         }
     }

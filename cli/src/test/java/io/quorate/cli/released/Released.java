@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,13 +17,16 @@ import java.util.zip.ZipInputStream;
 
 /// Programs and data of earlier releases, from `src/test/resources/released`.
 final class Released {
+    /// The feature level of the newest release.
+    static final int NEWEST = 10;
+
     private static final String JAR = ".jar";
 
     private Released() {}
 
     /// The feature levels of the available programs: the newest that each one supports.
     static List<Integer> levels() {
-        return List.of(0, 3);
+        return List.of(0, 3, NEWEST);
     }
 
     /// The jars of a program, without its libraries.
@@ -30,6 +34,13 @@ final class Released {
         try (Stream<Path> files = Files.list(folder("level-" + level))) {
             return files.filter(file -> file.toString().endsWith(JAR)).sorted().toList();
         }
+    }
+
+    /// Loads the classes of a program, beside those of the current one.
+    static URLClassLoader program(int level) throws IOException {
+        List<URL> urls = new ArrayList<>();
+        for (Path jar : jars(level)) urls.add(jar.toUri().toURL());
+        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
     /// The class path of a program, with the libraries of the current build.

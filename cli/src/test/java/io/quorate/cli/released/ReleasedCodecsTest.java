@@ -7,14 +7,11 @@ import io.quorate.core.identity.Versioned;
 import io.quorate.core.log.MessageCodec;
 import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.wire.ByteSink;
-import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -24,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Older programs must read the messages of the current one, and the other way round.
 ///
@@ -74,7 +72,7 @@ class ReleasedCodecsTest {
     @ParameterizedTest
     @MethodSource("levels")
     void messagesAndChangesAreReadByBoth(int level) throws Exception {
-        try (URLClassLoader old = program(level)) {
+        try (URLClassLoader old = Released.program(level)) {
             for (Codec codec : CODECS) {
                 for (Object sample : samples(codec)) {
                     if (!isSent(old, level, (Versioned) sample)) continue;
@@ -93,7 +91,7 @@ class ReleasedCodecsTest {
     @ParameterizedTest
     @MethodSource("levels")
     void messagesBetweenReplicasAreReadByBoth(int level) throws Exception {
-        try (URLClassLoader old = program(level)) {
+        try (URLClassLoader old = Released.program(level)) {
             var codec = new Codec("log.MessageCodec", "log.MessageCodecTest", "framed", "");
             Method write = accessible(Class.forName(CORE + codec.tests())
                     .getDeclaredMethod("encode", Class.forName(CORE + "log.Framed")));
@@ -110,7 +108,7 @@ class ReleasedCodecsTest {
     @ParameterizedTest
     @MethodSource("levels")
     void repliesAreReadByBoth(int level) throws Exception {
-        try (URLClassLoader old = program(level)) {
+        try (URLClassLoader old = Released.program(level)) {
             var codec = new Codec(level == 0 ? "route.ReplyCodec" : "command.ReplyCodec", "", "", "command.Reply");
             var present = new Codec("command.ReplyCodec", "", "", "command.Reply");
             for (Reply reply : REPLIES) {
@@ -126,7 +124,7 @@ class ReleasedCodecsTest {
     void forwardedRequestsAreReadByBoth(int level) throws Exception {
         byte[] ofTheDefaultUser = {1, 2, 3, 4, 1, 1, 4, 'P', 'I', 'N', 'G'};
         byte[] ofAlice = {1, 2, 3, 4, 1, 1, 4, 'P', 'I', 'N', 'G', 5, 'a', 'l', 'i', 'c', 'e'};
-        try (URLClassLoader old = program(level)) {
+        try (URLClassLoader old = Released.program(level)) {
             ClassLoader today = getClass().getClassLoader();
             assertThat(requestReadBy(old, requestReadBy(today, ofTheDefaultUser)))
                     .isEqualTo(ofTheDefaultUser);
@@ -144,12 +142,12 @@ class ReleasedCodecsTest {
 
     /// Every frame begins with the number of its shard, and older programs have only one shard.
     @ParameterizedTest
-    @MethodSource("levels")
+    @ValueSource(ints = {0, 3})
     void olderProgramsSkipTheShardNumberOfAFrame(int level) throws Exception {
         var frame = new ByteSink(64);
         ShardNumber.FIRST.put(frame);
         frame.putBytes(new byte[] {(byte) FIRST_PASSENGER, 0, 0, 0, 1, 7});
-        try (URLClassLoader old = program(level)) {
+        try (URLClassLoader old = Released.program(level)) {
             List<Object> received = new ArrayList<>();
             Class<?> passenger = old.loadClass(CORE + "node.Passenger");
             Object replicas = replicas(old);
@@ -219,16 +217,10 @@ class ReleasedCodecsTest {
 
     // ---- Reflection ----
 
-    private static URLClassLoader program(int level) throws IOException {
-        List<URL> jars = new ArrayList<>();
-        for (Path jar : Released.jars(level)) jars.add(jar.toUri().toURL());
-        return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-    }
-
     /// Loads a class by its present name: older programs have `node` undivided.
     private static Class<?> load(ClassLoader program, String name) throws ClassNotFoundException {
-        boolean isPresent = program.equals(ReleasedCodecsTest.class.getClassLoader());
-        return program.loadClass(isPresent ? name : name.replace(".node.transport.", ".node."));
+        boolean isDivided = program.getResource("io/quorate/core/node/transport/ControlCodec.class") != null;
+        return program.loadClass(isDivided ? name : name.replace(".node.transport.", ".node."));
     }
 
     private static List<?> samples(Codec codec) throws ReflectiveOperationException {

@@ -2,11 +2,15 @@ package io.quorate.cli.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.node.NodeProcess;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Data in each released format can be opened completely, and accepts new writes.
 @Tag("slow")
@@ -38,7 +43,7 @@ class ReleasedDataTest {
     private Path folder;
 
     static List<String> formats() {
-        return List.of("format-3", "format-6");
+        return List.of("format-3", "format-6", "format-9");
     }
 
     @ParameterizedTest
@@ -65,17 +70,30 @@ class ReleasedDataTest {
         }
     }
 
-    @Test
-    void aClustersBackupIsRestoredAndFoundsACluster() throws Exception {
-        Listing written = Released.unpack("format-6/cluster-backup", folder);
-        int peerPort = FreePorts.next();
-        try (var node = start(
-                restored(),
-                "--name=n1",
-                "--join=127.0.0.1:" + peerPort,
-                "--peer-port=" + peerPort,
-                "--direct-port=" + FreePorts.next())) {
+    @ParameterizedTest
+    @ValueSource(strings = {"format-6", "format-9"})
+    void aClustersBackupIsRestoredAndFoundsACluster(String format) throws Exception {
+        Listing written = Released.unpack(format + "/cluster-backup", folder);
+        try (var node = found(restored(), List.of())) {
             compareAndWrite(node.port(), written);
+        }
+    }
+
+    @Test
+    void aBackupInS3FoundsACluster() throws Exception {
+        Listing written = Released.unpack("format-9/s3-backup", folder);
+        HttpServer objects = SimpleFileServer.createFileServer(
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), folder.resolve("data"), SimpleFileServer.OutputLevel.NONE);
+        objects.start();
+        List<String> flags = List.of(
+                "-Daws.endpointUrl=http://127.0.0.1:" + objects.getAddress().getPort(),
+                "-Daws.region=us-east-1",
+                "-Daws.accessKeyId=any",
+                "-Daws.secretAccessKey=any");
+        try (var node = found(folder.resolve("restored"), flags, "--restore=s3://backups/c")) {
+            compareAndWrite(node.port(), written);
+        } finally {
+            objects.stop(0);
         }
     }
 
@@ -179,12 +197,27 @@ class ReleasedDataTest {
         return data;
     }
 
+    /// Starts a node that founds a cluster alone.
+    private NodeProcess found(Path data, List<String> flags, String... options) throws IOException {
+        int peerPort = FreePorts.next();
+        Stream<String> own = Stream.of(
+                "--name=n1",
+                "--join=127.0.0.1:" + peerPort,
+                "--peer-port=" + peerPort,
+                "--direct-port=" + FreePorts.next());
+        return start(data, flags, Stream.concat(own, Stream.of(options)).toArray(String[]::new));
+    }
+
     private NodeProcess start(Path data, String... options) throws IOException {
+        return start(data, List.of(), options);
+    }
+
+    private NodeProcess start(Path data, List<String> flags, String... options) throws IOException {
         var words = new ArrayList<>(List.of("start", "--port=0", "--admin-port=-1", "--data=" + data));
         words.addAll(List.of(options));
         Path users = folder.resolve("users.acl");
         if (Files.exists(users)) words.add("--set=aclfile=" + users);
-        return NodeProcess.run(ClusterProcesses.BRIEF, words.toArray(String[]::new));
+        return NodeProcess.run(flags, words.toArray(String[]::new));
     }
 
     /// Sends `kill -9` as soon as the node has changed a part of its folder.

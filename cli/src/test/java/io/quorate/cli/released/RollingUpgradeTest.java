@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of an earlier release node by node, with a downgrade in between, while clients work.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeTest {
     private static final int NODES = 3;
@@ -43,14 +43,27 @@ class RollingUpgradeTest {
     @TempDir
     private Path folder;
 
-    static List<Integer> levels() {
-        return Released.levels();
+    @Test
+    @Tag("slow")
+    void clientsWorkWhileTheNewestReleaseIsUpgradedAndTakenBack() throws Exception {
+        upgrade(Released.NEWEST);
+    }
+
+    static List<Integer> olderLevels() {
+        return Released.levels().stream()
+                .filter(level -> level < Released.NEWEST)
+                .toList();
     }
 
     @ParameterizedTest
-    @MethodSource("levels")
+    @MethodSource("olderLevels")
+    @Tag("faults")
+    void clientsWorkWhileAnOlderReleaseIsUpgradedAndTakenBack(int level) throws Exception {
+        upgrade(level);
+    }
+
     @SuppressWarnings("try") // the workload is complete only once it is closed
-    void clientsWorkWhileEachNodeIsUpgradedAndTakenBack(int level) throws Exception {
+    private void upgrade(int level) throws Exception {
         String old = Released.classPath(level);
         List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
                 .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve(ClusterProcesses.name(node))))
@@ -66,8 +79,10 @@ class RollingUpgradeTest {
                 mixture.check("one new");
                 if (level < FeatureLevel.SESSIONS) checkSessions(cluster);
                 else mixture.checkServices("one new");
+                if (level >= FeatureLevel.MOVES) mixture.checkMoves("first");
                 run(cluster, workload, 1, Released.today());
                 mixture.check("two new");
+                if (level >= FeatureLevel.MOVES) mixture.checkMoves("second");
                 run(cluster, workload, 0, old);
                 mixture.check("one taken back");
                 if (level >= FeatureLevel.SESSIONS) mixture.checkServices("one taken back");
@@ -77,7 +92,11 @@ class RollingUpgradeTest {
                 replace(cluster, 1, old);
                 workload.awaitAnswers(ANSWERS);
                 mixture.check("one replaced by an old one");
-                finishUpgrade(cluster, workload);
+                if (level < FeatureLevel.TRANSACTIONS)
+                    assertThat(ask(cluster, 0, "MSET", "from", "1", "to", "2"))
+                            .asString()
+                            .contains("CROSSSLOT", "upgrade finish");
+                if (level < FeatureLevel.NEWEST) finishUpgrade(cluster, workload);
             }
             assertThat(workload.violations()).isEmpty();
         }
@@ -85,7 +104,6 @@ class RollingUpgradeTest {
 
     /// The successor of the second node still runs the old program.
     private static void finishUpgrade(ClusterProcesses cluster, ClusterWorkload workload) throws Exception {
-        assertThat(ask(cluster, 0, "MSET", "from", "1", "to", "2")).asString().contains("CROSSSLOT", "upgrade finish");
         String[] finish = {"upgrade", "finish", "--yes", "--port", Integer.toString(cluster.port(0))};
         try (var early = NodeProcess.run(List.of(), finish)) {
             assertThat(early.awaitEnd()).isEqualTo(1);
