@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -144,6 +145,13 @@ final class SimCommand implements Callable<Integer> {
     private Profile profile = Profile.NODE;
 
     @Option(
+            names = "--first-seed",
+            paramLabel = "S",
+            converter = SeedText.class,
+            description = "With --seeds or --storms: run the seeds from S on, instead of fresh ones.")
+    private @Nullable Long firstSeed;
+
+    @Option(
             names = "--without",
             paramLabel = "RULE",
             description = "With --seed or --explore: switch off one rule, to see which check notices."
@@ -161,6 +169,10 @@ final class SimCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         if (without != null && what.seed == null && !what.explore) {
             throw new ParameterException(spec.commandLine(), "--without: " + without + " (needs --seed or --explore)");
+        }
+        if (firstSeed != null && what.seeds == null && what.storms == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--first-seed: " + firstSeed + " (needs --seeds or --storms)");
         }
         Profile tried = what.explore ? Profile.LOG : profile;
         if (without != null && !tried.rules().contains(without)) {
@@ -198,10 +210,15 @@ final class SimCommand implements Callable<Integer> {
         boolean isGood = what.mutations
                 ? new MutationTable(profile, Progress.isTerminal(), out).run()
                 : what.seeds != null
-                        ? new Storm(profile, what.seeds, Progress.isTerminal(), out).run()
+                        ? storm(profile, what.seeds, out)
                         : Replay.run(profile, Objects.requireNonNull(what.seed), Optional.ofNullable(without), out);
         out.flush();
         return isGood ? 0 : 1;
+    }
+
+    private boolean storm(Profile of, int seedCount, PrintWriter out) throws InterruptedException {
+        OptionalLong first = firstSeed == null ? OptionalLong.empty() : OptionalLong.of(firstSeed);
+        return new Storm(of, seedCount, first, Progress.isTerminal(), out).run();
     }
 
     private boolean storm(Map<Profile, Integer> seedCounts, PrintWriter out) throws InterruptedException {
@@ -218,8 +235,9 @@ final class SimCommand implements Callable<Integer> {
         });
         boolean isGood = true;
         for (Map.Entry<Profile, Integer> storm : seedCounts.entrySet()) {
-            out.println(storm.getValue() + " fresh seeds of the profile " + storm.getKey());
-            boolean isPassed = new Storm(storm.getKey(), storm.getValue(), Progress.isTerminal(), out).run();
+            out.println(storm.getValue() + (firstSeed == null ? " fresh" : " fixed") + " seeds of the profile "
+                    + storm.getKey());
+            boolean isPassed = storm(storm.getKey(), storm.getValue(), out);
             out.println(isPassed ? "storm passed" : "storm failed");
             out.flush();
             isGood &= isPassed;

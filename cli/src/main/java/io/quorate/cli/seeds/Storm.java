@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -21,20 +22,23 @@ public final class Storm {
 
     private final Profile profile;
     private final int seeds;
+    private final OptionalLong firstSeed;
     private final LongFunction<SeedResult> simulation;
     private final boolean isTerminal;
     private final PrintWriter out;
     private final Tally tally;
 
-    /// @param seeds number of seeds to run, at least 1; each is drawn at random
+    /// @param seeds number of seeds to run, at least 1
+    /// @param firstSeed the first of consecutive seeds; without it, each is drawn at random
     /// @param isTerminal true if `out` is a terminal
-    public Storm(Profile profile, int seeds, boolean isTerminal, PrintWriter out) {
-        this(profile, seeds, profile::run, profile.rareEvents(), isTerminal, out);
+    public Storm(Profile profile, int seeds, OptionalLong firstSeed, boolean isTerminal, PrintWriter out) {
+        this(profile, seeds, firstSeed, profile::run, profile.rareEvents(), isTerminal, out);
     }
 
     Storm(
             Profile profile,
             int seeds,
+            OptionalLong firstSeed,
             LongFunction<SeedResult> simulation,
             Collection<String> rareEvents,
             boolean isTerminal,
@@ -42,6 +46,7 @@ public final class Storm {
         if (seeds < 1) throw new IllegalArgumentException("--seeds: " + seeds + " (must be at least 1)");
         this.profile = profile;
         this.seeds = seeds;
+        this.firstSeed = firstSeed;
         this.simulation = simulation;
         this.isTerminal = isTerminal;
         this.out = out;
@@ -67,7 +72,7 @@ public final class Storm {
         try (var executor = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             var runs = new ExecutorCompletionService<SeedResult>(executor);
             for (int i = 0; i < seeds; i++) {
-                long seed = random.nextLong();
+                long seed = firstSeed.isPresent() ? firstSeed.getAsLong() + i : random.nextLong();
                 runs.submit(() -> simulation.apply(seed));
             }
             for (int i = 0; i < seeds; i++) {

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,14 @@ class StormTest {
     private final StringWriter out = new StringWriter();
 
     private boolean run(int seeds, LongFunction<SeedResult> simulation) throws InterruptedException {
-        return new Storm(Profile.NODE, seeds, simulation, List.of("torn tail cut"), false, new PrintWriter(out, true))
+        return new Storm(
+                        Profile.NODE,
+                        seeds,
+                        OptionalLong.of(7),
+                        simulation,
+                        List.of("torn tail cut"),
+                        false,
+                        new PrintWriter(out, true))
                 .run();
     }
 
@@ -36,6 +44,12 @@ class StormTest {
                 .contains("20 seeds in", "simulated 600 s", "10,000 operations, 100 faults injected")
                 .containsPattern("torn tail cut +40\n")
                 .endsWith("clean: 0 of 20 seeds failed\n");
+    }
+
+    @Test
+    void aFirstSeedFixesAllSeeds() throws InterruptedException {
+        run(3, seed -> result(seed, Optional.of("lost"), Map.of()));
+        assertThat(out.toString()).contains("--seed 7\n", "--seed 8\n", "--seed 9\n");
     }
 
     @Test
@@ -67,6 +81,7 @@ class StormTest {
         new Storm(
                         Profile.LOG,
                         1,
+                        OptionalLong.empty(),
                         seed -> result(seed, Optional.of("lost"), Map.of()),
                         List.of(),
                         false,
