@@ -49,10 +49,15 @@
     <quorate.commit/>
     <!-- A commit whose files the formatter need not look at. ./quorate test sets it. -->
     <quorate.formatted>NONE</quorate.formatted>
-    <!-- The tests to run, as an expression of JUnit's tags. ./quorate test sets it to one of its two levels. The
-         modules on Spark ignore it: all their tests are slow. -->
+    <!-- The tests to run, as an expression of JUnit's tags. ./quorate test sets it for its level. The modules on
+         Spark have their own: the soak group `batch` runs all their tests. -->
     <quorate.tags/>
+    <quorate.spark.tags/>
     <quorate.module.tags>${quorate.tags}</quorate.module.tags>
+    <!-- The jars of earlier releases. -->
+    <quorate.released>${maven.multiModuleProjectDirectory}/cli/src/test/resources/released</quorate.released>
+    <!-- The profile `lint` turns the check of the API on. -->
+    <japicmp.skip>true</japicmp.skip>
     <!-- Where the profile `tarball` collects files for dist/package. -->
     <quorate.parts>${maven.multiModuleProjectDirectory}/target/parts</quorate.parts>
 
@@ -326,6 +331,37 @@
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
+        <!-- Wall: programs that use the Java API of the last release still compile and link. Each module with an API
+             names its classes; docs/reference/java-api.md lists them for users. -->
+        <plugin>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp-maven-plugin</artifactId>
+          <version>0.27.0</version>
+          <configuration>
+            <oldVersion>
+              <file>
+                <path>${quorate.released}/level-10/${project.artifactId}.jar</path>
+              </file>
+            </oldVersion>
+            <parameter>
+              <onlyModified>true</onlyModified>
+              <includeExclusively>true</includeExclusively>
+              <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              <skipHtmlReport>true</skipHtmlReport>
+              <skipXmlReport>true</skipXmlReport>
+              <skipMarkdownReport>true</skipMarkdownReport>
+            </parameter>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -422,7 +458,12 @@
           <systemPropertyVariables>
             <!-- The root of the repository, where tests look for files. -->
             <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
+            <!-- For NoBugs, which fails a test if one of its nodes has written to QUORATE_BUG_FILE. -->
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
+          <environmentVariables>
+            <QUORATE_BUG_FILE>${project.build.directory}/node-bugs.log</QUORATE_BUG_FILE>
+          </environmentVariables>
         </configuration>
       </plugin>
 
@@ -588,6 +629,9 @@
           <name>!quick</name>
         </property>
       </activation>
+      <properties>
+        <japicmp.skip>false</japicmp.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -17,7 +17,7 @@
     <!-- The executors of a cluster may run on Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <quorate.module.tags/>
+    <quorate.module.tags>${quorate.spark.tags}</quorate.module.tags>
   </properties>
 
   <dependencies>

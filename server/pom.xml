@@ -201,6 +201,21 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <includes>
+              <include>io.quorate.server.Node</include>
+              <include>io.quorate.server.QuorateCluster</include>
+              <include>io.quorate.server.StartException</include>
+              <include>io.quorate.server.config</include>
+              <include>io.quorate.server.tls.Credentials</include>
+            </includes>
+          </parameter>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>

@@ -17,7 +17,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Tests run nodes in their own process, and nodes need Java 25. -->
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <quorate.module.tags/>
+    <quorate.module.tags>${quorate.spark.tags}</quorate.module.tags>
   </properties>
 
   <dependencies>
@@ -53,6 +53,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <includes>
+              <include>io.quorate.spark</include>
+            </includes>
+          </parameter>
+        </configuration>
+      </plugin>
       <!-- target/quorate-spark-all.jar, the one jar for spark-submit. Its libraries are relocated, because Spark or the
            application may have other versions of them. -->
       <plugin>
@@ -144,7 +155,7 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- The essential tests again: on the newest Spark, and with the jar that users get. -->
+          <!-- The essential tests on the newest Spark, with the jar that users get. CI runs them only here. -->
           <execution>
             <id>newest-spark</id>
             <phase>integration-test</phase>

@@ -17,7 +17,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <quorate.module.tags/>
+    <quorate.module.tags>${quorate.spark.tags}</quorate.module.tags>
   </properties>
 
   <dependencies>

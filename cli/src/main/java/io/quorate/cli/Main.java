@@ -20,7 +20,7 @@ import picocli.CommandLine.ParseResult;
         footer = {
             "",
             "From a checkout also:",
-            "  ./quorate test     the fast tests; with --slow all others",
+            "  ./quorate test     the fast tests; with --slow or --soak the others",
             "  ./quorate mvn ...  Maven on the right JDK",
             "  ./quorate install  client, connector and embedded node for Maven",
             "  ./quorate package  a tarball with its own runtime"

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RowCacheTest {
@@ -76,7 +77,7 @@ class RowCacheTest {
                     Version found = cache.get(0, key(number), NEWEST);
                     if (found != null) {
                         Version expected = newest.get(key(number));
-                        assertThat(found).usingRecursiveComparison().isEqualTo(expected);
+                        assertThat(parts(found)).isEqualTo(parts(expected));
                         assertThat(found.isAbsent()).isEqualTo(expected != null && expected.isAbsent());
                     }
                 }
@@ -165,7 +166,7 @@ class RowCacheTest {
         all.forEach(version -> cache.put(0, version));
         for (Version version : all) {
             Version found = cache.get(0, version.key, NEWEST);
-            assertThat(found).usingRecursiveComparison().isEqualTo(version);
+            assertThat(parts(found)).isEqualTo(parts(version));
             assertThat(found).extracting(Version::isAbsent).isEqualTo(version.isAbsent());
         }
     }
@@ -311,5 +312,10 @@ class RowCacheTest {
             plain.put(3, version);
             prefetching.put(3, version);
         }
+    }
+
+    /// Everything that a version holds, in a form that compares by value.
+    private static List<Object> parts(@Nullable Version version) {
+        return version == null ? List.of() : List.of(version.key, version.lsn, ByteBuffer.wrap(version.value()));
     }
 }

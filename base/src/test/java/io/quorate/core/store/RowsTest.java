@@ -2,6 +2,7 @@ package io.quorate.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.WriteSet.Change;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RowsTest {
@@ -23,8 +25,10 @@ class RowsTest {
     private static final RowKey END = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void readsReturnTheNewestVersionWhereverItIs() {
-        for (long seed = 0; seed < 400; seed++) new Story(seed).play();
+        for (long seed = 0; seed < Soak.count(50, 400); seed++) new Story(seed).play();
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.quorate.cli.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.cluster.ClusterProcesses;
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import io.quorate.server.client.RespClient;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ class FailoverTest {
     @Test
     void everyLibraryIsServedAgainToldNothingWrongAndFindsTheNewLeader() throws Exception {
         Scripts.install();
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         // A separate cluster, because a node that was in trouble leads nothing for a while.
         try (var nodes = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF);
                 var workload = new LiveWorkload(new SplittableRandom(seed))) {

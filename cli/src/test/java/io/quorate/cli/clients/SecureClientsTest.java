@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.cli.cluster.ClusterProcesses;
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import io.quorate.server.Node;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
@@ -97,7 +97,7 @@ class SecureClientsTest {
     void aClusterServesAllOfThemAgainAfterALeaderIsKilledAndTellsThemNothingWrong() throws Exception {
         List<String> options = new ArrayList<>(List.of("--set=tls-peers=require"));
         for (String setting : settings) options.add(setting.startsWith("tls-") ? "--" + setting : "--set=" + setting);
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         try (var nodes = ClusterProcesses.startWithTls(NODES, folder, options);
                 var workload = new LiveWorkload(new SplittableRandom(seed));
                 RespClient first = login.connect(nodes.port(0))) {

@@ -2,7 +2,7 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -28,7 +28,7 @@ class ClusterFaultsTest {
 
     @Test
     void acknowledgedWritesSurviveKilledNodes() throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             var workload = ClusterWorkload.start(cluster, random.split()).sparing();
@@ -59,7 +59,7 @@ class ClusterFaultsTest {
 
     @Test
     void aNodeThatStandsStillIsReplacedAndAnswersNothingStaleWhenItGoesOn() throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             var workload = ClusterWorkload.start(cluster, random.split()).sparing();

@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ class NetworkFaultsTest {
 
     @Test
     void repliesStayTrueDespiteCutLinksAndPacketLoss() throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         try (var hosts = Privileged.open(() -> Hosts.open(NODES));
                 var cluster = ClusterProcesses.start(sites(hosts), folder, ClusterProcesses.BRIEF)) {

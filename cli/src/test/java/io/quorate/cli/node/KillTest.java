@@ -2,7 +2,7 @@ package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -26,7 +26,7 @@ class KillTest {
     @ParameterizedTest
     @ValueSource(strings = {"fsync", "buffered"})
     void killedNodeHasAllThatItAcknowledgedAndNothingElse(String durability) throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         var ledger = new Ledger();
         for (int kill = 1; kill <= KILLS; kill++) {

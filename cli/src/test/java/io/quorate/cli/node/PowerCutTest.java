@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
 import io.quorate.cli.cluster.MountedDisk;
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -37,7 +37,7 @@ class PowerCutTest {
 
     @Test
     void cutFileSystemHasAllThatWasAcknowledgedAndNothingElse() throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         var ledger = new Ledger();
         try (var disk = Privileged.open(() -> MountedDisk.ext4(DISK_MEGABYTES))) {
@@ -66,7 +66,7 @@ class PowerCutTest {
 
     @Test
     void bufferedWritesOlderThanTheLossWindowSurviveACutAndNothingIsThereWithoutWhatCameBefore() throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         try (var disk = Privileged.open(() -> MountedDisk.ext4(DISK_MEGABYTES))) {
             for (int cut = 1; cut <= CUTS_BUFFERED; cut++) {
@@ -94,7 +94,7 @@ class PowerCutTest {
 
     @Test
     void lostDiskCacheCostsNothingThatWasAcknowledged(@TempDir Path data) throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         assertThat(cutDiskCache(data, "honest", seed)).as("seed %d", seed).isEmpty();
     }
 

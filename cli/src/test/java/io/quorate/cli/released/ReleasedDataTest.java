@@ -83,7 +83,9 @@ class ReleasedDataTest {
     void aBackupInS3FoundsACluster() throws Exception {
         Listing written = Released.unpack("format-9/s3-backup", folder);
         HttpServer objects = SimpleFileServer.createFileServer(
-                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), folder.resolve("data"), SimpleFileServer.OutputLevel.NONE);
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
+                folder.resolve("data"),
+                SimpleFileServer.OutputLevel.NONE);
         objects.start();
         List<String> flags = List.of(
                 "-Daws.endpointUrl=http://127.0.0.1:" + objects.getAddress().getPort(),

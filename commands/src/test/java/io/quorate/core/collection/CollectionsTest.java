@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -269,6 +270,7 @@ class CollectionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 2_000})
+    @Tag("slow")
     void manyScoresAreChangedAtATime(int nameCount) {
         var random = new SplittableRandom(nameCount);
         var shelf = new Shelf();

@@ -4,6 +4,7 @@ import static io.quorate.core.control.Samples.newcomer;
 import static io.quorate.core.control.Samples.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -72,8 +74,10 @@ class ControllerTest {
 
     @ParameterizedTest
     @EnumSource(Flap.class)
+    @Tag("fast")
+    @Tag("seeds")
     void oneNodeThatFlapsCausesAtMostOneLeaderChangeForEachPartitionInTenMinutes(Flap flap) {
-        for (long seed = 1; seed <= 8; seed++) {
+        for (long seed = 1; seed <= Soak.count(1, 8); seed++) {
             Random random = new Random(seed);
             var world = ControllerWorld.of(3 + random.nextInt(3), 16);
             world.run(random.nextBoolean() ? Duration.ofSeconds(1) : Duration.ofMinutes(12));
@@ -114,6 +118,8 @@ class ControllerTest {
     /// The controller stops together with its node, and the next one remembers nothing.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("fast")
+    @Tag("seeds")
     void aMinuteAfterARollingRestartEveryNodeLeadsItsShare(int controller) {
         var world = ControllerWorld.of(3, 64);
         world.run(Duration.ofSeconds(1));
@@ -128,7 +134,7 @@ class ControllerTest {
         world.run(Duration.ofSeconds(55));
         assertThat(leaders(world)).isEqualTo(before);
         world.forgetLeaderChanges();
-        world.run(Duration.ofMinutes(30));
+        world.run(Duration.ofMinutes(Soak.count(2, 30)));
         assertThat(world.leaderChanges()).isEmpty();
     }
 
@@ -316,8 +322,10 @@ class ControllerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 7})
+    @Tag("fast")
+    @Tag("seeds")
     void afterAnyStormTheClusterServesEverywhereAndLiesWhereItShould(int nodes) {
-        for (long seed = 1; seed <= 8; seed++) {
+        for (long seed = 1; seed <= Soak.count(1, 8); seed++) {
             var storm = new ControllerStorm(seed, nodes, Rules.ALL);
             assertThat(storm.run()).as("seed %d", seed).isEmpty();
             assertSettled(storm.world());

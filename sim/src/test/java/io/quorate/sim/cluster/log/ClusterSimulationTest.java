@@ -2,7 +2,7 @@ package io.quorate.sim.cluster.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
@@ -52,7 +52,7 @@ class ClusterSimulationTest {
     @Tag("slow")
     @Test
     void freshSeedsReachTheHardCases() {
-        var seeds = new SplittableRandom(FreshSeed.draw());
+        var seeds = new SplittableRandom(Soak.seed());
         var missing = new TreeSet<>(List.of("takeover inside a takeover", "acknowledged before commit"));
         for (int i = 0; i < FRESH_SEEDS && !missing.isEmpty(); i++) {
             SeedResult result = ClusterSimulation.run(seeds.nextLong());

@@ -2,17 +2,21 @@ package io.quorate.sim.cluster.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class OutageSimulationTest {
-    private static final int SEEDS = 3;
+    private static final int SEEDS = Soak.count(1, 3);
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(OutageSimulation.run(seed).violation())

@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
@@ -13,17 +14,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class QuorumSimulationTest {
     /// Few enough for a test, and the same ones each time until the protocol is in use; `./quorate sim` runs fresh
     /// ones.
-    private static final int SEEDS = 40;
+    private static final int SEEDS = Soak.count(1, 40);
 
     @Test
+    @Tag("slow")
     void theSameSeedTwiceIsTheSameRun() {
         for (long seed = 1; seed < 4; seed++) {
             assertThat(QuorumSimulation.run(seed)).isEqualTo(QuorumSimulation.run(seed));
         }
     }
 
-    @Tag("slow")
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(QuorumSimulation.run(seed).violation())
@@ -39,6 +42,8 @@ class QuorumSimulationTest {
     /// A simulator that finds nothing proves nothing.
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::runWithout);
     }

@@ -2,17 +2,21 @@ package io.quorate.sim.cluster.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TransactionSimulationTest {
-    private static final int SEEDS = 3;
+    private static final int SEEDS = Soak.count(1, 3);
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(TransactionSimulation.run(seed).violation())
@@ -22,6 +26,7 @@ class TransactionSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
         assertThat(TransactionSimulation.run(1).traceHash())
                 .isEqualTo(TransactionSimulation.run(1).traceHash());
@@ -34,6 +39,8 @@ class TransactionSimulationTest {
 
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("transactions", rule, TransactionSimulation::runWithout);
     }
