@@ -449,6 +449,10 @@ public enum Rule {
     COPY_HAS_SPAN(Part.MOVE, "answer from a copy that is of another span"),
     /// After a move, a connection's next request waits until its earlier ones are answered (M8).
     CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way"),
+    /// A forwarded waiter whose keys come to lie in several partitions joins the lines of its own node.
+    WAITER_FOLLOWS_KEYS(Part.MOVE, "leave a waiter in no line once a move has divided its keys"),
+    /// A forwarded request brings the scripts that its connection has sent, and that it names by their hashes.
+    REQUEST_BRINGS_SCRIPTS(Part.MOVE, "expect a script in the cache of whichever node leads its keys"),
     /// Keys move only to a partition with the copies, zones and regions that they have and should have (M9).
     MOVE_KEEPS_COPIES(Part.MOVE, "move keys to a partition on whichever nodes the source hears"),
     /// The target answers a piece once so many of its replicas have it (M9).

@@ -123,6 +123,7 @@ public final class BlockingRequests implements PartitionObserver {
             BlockingState state = BlockingState.of(request);
             KeyWaits.Wait wait = keyWaits.await(request, Objects.requireNonNull(state.blocked), env.monotonicNanos());
             if (state.isForwarded) keyWaits.stepAside(wait); // its place is in the leader's line
+            else if (shard.rules().hold(Rule.WAITER_FOLLOWS_KEYS)) keyWaits.stepBack(wait);
             Reply answer = wait.answer();
             if (answer != null) env.schedule(0, () -> end(wait, answer));
             else setTimer();
@@ -212,6 +213,7 @@ public final class BlockingRequests implements PartitionObserver {
     private void poll() {
         long now = env.monotonicNanos();
         if (now - pollNanos < 0) return;
+        keyWaits.passStalled(Target.SEVERAL);
         List<RowKey> rows = keyWaits.rowsIn(Target.SEVERAL);
         pollNanos = now + POLL_NANOS + rows.size() * POLL_NANOS_A_ROW;
         rows.forEach(keyWaits::mayHaveData);

@@ -3,10 +3,12 @@ package io.quorate.core.shard.blocking;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.Route;
+import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
@@ -65,7 +67,7 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
     }
 
     /// Takes a request whose keys have moved. If they lie in several partitions now, it becomes a transaction, which
-    /// knows no tickets. So its former leader is first asked whether it has taken data for the request.
+    /// knows no tickets. So a leader is first asked whether data were taken for the request.
     ///
     /// @param before the former target
     /// @return empty if the request goes on as a new one would
@@ -74,13 +76,12 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         if (ticket == null) return Optional.empty();
         if (!request.target().spans()) return Optional.of(CONTINUE);
         Target now = request.target();
-        request.routeTo(before);
+        request.routeTo(before); // if no leader answers, the next run finds the move again
         return Optional.of(new Verdict.Wait(
                 WaitReason.ELSEWHERE,
-                () -> send(request, ticket.on(END_OF_WAIT), false, Route.ANY_SPAN, held -> {
+                () -> endWait(request, ticket, held -> {
                     if (!held.reply().equals(Reply.OK)) {
-                        shard.scheduler()
-                                .finish(request, mayAskAgain(held.reply()) ? PendingReply.released(UNKNOWN) : held);
+                        answered(request, held);
                         return;
                     }
                     request.stayHere();
@@ -151,13 +152,35 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
     boolean stopWaiting(Request request, Reply reply) {
         Ticket ticket = request.ticket();
         if (ticket == null) return false;
-        send(request, ticket.on(END_OF_WAIT), false, Route.ANY_SPAN, held -> {
+        endWait(request, ticket, held -> {
             boolean isUnserved = held.reply().equals(Reply.OK) || !shard.rules().hold(Rule.WAIT_ENDS_AT_LEADER);
             if (isUnserved) shard.scheduler().wake(request, reply);
             else if (mayAskAgain(held.reply())) shard.scheduler().wake(request, UNKNOWN);
             else shard.scheduler().finish(request, held);
         });
         return request.command().mayWrite();
+    }
+
+    /// Ends a wait at the leader of its first key. The partition that was asked may have ended, but it takes no data
+    /// after a move, and its stored replies go along with any of its keys.
+    ///
+    /// @param then receives `OK`, the reply if the request was carried out, or an error
+    private void endWait(Request request, Ticket ticket, Consumer<PendingReply> then) {
+        if (request.target().version() != shard.partitions().version()) followFirstKey(request);
+        send(request, ticket.on(END_OF_WAIT), false, Route.ANY_SPAN, then);
+    }
+
+    private void followFirstKey(Request request) {
+        Target asked = request.target();
+        try {
+            Target owner =
+                    shard.partitions().targetOf(MultiState.keysOf(request).getFirst());
+            boolean isSameTable =
+                    Target.withTable(asked.tables(), owner.tables()).equals(asked.tables());
+            if (isSameTable) request.routeTo(asked.inPartitionOf(owner));
+        } catch (Refusal _) {
+            // The table is being created or dropped, which moves no reply.
+        }
     }
 
     /// Sends words to the leader, outside of the connection's line of replies.

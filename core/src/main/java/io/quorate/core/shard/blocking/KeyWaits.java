@@ -49,6 +49,9 @@ public final class KeyWaits {
         private final List<Line> heldUp = new ArrayList<>(0);
         /// True while the request runs again, or waits for another reason.
         private boolean isRunning;
+
+        /// True if the request has been running since the last poll.
+        private boolean isStalled;
         /// True while the request has data, and reads rows before it can take them.
         private boolean isReading;
         /// The reply if the request finds nothing once more; null to go on waiting.
@@ -169,6 +172,9 @@ public final class KeyWaits {
     /// True if a request has read its rows since the last call of [#released].
     private boolean isAnyRead;
 
+    /// Requests that [#passStalled] has taken out of their lines.
+    private final List<Wait> passed = new ArrayList<>();
+
     private final SortedMap<Integer, Group> groups = new TreeMap<>();
     private final IntToLongFunction epochs;
     private long lastPlace;
@@ -251,8 +257,33 @@ public final class KeyWaits {
         goOnBehind(wait);
     }
 
+    /// Returns a request to its lines, if it has left them.
     void stepBack(Wait wait) {
+        if (!wait.lines.isEmpty()) return;
         for (byte[] row : wait.blocked.rows()) join(wait, new RowKey(row), wait.blocked.type());
+    }
+
+    /// Takes the requests of a partition out of their lines whose run has lasted since the last call, with all that
+    /// wait for the same keys. One of these keys has no leader, and the lines of the others must go on. The
+    /// requests return with the next call.
+    void passStalled(int partition) {
+        for (Wait wait : passed) if (wait.isCurrent()) stepBack(wait);
+        passed.clear();
+        Group group = groups.get(partition);
+        if (group == null) return;
+        Set<List<RowKey>> stalled = new LinkedHashSet<>();
+        for (Wait wait : group.waits.values()) {
+            if (wait.isStalled) stalled.add(wait.rows());
+            wait.isStalled = wait.isRunning;
+        }
+        for (Wait wait : group.waits.values()) {
+            if (stalled.isEmpty() || !stalled.contains(wait.rows())) continue;
+            for (Line line : wait.lines) if (wait.equals(line.last)) line.last = null;
+            leaveLines(wait);
+            wait.heldUp.forEach(this::enqueue);
+            wait.heldUp.clear();
+            passed.add(wait);
+        }
     }
 
     private void leaveLines(Wait wait) {
@@ -285,6 +316,7 @@ public final class KeyWaits {
     /// Continues the lines that a request has held up.
     private void goOnBehind(Wait wait) {
         wait.isRunning = false;
+        wait.isStalled = false;
         reads(wait, false);
         for (Line line : wait.heldUp) enqueue(line);
         wait.heldUp.clear();
@@ -504,8 +536,8 @@ public final class KeyWaits {
     List<Wait> outdated(long version) {
         List<Wait> outdated = new ArrayList<>();
         groups.forEach((partition, group) -> {
-            long epoch = epochs.applyAsLong(partition);
-            if (epoch < group.epoch) return; // no leader is known
+            // A partition without a known leader has no epoch. It may have ended, and then the tables have changed.
+            long epoch = Math.max(group.epoch, epochs.applyAsLong(partition));
             if (group.epoch == epoch && group.version == version) return;
             group.epoch = epoch;
             group.version = version;

@@ -93,8 +93,12 @@ public record ReplicaCounts(Partitions partitions, Forwarding forwarding) {
     }
 
     SortedMap<Integer, OwnWrites.Newest> writesOf(Connection connection) {
-        SortedMap<Integer, OwnWrites.Newest> writes =
-                new TreeMap<>(SessionState.of(connection).writes().byPartition());
+        OwnWrites own = SessionState.of(connection).writes();
+        // Nobody answers for a partition that has ended. Its keys were dropped, or a move has committed them elsewhere.
+        new TreeMap<>(own.byPartition()).forEach((partition, newest) -> {
+            if (partitions.hasEnded(partition)) own.lost(partition, newest);
+        });
+        SortedMap<Integer, OwnWrites.Newest> writes = new TreeMap<>(own.byPartition());
         if (writes.isEmpty()) writes.put(anyPartition(), OwnWrites.NOTHING);
         return writes;
     }

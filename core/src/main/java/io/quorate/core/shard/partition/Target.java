@@ -74,6 +74,11 @@ public record Target(
                 isCausal);
     }
 
+    /// The same terms and version in the partition of another target.
+    public Target inPartitionOf(Target other) {
+        return new Target(other.partition, other.number, demand, mayWrite, mayBeStale, version, tables, isCausal);
+    }
+
     /// The same partition on other terms.
     public Target with(Demand other, boolean writes, boolean readsCopies) {
         return new Target(partition, number, other, writes, readsCopies, version, tables, isCausal);

@@ -40,7 +40,7 @@ public final class OwnWrites {
             byPartition.put(partition, newest.with(copyCount));
     }
 
-    /// Forgets a record that a failover has cut off.
+    /// Forgets a record that a failover has cut off, or whose partition has ended.
     public void lost(int partition, Newest which) {
         Newest newest = byPartition.get(partition);
         if (newest != null && newest.position().equals(which.position())) byPartition.remove(partition);
