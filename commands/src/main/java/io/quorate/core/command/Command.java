@@ -184,7 +184,8 @@ public record Command(
         return is(Flag.NO_MANDATORY_KEYS) && isScripting();
     }
 
-    private boolean isScripting() {
+    /// True for the commands that run or manage scripts and functions.
+    public boolean isScripting() {
         return docs.group().equals("scripting");
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.route;
 
+import io.quorate.core.shard.request.ScriptSource;
 import io.quorate.core.identity.User;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -15,13 +16,14 @@ import java.util.List;
 /// @param requests carried out together; the reply to the last is the answer
 /// @param user of the client. [User#DEFAULT] is not encoded: programs of the first feature level know no other
 /// @param spanVersion that of the partition by which the requests were routed; 0 is not encoded
-record Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user, long spanVersion) {
+/// @param scripts the sources of the scripts that the requests name by their hashes; older programs skip them
+record Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user, long spanVersion, List<ScriptSource> scripts) {
     /// Bytes that a request takes at least: its number of arguments, and one of them.
     private static final int REQUEST_BYTES_MIN = 2;
 
     /// Requests for a partition whose keys have never moved.
     Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user) {
-        this(session, number, partition, epoch, requests, user, 0);
+        this(session, number, partition, epoch, requests, user, 0, List.of());
     }
 
     static Ask endOf(long session) {
@@ -39,7 +41,10 @@ record Ask(long session, long number, int partition, long epoch, List<byte[][]> 
         return sum;
     }
 
-    byte[] encoded() {
+    /// As the first message of a link, or as one without scripts.
+byte[] encoded() { return encoded(new LinkScripts.Encoder()); }
+
+byte[] encoded(LinkScripts.Encoder link) {
         var sink = new ByteSink(64);
         sink.putVarint(session);
         sink.putVarint(number);
@@ -50,13 +55,19 @@ record Ask(long session, long number, int partition, long epoch, List<byte[][]> 
             sink.putVarint(request.length);
             for (byte[] argument : request) sink.putSized(argument);
         }
-        if (!user.equals(User.DEFAULT) || spanVersion != 0) sink.putText(user.name());
-        if (spanVersion != 0) sink.putVarint(spanVersion);
+        boolean hasSpan = spanVersion != 0 || !scripts.isEmpty();
+if (!user.equals(User.DEFAULT) || hasSpan) sink.putText(user.name());
+if (hasSpan) sink.putVarint(spanVersion);
+if (!scripts.isEmpty()) sink.putVarint(scripts.size());
+for (int i = 0; i < scripts.size(); i++) link.put(scripts.get(i), sink);
         return sink.toByteArray();
     }
 
-    /// @throws MalformedException if the bytes are no request
-    static Ask decode(byte[] bytes) {
+    /// The reverse of [#encoded()].
+static Ask decode(byte[] bytes) { return decode(bytes, new LinkScripts.Decoder()); }
+
+/// @throws MalformedException if the bytes are no request
+static Ask decode(byte[] bytes, LinkScripts.Decoder link) {
         var source = new ByteSource(bytes);
         long session = source.getVarint();
         long number = source.getVarint();
@@ -73,13 +84,10 @@ record Ask(long session, long number, int partition, long epoch, List<byte[][]> 
         if (number < 0 || (number > 0) == requests.isEmpty()) throw new MalformedException("request " + number);
         if (partition < 0 || partition > Integer.MAX_VALUE) throw new MalformedException("partition " + partition);
         User user = source.remaining() > 0 ? new User(source.getText()) : User.DEFAULT;
-        return new Ask(
-                session,
-                number,
-                (int) partition,
-                epoch,
-                requests,
-                user,
-                source.remaining() > 0 ? source.getVarint() : 0);
+        long spanVersion = source.remaining() > 0 ? source.getVarint() : 0;
+int scriptCount = source.remaining() > 0 ? source.getCount(1) : 0;
+List<ScriptSource> scripts = scriptCount == 0 ? List.of() : new ArrayList<>(scriptCount);
+for (int i = 0; i < scriptCount; i++) scripts.add(link.get(source));
+return new Ask(session, number, (int) partition, epoch, requests, user, spanVersion, scripts);
     }
 }

@@ -41,7 +41,7 @@ final class Inlet {
 
     private final SortedMap<Long, RemoteSession> sessions = new TreeMap<>();
     private final PresenceQuestions questions = new PresenceQuestions(this::askForPresence);
-    private long keptBytes;
+    private final LinkScripts.Decoder scripts = new LinkScripts.Decoder(); private long keptBytes;
     private boolean isSaying;
     private long heardNanos;
     private boolean isClosed;
@@ -92,7 +92,7 @@ final class Inlet {
         sayWhatMay();
         if (message.number() > 0 && !inflow.arrived(message.number(), message.body())) {
             router.happened(RouteEvent.DOUBLE_DROPPED);
-            if (!rules.hold(Rule.FORWARDED_ONCE)) take(Ask.decode(message.body()));
+            if (!rules.hold(Rule.FORWARDED_ONCE)) take(Ask.decode(message.body(), scripts));
         }
         takeWhatMay();
     }
@@ -103,7 +103,7 @@ final class Inlet {
             byte[] next = inflow.take();
             if (next == null) return;
             long began = router.nowNanos();
-            take(Ask.decode(next));
+            take(Ask.decode(next, scripts));
             router.spent(router.nowNanos() - began);
         }
     }

@@ -21,6 +21,7 @@ final class Link {
     private final Outflow outflow;
     private final Inflow inflow;
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
+    private final LinkScripts.Encoder scripts = new LinkScripts.Encoder();
     private final int unansweredMax;
     private long lastSessionId;
     private int unansweredCount;
@@ -67,7 +68,7 @@ final class Link {
         if (unansweredCount == 0) heardNanos = Math.max(heardNanos, router.nowNanos());
         unansweredCount++;
         unansweredBytes += bytes;
-        outflow.say(ask.encoded(), router.nowNanos());
+        outflow.say(ask.encoded(scripts), router.nowNanos());
     }
 
     private void answered(Pending pending) {

@@ -92,7 +92,9 @@ final class RemoteSession implements Client {
         for (int i = 0; i < count; i++) {
             awaited.add(i < count - 1 ? PART : ask.number());
             shard.receive(
-                    connection, ask.requests().get(i), new Address(ask.partition(), ask.epoch(), ask.spanVersion()));
+                    connection,
+                    ask.requests().get(i),
+                    new Address(ask.partition(), ask.epoch(), ask.spanVersion(), ask.scripts()));
         }
     }
 

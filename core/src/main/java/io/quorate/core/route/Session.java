@@ -87,7 +87,7 @@ public final class Session {
                         epoch,
                         asked.requests(),
                         asked.user(),
-                        pending.spanVersion),
+                        pending.spanVersion, asked.scripts()),
                 pending.bytes);
     }
 }

@@ -7,7 +7,7 @@
 ///
 /// ```
 /// message:  | kind u8 | start of the asking process | start of the asked one | link | taken | number | body |
-/// request:  | session | number in it | partition | epoch | count | requests | user |
+/// request:  | session | number in it | partition | epoch | count | requests | user | span version | scripts |
 /// answer:   | session | number in it | outcome u8 | reply |
 /// ```
 ///

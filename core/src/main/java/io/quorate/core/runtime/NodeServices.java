@@ -85,6 +85,7 @@ public final class NodeServices {
     /// Attaches the services to their shard, before its first request.
     public void serve(Shard served) {
         shard = served;
+        served.keepScriptsWith(cache.sent());
         served.rights().follow(host::accounts);
         served.listen((writeSet, writer) -> tracking.wrote(writeSet, host.trackerOf(writer)));
         exchange.announce(served.keyEvents());

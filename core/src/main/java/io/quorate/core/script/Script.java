@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +20,7 @@ import java.util.Set;
 /// @param code the Lua code: the source without a first line that begins with `#!`
 /// @param flags the flags of that first line; empty if there is no such line
 public record Script(String hash, byte[] source, byte[] code, Optional<Set<Flag>> flags) {
+    private static final int HASH_LENGTH = 40;
     private static final byte[] ENGINE = {'#', '!'};
 
     /// A promise or a wish of a script.
@@ -88,6 +90,13 @@ public record Script(String hash, byte[] source, byte[] code, Optional<Set<Flag>
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every Java has SHA-1", impossible);
         }
+    }
+
+    /// The hash that a client names, in any case; empty if the argument has another length.
+    static String hashIn(byte[] argument) {
+        return argument.length == HASH_LENGTH
+                ? new String(argument, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT)
+                : "";
     }
 
     /// True if the script may write, by its own words.

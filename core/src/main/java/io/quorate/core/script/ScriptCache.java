@@ -1,5 +1,8 @@
 package io.quorate.core.script;
 
+import io.quorate.core.command.Refusal;
+import java.util.SequencedMap;
+import io.quorate.core.shard.request.ScriptSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,27 +22,36 @@ public final class ScriptCache {
     /// As in Redis 7.4.
     static final int EVALUATED_MAX = 500;
 
-    /// Bytes as a key of a map.
-    private record Text(byte[] bytes) {
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Text(byte[] its) && Arrays.equals(bytes, its);
-        }
-
-        @Override
-        public int hashCode() {
-            return Arrays.hashCode(bytes);
-        }
-    }
-
-    private final Map<Text, Script> byHash = new LinkedHashMap<>();
+    private final Map<String, Script> byHash = new LinkedHashMap<>();
     /// Scripts that only `EVAL` has sent, by their sources, which saves hashing them again. The least recently used is
     /// the first.
     private final Map<Text, Script> evaluated = new LinkedHashMap<>(EVALUATED_MAX * 2, 0.75f, true);
     /// The other scripts, by their sources.
     private final Map<Text, Script> loaded = new LinkedHashMap<>();
 
-    /// The script with a source; null if it is unknown.
+    /// Compiled scripts that requests have brought, by their hashes, the least recently used first. Other requests do
+/// not find them, or one that is under way would undo `SCRIPT FLUSH`.
+private final SequencedMap<String, Script> brought = new LinkedHashMap<>(16, 0.75f, true);
+
+private final SentScripts sent = new SentScripts(this);
+
+/// The scripts that open connections hold, whether they are cached or not.
+public SentScripts sent() { return sent; }
+
+/// The script with a source that a request has brought.
+///
+/// @throws Refusal if the script is invalid
+Script compiled(ScriptSource source, Interpreter interpreter) {
+Script script = brought.get(source.hash());
+if (script != null) return script;
+script = Script.of(source.bytes());
+interpreter.compile(script);
+brought.put(script.hash(), script);
+if (brought.size() > EVALUATED_MAX) interpreter.forget(brought.sequencedValues().removeFirst());
+return script;
+}
+
+/// The script with a source; null if it is unknown.
     @Nullable
     Script withSource(byte[] source) {
         Text text = new Text(source);
@@ -47,9 +59,8 @@ public final class ScriptCache {
         return script != null ? script : loaded.get(text);
     }
 
-    /// The script with a hash, in any case; null if it is unknown.
-    public @Nullable Script withHash(byte[] hash) {
-        Script script = byHash.get(new Text(lower(hash)));
+    /// The script with a hash; null if it is unknown.
+@Nullable Script withHash(String hash) { Script script = byHash.get(hash);
         if (script != null) evaluated.get(new Text(script.source())); // counts as a use
         return script;
     }
@@ -59,28 +70,20 @@ public final class ScriptCache {
         return byHash.size();
     }
 
-    private static byte[] lower(byte[] hash) {
-        for (int i = 0; i < hash.length; i++) {
-            if (hash[i] < 'A' || hash[i] > 'Z') continue;
-            byte[] lower = hash.clone();
-            for (; i < lower.length; i++) if (lower[i] >= 'A' && lower[i] <= 'Z') lower[i] = (byte) (lower[i] + 32);
-            return lower;
-        }
-        return hash;
-    }
+    
 
     /// Keeps a script that `EVAL` has sent.
     ///
     /// @return the scripts that had to go
     List<Script> addEvaluated(Script script) {
-        byHash.put(hashOf(script), script);
+        byHash.put(script.hash(), script);
         evaluated.put(new Text(script.source()), script);
         List<Script> gone = new ArrayList<>();
         Iterator<Script> oldest = evaluated.values().iterator();
         while (evaluated.size() > EVALUATED_MAX) {
             Script last = oldest.next();
             oldest.remove();
-            byHash.remove(hashOf(last));
+            byHash.remove(last.hash());
             gone.add(last);
         }
         return gone;
@@ -91,12 +94,10 @@ public final class ScriptCache {
         Text source = new Text(script.source());
         evaluated.remove(source);
         loaded.put(source, script);
-        byHash.put(hashOf(script), script);
+        byHash.put(script.hash(), script);
     }
 
-    private static Text hashOf(Script script) {
-        return new Text(script.hash().getBytes(StandardCharsets.US_ASCII));
-    }
+    
 
     /// The scripts that stay until all are forgotten.
     Collection<Script> loaded() {
@@ -107,7 +108,7 @@ public final class ScriptCache {
     ///
     /// @return those that were known
     Collection<Script> clear() {
-        List<Script> all = List.copyOf(byHash.values());
+        List<Script> all = new ArrayList<>(byHash.values()); all.addAll(brought.values()); brought.clear(); sent.clear();
         byHash.clear();
         evaluated.clear();
         loaded.clear();

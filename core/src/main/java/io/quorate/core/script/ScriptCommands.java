@@ -16,6 +16,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.shard.request.ScriptSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -28,8 +29,6 @@ public final class ScriptCommands {
     private static final String GROUP = "scripting";
     /// First argument of the commands that name a script by its hash.
     private static final String HASH = "sha1";
-
-    private static final int HASH_LENGTH = 40;
 
     /// Place of the number of keys.
     private static final int COUNT = 2;
@@ -182,15 +181,26 @@ public final class ScriptCommands {
     }
 
     private Reply evalHash(Execution execution, boolean isReadOnly) {
-        byte[] hash = execution.argument(1);
-        if (hash.length != HASH_LENGTH) throw noScript();
+        String hash = Script.hashIn(execution.argument(1));
+        if (hash.isEmpty()) throw noScript();
         int keyCount = keyCount(execution);
-        @Nullable Script script = cache.withHash(hash);
+        @Nullable Script script = find(execution, hash);
         if (script == null) {
             spread.ask(); // perhaps its message was lost
             throw noScript();
         }
         return run(execution, script, keyCount, isReadOnly);
+    }
+
+    /// The script with a hash, from the cache or from the request; null if neither has it.
+    private @Nullable Script find(Execution execution, String hash) {
+        Script script = cache.withHash(hash);
+        ScriptSource brought = script == null ? cache.sent().broughtBy(execution.caller(), hash) : null;
+        try {
+            return brought == null ? script : cache.compiled(brought, interpreter);
+        } catch (Refusal _) {
+            return null; // as in Redis, which does not keep an invalid script
+        }
     }
 
     private static Refusal noScript() {
@@ -246,7 +256,7 @@ public final class ScriptCommands {
     private Reply exists(Execution execution) {
         List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < execution.count(); i++) {
-            replies.add(cache.withHash(execution.argument(i)) == null ? Reply.ZERO : Reply.ONE);
+            replies.add(find(execution, Script.hashIn(execution.argument(i))) == null ? Reply.ZERO : Reply.ONE);
         }
         return Reply.array(replies);
     }

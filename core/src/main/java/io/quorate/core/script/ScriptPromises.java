@@ -2,6 +2,7 @@ package io.quorate.core.script;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.shard.request.ScriptSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -24,10 +25,15 @@ public final class ScriptPromises {
     public boolean isWithoutWrites(Command command, byte[][] arguments) {
         return switch (command.name()) {
             case "eval" -> isWithoutWrites(arguments[1]);
-            case "evalsha" -> isWithoutWrites(cache.withHash(arguments[1]));
+            case "evalsha" -> isHashWithoutWrites(Script.hashIn(arguments[1]));
             case "fcall" -> isFunctionWithoutWrites(new String(arguments[1], StandardCharsets.UTF_8));
             default -> false;
         };
+    }
+
+    private boolean isHashWithoutWrites(String hash) {
+        ScriptSource held = cache.sent().withHash(hash);
+        return held == null ? isWithoutWrites(cache.withHash(hash)) : isWithoutWrites(held.bytes());
     }
 
     private boolean isWithoutWrites(byte[] source) {

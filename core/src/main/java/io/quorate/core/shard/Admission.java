@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A request that another node forwards is admitted here too, with the user whom that node names.
 record Admission(Lifecycle lifecycle, Authorizer authorizer) {
     private static final Reply NOT_IN_TRANSACTION = Reply.error("ERR Command not allowed inside a transaction");
-    private static final List<String> SAME_ANYWHERE = List.of("echo", "ping", "time");
+    private static final List<String> SAME_ANYWHERE = List.of("echo", "ping", "script|exists", "script|load", "time");
 
     Verdict admit(Request request) {
         Verdict verdict = request.command().is(Command.Flag.INTERNAL) ? admitInternal(request) : CONTINUE;

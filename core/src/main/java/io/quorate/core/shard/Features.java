@@ -27,6 +27,7 @@ import io.quorate.core.shard.readindex.FollowerReads;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ScriptKeeper;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.salt.Salt;
@@ -72,6 +73,8 @@ final class Features {
     final RequestParser parser;
     final ShardContext shard;
     private final Watermarks watermarks;
+
+    ScriptKeeper scripts = ScriptKeeper.NONE;
 
     /// @param given the commands that do not belong to a feature
     Features(
@@ -145,6 +148,7 @@ final class Features {
     void disconnect(Connection connection) {
         connection.close();
         Forwarding.forget(connection, this::disconnect);
+        scripts.forget(connection);
         blocking.remote().forget(connection);
         // As in Redis, a long script goes on without its client. Its EXEC may have to begin again.
         boolean goesOn = longScript.isOf(connection);

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.shard.request.ScriptKeeper;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Caller;
@@ -316,7 +317,10 @@ public final class Shard {
         return features.authorizer;
     }
 
-    /// Adds a receiver of all writes: see [PartitionObserver#wrote].
+    /// Sets the keeper of the scripts that connections send.
+public void keepScriptsWith(ScriptKeeper keeper) { features.scripts = keeper; }
+
+/// Adds a receiver of all writes: see [PartitionObserver#wrote].
     public void listen(BiConsumer<WriteSet, @Nullable Connection> listener) {
         storage.observers().add(new PartitionObserver() {
             @Override

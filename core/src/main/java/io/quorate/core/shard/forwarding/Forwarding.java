@@ -285,7 +285,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 refusal,
                 then,
                 shard.partitions().spanVersion(target.number()),
-                target.mayBeStale()));
+                target.mayBeStale(), shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of()));
         return new Verdict.Answer(held);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.forwarding;
 
+import io.quorate.core.shard.request.ScriptSource;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Receipt;
@@ -35,7 +36,8 @@ public interface Route {
     /// @param then receives the answer
     /// @param spanVersion that of the partition by which the requests were routed, or [#ANY_SPAN]
     /// @param mayBeStale whether a nearer copy may answer in the leader's place
-    record Asked(
+    /// @param scripts the sources of the scripts that the requests name by their hashes
+record Asked(
             User user,
             int partition,
             List<byte[][]> requests,
@@ -44,7 +46,7 @@ public interface Route {
             Reply refusal,
             Consumer<Answered> then,
             long spanVersion,
-            boolean mayBeStale) {
+            boolean mayBeStale, List<ScriptSource> scripts) {
         /// Requests for the leader alone.
         public Asked(
                 User user,
@@ -55,7 +57,7 @@ public interface Route {
                 Reply refusal,
                 Consumer<Answered> then,
                 long spanVersion) {
-            this(user, partition, requests, mayWrite, watch, refusal, then, spanVersion, false);
+            this(user, partition, requests, mayWrite, watch, refusal, then, spanVersion, false, List.of());
         }
 
         /// Requests that do not depend on the partition's span.
@@ -72,12 +74,12 @@ public interface Route {
 
         /// The same requests, for one version of the partition's span.
         public Asked inSpan(long version) {
-            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, version, mayBeStale);
+            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, version, mayBeStale, scripts);
         }
 
         /// The same requests, for the nearest copy if that may answer.
         public Asked ofAnyCopy(boolean may) {
-            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, spanVersion, may);
+            return new Asked(user, partition, requests, mayWrite, watch, refusal, then, spanVersion, may, scripts);
         }
 
         /// One request that has no relation to watched keys.

@@ -7,6 +7,7 @@ import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,6 +36,7 @@ public final class Request {
     private Attachments attachments = Attachments.NONE;
     private long shownOffset = PartitionLog.NEWEST;
     private @Nullable Confirmed confirmed;
+    private List<ScriptSource> scripts = List.of();
     private long seed;
     private long spentNanos;
     private long stamp;
@@ -122,6 +124,15 @@ public final class Request {
     /// The only epoch in which the request may be carried out; 0 for any.
     public long epoch() {
         return address.epoch();
+    }
+
+    /// The sources of the scripts that a client's request names by their hashes. They go along if it is forwarded.
+    public List<ScriptSource> scripts() {
+        return scripts;
+    }
+
+    public void bring(List<ScriptSource> sources) {
+        scripts = sources;
     }
 
     // ---- Routed ----

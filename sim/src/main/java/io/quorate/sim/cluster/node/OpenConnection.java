@@ -1,0 +1,60 @@
+package io.quorate.sim.cluster.node;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to the plain port of one shard, which stays open and has no time limit.
+public final class OpenConnection implements Client {
+    private final NodeProcess process;
+    private final SimShard shard;
+    private final ArrayDeque<Consumer<Reply>> awaited = new ArrayDeque<>();
+    private @Nullable Connection connection;
+
+    public OpenConnection(NodeProcess process, SimShard shard, int database) {
+        this.process = process;
+        this.shard = shard;
+        process.life().after(0, () -> {
+            connection = process.connect(shard, this, Connection.Kind.PLAIN);
+            connection.select(database);
+        });
+    }
+
+    /// Sends a request, also while earlier ones have no reply.
+    ///
+    /// @param line words with blanks between them; `~` stands for a blank within a word
+    /// @param then takes the reply, unless the connection or its process ends before
+    public void send(String line, Consumer<Reply> then) {
+        byte[][] words = Stream.of(line.split(" ", -1))
+                .map(word -> word.replace('~', ' ').getBytes(StandardCharsets.ISO_8859_1))
+                .toArray(byte[][]::new);
+        awaited.add(then);
+        use(open -> shard.shard().receive(open, words));
+    }
+
+    /// Runs a task on the shard's thread, behind the requests that were sent.
+    public void use(Consumer<Connection> task) {
+        process.life().after(0, () -> task.accept(Objects.requireNonNull(connection)));
+    }
+
+    public void close() {
+        use(open -> shard.shard().disconnect(open));
+    }
+
+    @Override
+    public void reply(Reply reply) {
+        awaited.remove().accept(reply);
+    }
+
+    @Override
+    public User user() {
+        return User.DEFAULT;
+    }
+}
