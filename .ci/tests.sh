@@ -90,7 +90,7 @@ soak() {
     *" batch "*) ;;
     *) set -- -pl "$without_spark" "$@" ;;
     esac
-    verify "$(echo "${groups# }" | tr ' ' '|')" -Dquorate.soak=true "$@"
+    verify "$(echo "${groups# }" | sed 's/seeds/seeds rules/; s/ /|/g')" -Dquorate.soak=true "$@"
 }
 
 # The commit of the checkout; nothing if its files differ from that.

@@ -20,6 +20,7 @@ class MutationTest {
 
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("node", rule, Simulation::runWithout);
     }

@@ -2,6 +2,7 @@ package io.quorate.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -13,8 +14,9 @@ import org.junit.jupiter.api.Test;
 /// Random sequences, which other tests compare with Redis, on a node that crashes, whose disk fails and whose other
 /// clients are busy.
 @Tag("slow")
+@Tag("seeds")
 class SequenceStormTest {
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Soak.count(20, 100);
 
     @Test
     void sequencesAreAnsweredInAStormAsIfThereWereNone() {

@@ -3,10 +3,12 @@ package io.quorate.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.sim.run.SeedResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
     @Test
+    @Tag("slow")
     void theSameSeedTwiceIsTheSameRun() {
         for (long seed = 100; seed < 104; seed++) {
             assertThat(Simulation.run(seed)).isEqualTo(Simulation.run(seed));
@@ -19,6 +21,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunIsLongAndHard() {
         for (long seed = 200; seed < 205; seed++) {
             SeedResult result = Simulation.run(seed);

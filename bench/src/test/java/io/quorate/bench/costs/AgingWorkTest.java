@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The workloads of `bench aging` on RocksDB, counted in rows. Nothing is compacted meanwhile, and nothing swept.
-@Tag("slow")
+@Tag("batch")
 class AgingWorkTest {
     private static final int WINDOW_ROUNDS = 500;
     private static final int AGING_ROUNDS = 1_500;

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("batch")
 class LoadGeneratorTest {
     private static final KeySpace KEYS = KeySpace.of(1_000);
     private static final Workload GET = Workload.only(Request.get());

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the rows of costs on a small scale, with Debian's Redis, which has TLS.
-@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isOnPath")
+@Tag("batch")
 class CostBenchmarkTest {
     @Test
     void loadsOverTlsAndAsAUserGetTheirRepliesAndLeaveNoFiles(@TempDir Path folder) throws IOException {

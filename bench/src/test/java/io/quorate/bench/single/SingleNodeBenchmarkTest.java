@@ -20,8 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the whole benchmark on a small scale, with servers that return constants.
-@Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("batch")
 class SingleNodeBenchmarkTest {
     @TempDir
     Path folder;

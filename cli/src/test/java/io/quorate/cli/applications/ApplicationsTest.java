@@ -22,7 +22,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Applications do their main job, all at the same time: each job is done once, locks are exclusive, limits are counted
 /// and messages arrive. An application ends with an error if what it sees is wrong.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class ApplicationsTest {
     private static final int NODES = 3;
@@ -53,6 +52,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("faults")
     void applicationsWorkOnOneNode() throws Exception {
         String data = folder.resolve("node").toString();
         try (var node = NodeProcess.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data);
@@ -63,6 +63,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("faults")
     void applicationsWorkOnAClusterWithOnePartition() throws Exception {
         try (var cluster = ClusterProcesses.startWhole(NODES, folder)) {
             Reign before = Reign.of(cluster);
@@ -79,6 +80,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("faults")
     void applicationsWorkOnTheDefaultCluster() throws Exception {
         try (var cluster = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF)) {
             long before = newestEpochs(cluster);
@@ -101,6 +103,7 @@ class ApplicationsTest {
     /// First the applications' own node dies, so that they have to connect again; then one that leads a third of their
     /// keys.
     @Test
+    @Tag("slow")
     void applicationsWorkOnWhileLeadersDie() throws Exception {
         try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
             List<Partition> first = ClusterReport.ask(cluster.admin(2)).partitions();

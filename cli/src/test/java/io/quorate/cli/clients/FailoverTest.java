@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Kills nodes under applications that use client libraries with their defaults, and as docs/guides/clients.md advises.
 @Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
+@Tag("faults")
 class FailoverTest {
     private static final int NODES = 3;
 

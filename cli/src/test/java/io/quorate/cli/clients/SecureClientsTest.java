@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// redis-cli, Jedis, Lettuce, ioredis and redis-py over TLS with client certificates, as a user with few rights.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class SecureClientsTest {
     private static final int NODES = 3;
@@ -67,6 +66,7 @@ class SecureClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void oneNodeServesTheKeysOfTheUserAndRefusesOthers() throws Exception {
         Configuration configuration = Configuration.defaults();
         List<String> own = List.of("data=" + folder.resolve("data"), "port=-1", "tls-port=0", "admin-port=-1");
@@ -94,6 +94,7 @@ class SecureClientsTest {
     }
 
     @Test
+    @Tag("faults")
     void aClusterServesAllOfThemAgainAfterALeaderIsKilledAndTellsThemNothingWrong() throws Exception {
         List<String> options = new ArrayList<>(List.of("--set=tls-peers=require"));
         for (String setting : settings) options.add(setting.startsWith("tls-") ? "--" + setting : "--set=" + setting);

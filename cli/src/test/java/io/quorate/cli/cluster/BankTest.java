@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Transfers between accounts without hash tags, while nodes are killed, cut off and paused. Every `MGET` of all
 /// accounts and every backup has the exact sum.
-@Tag("slow")
+@Tag("faults")
 class BankTest {
     private static final int NODES = 3;
     private static final int ACCOUNTS = 1_000;

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// be served once there is a majority.
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("faults")
 class ClusterFaultsTest {
     private static final int NODES = 3;
-    private static final int ROUNDS = 10;
+    private static final int ROUNDS = Soak.count(1, 10);
     /// Replies to all clients together between two faults.
     private static final int ANSWERS = 300;
 
@@ -64,7 +65,7 @@ class ClusterFaultsTest {
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             var workload = ClusterWorkload.start(cluster, random.split()).sparing();
             try (workload) {
-                for (int node = 0; node < NODES; node++) {
+                for (int node = 0; node < Soak.count(1, NODES); node++) {
                     workload.use("stopped" + node);
                     workload.awaitAnswers(ANSWERS);
                     cluster.pause(node);
@@ -85,7 +86,7 @@ class ClusterFaultsTest {
             var workload =
                     ClusterWorkload.start(cluster, new SplittableRandom(1)).sparing();
             try (workload) {
-                for (int node = 0; node < NODES; node++) {
+                for (int node = 0; node < Soak.count(1, NODES); node++) {
                     workload.awaitAnswers(ANSWERS);
                     assertThat(cluster.stop(node)).as(cluster.output()).isZero();
                     workload.awaitAnswers(ANSWERS);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Cuts the link between two of three nodes, while the third one reaches both. Clients of all three nodes are served
 /// for every key.
-@Tag("slow")
+@Tag("faults")
 class CutLinkTest {
     private static final int NODES = 3;
     private static final int KEYS = 40;

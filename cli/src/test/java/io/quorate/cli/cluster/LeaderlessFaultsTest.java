@@ -21,7 +21,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tables without leaders on real nodes: cut networks and killed processes.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class LeaderlessFaultsTest {
     private static final int NODES = 3;
@@ -60,6 +59,7 @@ class LeaderlessFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void bothSidesOfACutTakeWritesAndBecomeEqual() throws Exception {
         try (var hosts = Privileged.open(() -> Hosts.open(NODES));
                 var cluster = ClusterProcesses.start(sites(hosts), folder, ClusterProcesses.BRIEF)) {
@@ -100,6 +100,7 @@ class LeaderlessFaultsTest {
     }
 
     @Test
+    @Tag("faults")
     void acknowledgedWritesSurviveKilledNodes() throws Exception {
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             await(cluster, 0, "OK", "TABLE", "CREATE", "device", "replication=quorum", "conflict=lww");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Nodes on their own hosts, between which the network fails: in one direction, in both, or at random. Clients always
 /// reach all nodes, including an isolated one, which must not answer with stale data.
 @Tag("slow")
+@Tag("faults")
 class NetworkFaultsTest {
     private static final int NODES = 3;
     private static final int ANSWERS = 300;

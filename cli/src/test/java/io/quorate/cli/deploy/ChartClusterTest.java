@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The rendered chart as real processes, under a real Prometheus with the dashboard's queries and the alerts.
-@Tag("slow")
+@Tag("release")
 class ChartClusterTest {
     private static final String DOMAIN = "db-quorate-nodes.shop.svc.cluster.local";
     private static final String SECRET = "db-quorate-auth";

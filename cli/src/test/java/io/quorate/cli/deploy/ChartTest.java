@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The chart as Helm lints and renders it. [ChartClusterTest] runs it.
-@Tag("slow")
+@Tag("release")
 class ChartTest {
     private static final String MANY_VALUES = """
         replicas: 5

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The command lines of the Containerfile and of the Compose file, on the image's files.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("release")
 class ImageTest {
     /// Needs quotes in a settings file, and so shows that it arrives unchanged.
     private static final String PASSWORD = "a \"long\" pass#word";

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// `./quorate install`, and the project `src/test/consumer`, which knows nothing but the installed artifacts.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("release")
 class MavenArtifactsTest {
     @Test
     void aProjectOutsideTheCheckoutBuildsAndRuns(@TempDir Path folder) throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The tarball, unpacked outside the checkout: manual, cluster, console, client, connector and jobs.
-@Tag("slow")
+@Tag("release")
 class TarballTest {
     /// A link to another file.
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]+)");

@@ -37,8 +37,8 @@ import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /// Applications move from Redis to a cluster, and out again.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
+@Tag("faults")
 class MoveInTest {
     private static final int NODES = 3;
 

@@ -12,15 +12,17 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// The JVM's ahead-of-time cache of a node's classes, for the hundreds of processes that the slow tests start. The
 /// cache is written before the first of them, to the file that the pom names among the JVM's flags.
-public final class ClassArchive implements BeforeAllCallback {
+public final class ClassArchive implements BeforeAllCallback, BeforeEachCallback {
     private static final String FLAG = "-XX:AOTCache=";
 
     private static boolean isWritten;
@@ -39,7 +41,12 @@ public final class ClassArchive implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
-        if (context.getTags().contains("slow")) writeOnce();
+        beforeEach(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        if (!Collections.disjoint(context.getTags(), List.of("slow", "faults", "release"))) writeOnce();
     }
 
     private static synchronized void writeOnce() throws IOException {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Backs up a cluster through one node while clients write through another.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("faults")
 class ClusterRestoreTest {
     private static final int NODES = 3;
     private static final int ANSWERS = 2_000;

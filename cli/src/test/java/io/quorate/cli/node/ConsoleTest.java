@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The console: its types, its style, and its pages in Chromium. The scripts are in `src/test/console`, and leave their
 /// screenshots in `target/console`.
-@Tag("slow")
 class ConsoleTest {
     private static final String SCRIPTS = "console";
 
@@ -33,6 +32,7 @@ class ConsoleTest {
     }
 
     @Test
+    @Tag("slow")
     void theScriptsPassTheTypeCheckAndTheLint() throws IOException {
         assertThat(Packages.run(SCRIPTS, "node_modules/.bin/tsc")).isBlank();
         assertThat(Packages.run(SCRIPTS, "node_modules/.bin/eslint", "--max-warnings=0", "."))
@@ -40,6 +40,7 @@ class ConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void thePagesShowARealClusterAndItsFaults(@TempDir Path folder) throws IOException {
         try (var dev = NodeProcess.run(List.of(), "dev", "--chaos", "--data", folder.toString())) {
             String address = dev.awaitLine(line -> line.startsWith("Console: ")).split(" +", -1)[1];

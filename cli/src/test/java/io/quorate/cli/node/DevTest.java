@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate dev`: a cluster of child processes, and the commands from a second terminal.
-@Tag("slow")
 class DevTest {
     private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
     private static final int PORT_COLUMN = 1;
@@ -29,6 +28,7 @@ class DevTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void writesSurviveAKilledNodeAndNoNodeOutlivesDev() throws Exception {
         try (var dev = dev()) {
             List<String[]> nodes = nodes(dev, 3);
@@ -56,6 +56,7 @@ class DevTest {
     }
 
     @Test
+    @Tag("faults")
     void allKeysGoTogetherInOnePartition() throws Exception {
         try (var dev = dev("--partition", "one")) {
             List<ProcessHandle> processes = new ArrayList<>();
@@ -73,6 +74,7 @@ class DevTest {
     }
 
     @Test
+    @Tag("faults")
     void nodesEndWhenDevIsKilled() throws Exception {
         try (var dev = dev("--nodes", "1")) {
             ProcessHandle node = ProcessHandle.of(pid(nodes(dev, 1).getFirst())).orElseThrow();
@@ -83,6 +85,7 @@ class DevTest {
     }
 
     @Test
+    @Tag("faults")
     void thePrintedLineOfRedisCliWorksWithTls() throws Exception {
         try (var dev = dev("--nodes", "1", "--tls")) {
             String line = dev.awaitLine(each -> each.contains("redis-cli") && each.contains(" set "));
@@ -97,6 +100,7 @@ class DevTest {
     }
 
     @Test
+    @Tag("slow")
     void aTakenPortIsOneLine() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var dev = NodeProcess.run(

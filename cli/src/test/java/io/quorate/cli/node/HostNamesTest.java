@@ -16,8 +16,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes and tools that know each other by names, from a hosts file. Nothing listens at the first address of a name.
-@Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+@Tag("faults")
 class HostNamesTest {
     private final int port = FreePorts.next();
     private final int adminPort = FreePorts.next();

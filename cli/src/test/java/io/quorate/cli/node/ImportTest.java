@@ -19,7 +19,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// `quorate import` from a real Redis.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class ImportTest {
     private static final long DEADLINE = 4_102_444_800_000L;
@@ -28,6 +27,7 @@ class ImportTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void allKeysComeWithTheirDeadlines() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -54,6 +54,7 @@ class ImportTest {
     }
 
     @Test
+    @Tag("slow")
     void keysThatTheSourceHasDroppedAreListedAndPruned() throws Exception {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -100,6 +101,7 @@ class ImportTest {
     }
 
     @Test
+    @Tag("slow")
     void librariesOfFunctionsAreCopiedAndRefusedOnesNamed() throws Exception {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -128,6 +130,7 @@ class ImportTest {
 
     /// From another node: the Redis of most machines is older than such fields.
     @Test
+    @Tag("slow")
     void fieldsComeWithTheirDeadlines() throws Exception {
         try (var from = NodeProcess.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
@@ -150,6 +153,7 @@ class ImportTest {
 
     /// These tables carry out no `RESTORE`, and each takes the types of its rule.
     @Test
+    @Tag("slow")
     void tablesWithoutLeadersTakeWhatTheyCan() throws Exception {
         try (var from = NodeProcess.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
@@ -218,6 +222,7 @@ class ImportTest {
     }
 
     @Test
+    @Tag("slow")
     void eachDatabaseIsCopiedToThatOfTheSameNumber() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -243,6 +248,7 @@ class ImportTest {
     }
 
     @Test
+    @Tag("slow")
     void allDatabasesOfAClusterAreCopiedThroughAnyNode() throws Exception {
         try (var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
                 var source = new RespClient(cluster.port(0));
@@ -262,6 +268,7 @@ class ImportTest {
 
     /// An interrupted import leaves a file with its progress; here the test has written it.
     @Test
+    @Tag("slow")
     void anInterruptedCopyGoesOnAndFindsWhatIsMissing() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -286,6 +293,7 @@ class ImportTest {
     }
 
     @Test
+    @Tag("faults")
     void anImportSurvivesTheDeathOfANode() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();

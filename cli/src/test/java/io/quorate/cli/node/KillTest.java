@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// `kill -9` under load, repeatedly on the same folder.
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("faults")
 class KillTest {
-    private static final int KILLS = 15;
+    private static final int KILLS = Soak.count(2, 15);
     private static final int ANSWERS_MAX = 10_000;
 
     @TempDir

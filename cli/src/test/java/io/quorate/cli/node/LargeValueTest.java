@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The largest possible value, with the heap that the launcher gives a node.
-@Tag("slow")
+@Tag("faults")
 class LargeValueTest {
     private static final List<String> HEAP = List.of("-Xmx768m", "-Xmn80m");
     private static final int LARGEST_BYTES = 64 << 20;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// A cluster that was formed with `--partition one`: any keys go together, at every node.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
+@Tag("faults")
 class OnePartitionTest {
     private static final int NODES = 3;
     /// Transactions that must succeed between two events.

@@ -18,12 +18,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// process.
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("faults")
 class PowerCutTest {
-    private static final int CUTS = 10;
+    private static final int CUTS = Soak.count(1, 10);
     /// Together with the kills of [KillTest] fifty, even where no file system can be mounted.
     private static final int CACHES_LOST = 20;
 
-    private static final int CUTS_BUFFERED = 4;
+    private static final int CUTS_BUFFERED = Soak.count(1, 4);
     private static final int ANSWERS_MAX = 6_000;
     /// Enough for several seconds of load, so that there are writes older than the loss window.
     private static final int ANSWERS_BUFFERED = 40_000;
@@ -95,24 +96,26 @@ class PowerCutTest {
     @Test
     void lostDiskCacheCostsNothingThatWasAcknowledged(@TempDir Path data) throws Exception {
         long seed = Soak.seed();
-        assertThat(cutDiskCache(data, "honest", seed)).as("seed %d", seed).isEmpty();
+        assertThat(cutDiskCache(data, "honest", seed, Soak.count(2, CACHES_LOST)))
+                .as("seed %d", seed)
+                .isEmpty();
     }
 
     /// Without this test the ones above would prove nothing.
     @Test
     void nodeWhoseSyncsDoNothingIsCaught(@TempDir Path data) throws Exception {
-        assertThat(cutDiskCache(data, "lying", System.nanoTime())).isNotEmpty();
+        assertThat(cutDiskCache(data, "lying", Soak.seed(), CACHES_LOST)).isNotEmpty();
     }
 
     /// Runs, kills and restarts a node whose disk has its own cache, and reads the data back.
     ///
     /// @return the violations of the first round that has any, including a node that finds the damage itself
     ///     and does not start
-    private static List<String> cutDiskCache(Path data, String syncs, long seed) throws Exception {
+    private static List<String> cutDiskCache(Path data, String syncs, long seed, int cuts) throws Exception {
         var random = new SplittableRandom(seed);
         var ledger = new Ledger();
         var flags = List.of("-Dquorate.test.disk-cache=" + syncs);
-        for (int cut = 1; cut <= CACHES_LOST; cut++) {
+        for (int cut = 1; cut <= cuts; cut++) {
             try (var node = NodeProcess.launch(data, flags, SmallStore.options(FSYNC))) {
                 List<String> wrong = ledger.compare(node);
                 if (!wrong.isEmpty()) return wrong;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Plays the commands of "Recover from a survivor" in docs/operate/recovery.md, with ports of loopback for its
 /// machines.
-@Tag("slow")
 @Timeout(900)
+@Tag("faults")
 class RecoveryRunbookTest {
     private static final Path PAGE = Path.of("../docs/operate/recovery.md");
     private static final int KEYS = 100;

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real nodes that find each other by one name, die, move, damage their files and are flooded. Nobody types a repair.
-@Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+@Tag("faults")
 class RepairTest {
     private static final int KEYS = 300;
     private static final int FLOODERS = 400;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node joins or forms a cluster that has more shards than its heap has room for.
-@Tag("slow")
+@Tag("faults")
 class SmallJoinerTest {
     @TempDir
     private Path folder;

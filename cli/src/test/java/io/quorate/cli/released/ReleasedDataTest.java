@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Data in each released format can be opened completely, and accepts new writes.
-@Tag("slow")
 class ReleasedDataTest {
     private static final int NODES = 3;
     private static final long OPENED_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(3);
@@ -48,6 +47,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("formats")
+    @Tag("slow")
     void aNodesFolderIsOpenedThoughTheFirstTriesAreKilled(String format) throws Exception {
         Path data = folder.resolve("data");
         Listing written = Released.unpack(format + "/node", folder);
@@ -63,6 +63,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("formats")
+    @Tag("slow")
     void aBackupIsRestored(String format) throws Exception {
         Listing written = Released.unpack(format + "/backup", folder);
         try (var node = start(restored())) {
@@ -72,6 +73,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"format-6", "format-9"})
+    @Tag("slow")
     void aClustersBackupIsRestoredAndFoundsACluster(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster-backup", folder);
         try (var node = found(restored(), List.of())) {
@@ -80,6 +82,7 @@ class ReleasedDataTest {
     }
 
     @Test
+    @Tag("slow")
     void aBackupInS3FoundsACluster() throws Exception {
         Listing written = Released.unpack("format-9/s3-backup", folder);
         HttpServer objects = SimpleFileServer.createFileServer(
@@ -101,6 +104,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("formats")
+    @Tag("slow")
     void aClustersFoldersAreOpenedUnderOtherAddresses(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster", folder);
         try (var cluster = startCluster()) {
@@ -113,6 +117,7 @@ class ReleasedDataTest {
     }
 
     @Test
+    @Tag("faults")
     void anUpgradedClusterSplitsItsPartitions() throws Exception {
         Listing written = Released.unpack("format-6/cluster", folder);
         try (var cluster = startCluster();
@@ -136,6 +141,7 @@ class ReleasedDataTest {
     }
 
     @Test
+    @Tag("faults")
     void tablesThatAreRefusedForTheirKeysDoNotRaiseAnUpgradedCluster() throws Exception {
         Released.unpack("format-3/cluster", folder);
         try (var cluster = startCluster();
@@ -157,6 +163,7 @@ class ReleasedDataTest {
     }
 
     @Test
+    @Tag("slow")
     void restoreCountsTheKeysOfTablesWithoutLeaders() throws Exception {
         Listing written = Released.unpack("format-6/cluster-backup", folder);
         String backup = folder.resolve("data").toString();
@@ -169,6 +176,7 @@ class ReleasedDataTest {
     }
 
     @Test
+    @Tag("faults")
     void oneNodeOfAClusterIsRecoveredWithEverythingButItsLocks() throws Exception {
         Listing written = Released.unpack("format-6/cluster", folder);
         assertThat(written.others().removeIf(line -> line.startsWith("[#lock"))).isTrue();

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs the commands of docs/start/tutorial.md that need no Spark, and compares the output.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
+@Tag("release")
 class TutorialTest {
     private static final Path DOCUMENT = Path.of(System.getProperty("quorate.root"), "docs/start/tutorial.md");
 

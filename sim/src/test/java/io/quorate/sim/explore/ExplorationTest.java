@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
 class ExplorationTest {
     static List<Scope> small() {
         return Scopes.SMALL;
@@ -19,6 +18,7 @@ class ExplorationTest {
 
     @ParameterizedTest
     @MethodSource("small")
+    @Tag("seeds")
     void nothingBreaksWhileAllRulesHold(Scope scope) {
         Explored explored = Exploration.run(scope, Rules.ALL, (_, _) -> true);
         assertThat(explored.violation()).isEmpty();
@@ -40,6 +40,7 @@ class ExplorationTest {
 
     @ParameterizedTest
     @MethodSource("shownSoon")
+    @Tag("slow")
     void aDroppedRuleIsCaught(Rule rule) {
         Explored explored =
                 Exploration.run(Scopes.whereItShows(rule).orElseThrow(), Rules.without(rule), (_, _) -> true);
@@ -48,6 +49,7 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void theStoryOfEveryOtherRuleExists() throws ReflectiveOperationException {
         for (String story : Scopes.TOLD_AS_STORIES.values()) {
             String[] classAndMethod = story.split("\\.", 2);
@@ -59,6 +61,7 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void anExplorationThatIsStoppedIsNotComplete() {
         Explored explored = Exploration.run(Scopes.STANDARD.getFirst(), Rules.ALL, (_, _) -> false);
         assertThat(explored.isComplete()).isFalse();
@@ -66,6 +69,7 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameScopeTwiceIsTheSameExploration() {
         Scope scope = Scope.of(3).takeovers(2);
         assertThat(Exploration.run(scope, Rules.ALL, (_, _) -> true))

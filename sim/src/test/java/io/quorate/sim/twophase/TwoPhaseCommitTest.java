@@ -46,9 +46,9 @@ class TwoPhaseCommitTest {
                 .isPositive();
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("larger")
+    @Tag("seeds")
     void noOrderOfMoreEventsDoesHarm(Scope scope) {
         noOrderOfEventsDoesHarm(scope);
     }

@@ -84,7 +84,7 @@ class YearTest {
 
     /// Two failovers, and two outages of a majority. The simulator's clients write to all partitions in turn.
     @Test
-    @Tag("slow")
+    @Tag("seeds")
     void theModelAgreesWithTheSimulator() {
         List<Hazard.Fault> faults = List.of(
                 new Hazard.Fault(5, 30, 1, 2, false), new Hazard.Fault(15, 10, 2, 3, false),

@@ -14,6 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClockSimulationTest {
+    @Test
+    void aSeedIsClean() {
+        assertThat(ClockSimulation.run(2L * ClockSimulation.KINDS).violation()).isEmpty();
+    }
+
     @Tag("slow")
     @Test
     void wrongClocksBreakNoPromiseOfAnyKindOfTable() {
@@ -33,6 +38,7 @@ class ClockSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aLeaseThatIsMeasuredByTheWallClockIsCaught() {
         var violations = LongStream.of(4, 12, 20)
                 .mapToObj(seed -> ClockSimulation.runWithout(Rule.LOCK_IGNORES_WALL_CLOCK, seed))
@@ -48,6 +54,7 @@ class ClockSimulationTest {
         "START_CLOCK_IS_CHECKED, ms ahead",
         "AGREED_JUMP_IS_FOLLOWED, does not expire after all clocks were set ahead"
     })
+    @Tag("slow")
     void eachRuleOfTheTimeIsNeeded(Rule rule, String harm) {
         var violations = LongStream.rangeClosed(1, 5)
                 .mapToObj(round -> ClockSimulation.runWithout(rule, round * ClockSimulation.KINDS))

@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
@@ -11,10 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CommandSimulationTest {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = Soak.count(1, 20);
 
-    @Tag("slow")
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnythingWrong() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             SeedResult result = CommandSimulation.run(seed);
@@ -23,6 +25,7 @@ class CommandSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
         for (long seed = 5; seed <= 7; seed++) {
             assertThat(CommandSimulation.run(seed).traceHash())
@@ -45,6 +48,8 @@ class CommandSimulationTest {
                 "LOST_CHANGE_DROPS_ALL",
                 "EARLY_DROP_IS_REPEATED"
             })
+    @Tag("slow")
+    @Tag("rules")
     void aPlantedBugIsFound(Rule rule) {
         KnownSeeds.assertCaught("commands", rule, CommandSimulation::runWithout);
     }

@@ -20,6 +20,7 @@ class ClusterSimulationTest {
     private static final int FRESH_SEEDS = 100;
 
     @Test
+    @Tag("slow")
     void theSameSeedTwiceIsTheSameRun() {
         for (long seed = 100; seed < 103; seed++) {
             assertThat(ClusterSimulation.run(seed)).isEqualTo(ClusterSimulation.run(seed));
@@ -33,12 +34,14 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void twoSeedsAreTwoRuns() {
         assertThat(ClusterSimulation.run(1).traceHash())
                 .isNotEqualTo(ClusterSimulation.run(2).traceHash());
     }
 
     @Test
+    @Tag("slow")
     void aRunIsLongAndHard() {
         for (long seed = 200; seed < 203; seed++) {
             SeedResult result = ClusterSimulation.run(seed);
@@ -48,9 +51,9 @@ class ClusterSimulationTest {
         }
     }
 
-    /// The search for violations in fresh seeds is the storm of `./quorate test --slow`.
-    @Tag("slow")
+    /// The search for violations in fresh seeds is the storm of `./quorate test --soak seeds`.
     @Test
+    @Tag("seeds")
     void freshSeedsReachTheHardCases() {
         var seeds = new SplittableRandom(Soak.seed());
         var missing = new TreeSet<>(List.of("takeover inside a takeover", "acknowledged before commit"));
@@ -71,6 +74,8 @@ class ClusterSimulationTest {
     /// A simulator that finds nothing proves nothing.
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("log", rule, ClusterSimulation::runWithout);
     }

@@ -20,9 +20,9 @@ class FailoverTrialTest {
                 .allSatisfy(one -> assertThat(one.millis()).isBetween(1.0, 1_000.0));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource(Trouble.class)
+    @Tag("seeds")
     void oneNodeInTroubleChangesEachLeaderOnceAtMost(Trouble trouble) {
         assertThat(FailoverTrial.leaderChangesMax(7, 3, trouble)).isLessThanOrEqualTo(1);
     }

@@ -37,6 +37,8 @@ class OutageSimulationTest {
 
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("outage", rule, OutageSimulation::runWithout);
     }

@@ -12,8 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class QuorumSimulationTest {
-    /// Few enough for a test, and the same ones each time until the protocol is in use; `./quorate sim` runs fresh
-    /// ones.
     private static final int SEEDS = Soak.count(1, 40);
 
     @Test

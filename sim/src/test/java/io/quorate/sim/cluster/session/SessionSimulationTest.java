@@ -2,17 +2,21 @@ package io.quorate.sim.cluster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SessionSimulationTest {
-    private static final int SEEDS = 2;
+    private static final int SEEDS = Soak.count(1, 2);
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(SessionSimulation.run(seed).violation())
@@ -22,6 +26,7 @@ class SessionSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
         assertThat(SessionSimulation.run(1).traceHash())
                 .isEqualTo(SessionSimulation.run(1).traceHash());
@@ -33,6 +38,8 @@ class SessionSimulationTest {
 
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("session", rule, SessionSimulation::runWithout);
     }

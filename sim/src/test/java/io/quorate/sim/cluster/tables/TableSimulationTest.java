@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.run.SeedResult;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TableSimulationTest {
     private static final int SEEDS = Soak.count(1, 10);
-    /// Number of seeds within which a planted bug must be caught.
-    private static final int MUTATION_SEEDS_MAX = 500;
 
     @Test
     @Tag("fast")
@@ -35,10 +33,6 @@ class TableSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aTableThatOpensBeforeEveryPartitionHasClosedIsFound() {
-        assertThat(LongStream.rangeClosed(1, MUTATION_SEEDS_MAX)
-                        .anyMatch(seed -> TableSimulation.runWithout(Rule.TABLE_OPENS_AFTER_CLOSE, seed)
-                                .violation()
-                                .isPresent()))
-                .isTrue();
+        KnownSeeds.assertCaught("tables", Rule.TABLE_OPENS_AFTER_CLOSE, TableSimulation::runWithout);
     }
 }

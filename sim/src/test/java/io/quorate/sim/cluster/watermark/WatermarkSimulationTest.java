@@ -2,17 +2,21 @@ package io.quorate.sim.cluster.watermark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class WatermarkSimulationTest {
-    private static final int SEEDS = 6;
+    private static final int SEEDS = Soak.count(1, 6);
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(WatermarkSimulation.run(seed).violation())
@@ -22,6 +26,7 @@ class WatermarkSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
         assertThat(WatermarkSimulation.run(1).traceHash())
                 .isEqualTo(WatermarkSimulation.run(1).traceHash());
@@ -33,6 +38,8 @@ class WatermarkSimulationTest {
 
     @ParameterizedTest
     @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
         KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation::runWithout);
     }
