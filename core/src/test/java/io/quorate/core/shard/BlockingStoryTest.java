@@ -2,6 +2,8 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.request.WaitReason;
 import java.time.Duration;
@@ -18,6 +20,19 @@ class BlockingStoryTest {
         node.settle();
         assertThat(session.heard()).isEmpty();
         return session;
+    }
+
+    @Test
+    void aWriteWakesAWaitingClient() {
+        assertThat(heardAfterAPush(Rules.ALL)).containsExactly("[list, a]");
+        assertThat(heardAfterAPush(Rules.without(Rule.WRITE_WAKES_WAITS))).isEmpty();
+    }
+
+    private static List<String> heardAfterAPush(Rules rules) {
+        Node node = Node.serving(Node.CONFIG, rules);
+        Node.Session client = node.connect().say("BLPOP list 0");
+        node.settle().given("RPUSH list a");
+        return client.heard();
     }
 
     @Test

@@ -2,10 +2,13 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,9 +17,9 @@ import org.junit.jupiter.api.Test;
 class BuildingStoryTest {
     private static final int ELEMENTS = 300;
 
-    private final Node node = Node.serving();
-    private final Node.Session client = node.connect();
-    private final Node.Session other = node.connect();
+    private Node node = Node.serving();
+    private Node.Session client = node.connect();
+    private Node.Session other = node.connect();
 
     @BeforeEach
     void aLargeSet() {
@@ -24,6 +27,15 @@ class BuildingStoryTest {
         for (int i = 0; i < ELEMENTS; i++) words.append(" element").append(i);
         node.given(words.toString());
         node.rest();
+    }
+
+    private void startOver(Rules rules) {
+        // The overlay has room for the whole copy, so no piece waits for a tick.
+        node = Node.serving(
+                new ShardConfig(ShardConfig.Durability.FSYNC, 0, 1 << 20, 1 << 20, Duration.ofSeconds(1)), rules);
+        client = node.connect();
+        other = node.connect();
+        aLargeSet();
     }
 
     /// Runs a command until it has copied some pieces. Each piece has to be read from disk.
@@ -65,6 +77,22 @@ class BuildingStoryTest {
         other.say("SCARD copy").say("SCARD set");
         node.rest();
         assertThat(other.heard()).endsWith("" + ELEMENTS, "" + (ELEMENTS + 1));
+    }
+
+    @Test
+    void aCopyShowsOneStateOfItsSource() {
+        assertThat(sizeOfACopyWhoseSourceIsHalved(Rules.ALL)).isEqualTo(ELEMENTS);
+        assertThat(sizeOfACopyWhoseSourceIsHalved(Rules.without(Rule.BUILT_FROM_ONE_STATE)))
+                .isStrictlyBetween(ELEMENTS / 2, ELEMENTS);
+    }
+
+    private int sizeOfACopyWhoseSourceIsHalved(Rules rules) {
+        startOver(rules);
+        begin("COPY set copy");
+        var words = new StringBuilder("SREM set");
+        for (int i = 0; i < ELEMENTS / 2; i++) words.append(" element").append(i);
+        node.given(words.toString());
+        return rowCount(node) - ELEMENTS / 2;
     }
 
     @Test
@@ -118,6 +146,38 @@ class BuildingStoryTest {
         node.rest();
         assertThat(client.heard()).containsExactly("1");
         assertThat(rowCount(node)).isEqualTo(2 * ELEMENTS);
+    }
+
+    @Test
+    void aSweepNearTheEndOfACopyTakesNoneOfItsElements() {
+        startOver(Rules.ALL);
+        int steps = copyFor(10_000);
+        // An earlier sweep ends before the copy does, and the copy then starts again.
+        List<Integer> late = List.of(steps - 3, steps - 6, steps - 9);
+        assertThat(late).allMatch(step -> rowsAfterASweep(Rules.ALL, step) == 2 * ELEMENTS);
+        assertThat(late)
+                .anyMatch(step -> rowsAfterASweep(Rules.without(Rule.UNFINISHED_IS_NOT_SWEPT), step) < 2 * ELEMENTS);
+    }
+
+    /// @return the number of steps, which is lower if the copy has ended
+    private int copyFor(int stepsMax) {
+        begin("COPY set copy");
+        int steps = 0;
+        for (; steps < stepsMax && client.heard().isEmpty(); steps++) {
+            node.store.step();
+            node.endTurn();
+            node.disk.settle();
+        }
+        return steps;
+    }
+
+    private int rowsAfterASweep(Rules rules, int step) {
+        startOver(rules);
+        copyFor(step);
+        node.env.advance(Duration.ofSeconds(1));
+        node.rest();
+        assertThat(client.heard()).containsExactly("1");
+        return rowCount(node);
     }
 
     @Test

@@ -73,11 +73,15 @@ public final class Node {
 
     /// A node that has not replayed its log yet.
     Node(HandDisk disk, HandStore store, HandEnv env, ShardConfig config, Command... more) {
+        this(disk, store, env, config, Rules.ALL, more);
+    }
+
+    private Node(HandDisk disk, HandStore store, HandEnv env, ShardConfig config, Rules rules, Command... more) {
         this.env = env;
         this.disk = disk;
         this.store = store;
         try {
-            recovered = Recovery.run(disk, store.applied(Shard.ONLY_PARTITION).lsn(), Rules.ALL);
+            recovered = Recovery.run(disk, store.applied(Shard.ONLY_PARTITION).lsn(), rules);
         } catch (DamagedLogException e) {
             throw new AssertionError(e);
         }
@@ -88,9 +92,9 @@ public final class Node {
                 env,
                 commands,
                 store,
-                listener -> new CommitLog(disk, SMALL_LOG, recovered, Rules.ALL, listener),
+                listener -> new CommitLog(disk, SMALL_LOG, recovered, rules, listener),
                 config,
-                Rules.ALL,
+                rules,
                 (_, _, _, _, _) -> {},
                 tables,
                 0);
@@ -102,6 +106,12 @@ public final class Node {
         node.start();
         node.rest();
         return node;
+    }
+
+    static Node serving(ShardConfig config, Rules rules) {
+        return new Node(new HandDisk(), new HandStore(), new HandEnv(0), config, rules)
+                .start()
+                .rest();
     }
 
     public static Node serving() {

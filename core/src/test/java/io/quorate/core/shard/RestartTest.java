@@ -2,8 +2,11 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.env.Event;
 import io.quorate.core.store.OrderedStore;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// Restarts after a crash, and checkpoints.
@@ -65,6 +68,27 @@ class RestartTest {
                         .say("GET a")
                         .heard())
                 .containsExactly("1");
+    }
+
+    @Test
+    void theStoreGetsNoRecordThatAPowerCutTakesFromTheLog() {
+        assertThat(storedLsnAfterAnUnsyncedWrite(Rules.ALL)).isZero();
+        assertThat(storedLsnAfterAnUnsyncedWrite(Rules.without(Rule.STORE_BEHIND_LOG)))
+                .isOne();
+    }
+
+    private static long storedLsnAfterAnUnsyncedWrite(Rules rules) {
+        var config = new ShardConfig(ShardConfig.Durability.BUFFERED, 0, 2_000, 1 << 20, Duration.ofMinutes(1));
+        Node buffered = Node.serving(config, rules);
+        buffered.given("SET a 1");
+        assertThat(buffered.afterPowerCut()
+                        .start()
+                        .settle()
+                        .connect()
+                        .say("GET a")
+                        .heard())
+                .containsExactly("nil");
+        return buffered.store.applied(Shard.ONLY_PARTITION).lsn();
     }
 
     @Test

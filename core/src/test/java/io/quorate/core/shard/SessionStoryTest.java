@@ -1,8 +1,10 @@
 package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.session.CausalRequests;
 import io.quorate.core.shard.session.SessionMark;
@@ -18,7 +20,7 @@ class SessionStoryTest {
     /// A key outside the partition of `fast:k`.
     private static final String KEY_APART = "a";
 
-    private final ShardCluster cluster = new ShardCluster(Rules.ALL).lead(1, 1);
+    private ShardCluster cluster = new ShardCluster(Rules.ALL).lead(1, 1);
 
     private ClusterNode.Session at(long node) {
         return cluster.node(node).connectPlain();
@@ -192,6 +194,13 @@ class SessionStoryTest {
         assertThat(client.heard().get(2)).isEqualTo("nil");
         assertThat(ask(client, "AT causal GET fast:k")).startsWith("SESSIONLOST ");
         assertThat(ask(client, "AT causal GET fast:k")).isEqualTo("old");
+    }
+
+    @Test
+    void withoutTheRuleAnErrorHidesTheLossFromLaterRequests() {
+        cluster = new ShardCluster(Rules.without(Rule.LOSS_SPARES_LATER_REQUESTS)).lead(1, 1);
+        assertThatThrownBy(this::aLostTokenThatIsAddedBehindTheErrorStaysInTheSession)
+                .hasMessageContainingAll("\"old\"", "to start with", "SESSIONLOST");
     }
 
     @Test

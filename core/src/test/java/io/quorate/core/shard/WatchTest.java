@@ -2,6 +2,8 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +67,16 @@ class WatchTest {
         assertThat(client.heard()).containsExactly("OK", "OK");
         node.write();
         assertThat(client.heard()).containsExactly("OK", "OK", "nil");
+    }
+
+    @Test
+    void withoutTheRuleAClientIsToldOfAChangeThatIsNotDurable() {
+        Node broken = Node.serving(Node.CONFIG, Rules.without(Rule.NIL_WAITS_FOR_WHAT_IT_SAW));
+        Node.Session watcher = broken.connect().say("WATCH a");
+        broken.connect().say("SET a 1");
+        watcher.say("MULTI").say("EXEC");
+        broken.endTurn();
+        assertThat(watcher.heard()).containsExactly("OK", "OK", "nil");
     }
 
     @Test

@@ -276,7 +276,7 @@ class ChangeStreamsTest {
         }
     }
 
-    private void run(int seed, Rules its) {
+    private void start(int seed, Rules its) {
         rules = its;
         violation = null;
         tasks.clear();
@@ -291,12 +291,39 @@ class ChangeStreamsTest {
         for (int node = 0; node < NODES; node++) nodes.add(new Node(new NodeId(node + 1L), 1));
         for (int node = 0; node < NODES; node++) track(node);
         for (int key = 0; key < KEYS; key++) lead(key, random.nextInt(NODES));
+    }
+
+    private void run(int seed, Rules its) {
+        start(seed, its);
         work();
         trouble();
         look();
         runUntil(STORM_NANOS);
         loss = 0;
         runUntil(STORM_NANOS + CALM_NANOS);
+    }
+
+    @Test
+    void aLostMessageEmptiesTheCache() {
+        assertThat(isCachedAfterALostChange(Rules.ALL)).isFalse();
+        assertThat(isCachedAfterALostChange(Rules.without(Rule.LOST_CHANGE_DROPS_ALL)))
+                .isTrue();
+    }
+
+    private boolean isCachedAfterALostChange(Rules its) {
+        start(1, its);
+        lead(0, 1);
+        runUntil(CALM_NANOS);
+        Cache cache = caches.getFirst();
+        cache.read(0);
+        runUntil(now + CALM_NANOS);
+        assertThat(cache.values).containsKey(0);
+        loss = 1;
+        write(0);
+        runUntil(now);
+        loss = 0;
+        runUntil(now + OLD_NANOS_MAX);
+        return cache.values.containsKey(0);
     }
 
     @Test

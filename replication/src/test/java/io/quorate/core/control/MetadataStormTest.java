@@ -1,9 +1,11 @@
 package io.quorate.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -32,6 +34,17 @@ class MetadataStormTest {
             if (kind == Change.Formed.class) continue; // made once, at the beginning
             assertThat(counts).containsKey(kind.getSimpleName() + " Refused");
         }
+    }
+
+    @Test
+    void ofTwoChangesToOneVersionOfTheLibrariesTheSecondIsRefused() {
+        var first = new Change.LibrariesChanged(0, 1, new TreeMap<>(), List.of(), 7);
+        var second = new Change.LibrariesChanged(0, 1, new TreeMap<>(), List.of(), 8);
+        LibraryList list = LibraryList.NONE.changed(first, Rules.ALL);
+        assertThatThrownBy(() -> list.changed(second, Rules.ALL)).hasMessage("the libraries are at version 1, not 0");
+        assertThat(list.changed(second, Rules.without(Rule.LIBRARIES_CHANGE_IN_TURN))
+                        .wishes())
+                .containsValues(7L, 8L);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static io.quorate.core.control.Samples.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,18 @@ class SetChangeTest {
         assertThat(steps().addition(PARTITION, state(), report(true), wanted()))
                 .as("one change at a time")
                 .isEmpty();
+    }
+
+    @Test
+    void aLearnerThatIsBehindDoesNotCount() {
+        lead(inSet.getFirst(), first);
+        metadata = apply(metadata, new Change.LearnerAdded(PARTITION, outside.getFirst()));
+        assertThat(steps().continued(PARTITION, state(), report(true), wanted()))
+                .isEmpty();
+        var broken = new SetChange(
+                metadata, trust, new LeaderChoice(metadata, trust), Rules.without(Rule.CAUGHT_UP_BEFORE_COUNTING));
+        assertThat(broken.continued(PARTITION, state(), report(true), wanted()))
+                .contains(epochWith(first.with(outside.getFirst())));
     }
 
     @Test

@@ -65,6 +65,22 @@ class ClosingTest {
     }
 
     @Test
+    void aReplicaThatIsCutOffStampsAboveEveryClosedTime() {
+        assertThat(stampsAboveTheClosedTime(Rules.ALL)).isTrue();
+        assertThat(stampsAboveTheClosedTime(Rules.without(Rule.WATERMARK_BINDS_ALL_REPLICAS)))
+                .isFalse();
+    }
+
+    private static boolean stampsAboveTheClosedTime(Rules rules) {
+        var all = new Replicas(3, 1, QuorumConfig.DEFAULT, rules);
+        all.cutOff(3);
+        all.member(3).aheadMillis = -60_000;
+        all.pass(1_000);
+        long closed = close(all, 1).time();
+        return all.member(3).stamps.next().time() > closed;
+    }
+
+    @Test
     void aReplicaWhoseTableLeavesLetsNoLaterTimeBeClosed() {
         close(replicas, 1);
         replicas.member(3).whyNoTime = Optional.of("the table leaves");

@@ -134,7 +134,13 @@ class QuorumReplicaTest {
 
     @Test
     void theLaterWriteWinsOverAClockThatIsAhead() {
-        var replicas = new Replicas(3, 2, QuorumConfig.DEFAULT);
+        assertWinner(Rules.ALL, "late");
+        assertWinner(Rules.without(Rule.BEATEN_WRITE_IS_RESTAMPED), "early");
+    }
+
+    private void assertWinner(Rules rules, String winner) {
+        answers.clear();
+        var replicas = new Replicas(3, 2, QuorumConfig.DEFAULT, rules);
         replicas.member(1).aheadMillis = 600_000;
         replicas.cutOff(3); // node 3 will not know of the first write
         set(replicas.member(1), CART, "early", 2);
@@ -143,7 +149,7 @@ class QuorumReplicaTest {
         set(replicas.member(3), CART, "late", 2);
         replicas.pass(5_000);
         assertThat(answers).containsExactly("done", "done");
-        for (int i = 1; i <= 3; i++) assertThat(value(replicas.member(i), CART)).contains("late");
+        for (int i = 1; i <= 3; i++) assertThat(value(replicas.member(i), CART)).contains(winner);
     }
 
     @Test
