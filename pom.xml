@@ -332,7 +332,7 @@
           <version>3.5.0</version>
         </plugin>
         <!-- Wall: programs that use the Java API of the last release still compile and link. Each module with an API
-             names its classes; docs/reference/java-api.md lists them for users. -->
+             names its classes; docs/start/install.md lists them for users. -->
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>

@@ -26,4 +26,26 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <!-- In the last release, the core is one jar. -->
+          <oldVersion>
+            <file>
+              <path>${quorate.released}/level-10/quorate-core.jar</path>
+            </file>
+          </oldVersion>
+          <parameter>
+            <includes>
+              <include>io.quorate.core.command.CommandTable</include>
+            </includes>
+          </parameter>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
