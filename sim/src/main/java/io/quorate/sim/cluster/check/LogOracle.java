@@ -58,6 +58,7 @@ public final class LogOracle {
     private long uncounted;
 
     private final Statements statements = new Statements();
+    private final Holdings holdings = new Holdings();
     private Consumer<Entry> onCommit = _ -> {};
 
     public LogOracle(PartitionId partition, Trace trace, Consumer<String> violate) {
@@ -74,6 +75,10 @@ public final class LogOracle {
     /// An audit of one of the partition's replicas.
     public ReplicaAudit audit(ReplicaPorts ports, Supplier<Replica> replica, LongSupplier nowNanos) {
         return new ReplicaAudit(ports, replica, statements, nowNanos, this::violate);
+    }
+
+    public Holdings holdings() {
+        return holdings;
     }
 
     /// Counts a rare event of the partition.
@@ -284,7 +289,7 @@ public final class LogOracle {
         return "none";
     }
 
-    private void violate(String what) {
+    void violate(String what) {
         violate.accept("partition " + partition + ": " + what);
     }
 }

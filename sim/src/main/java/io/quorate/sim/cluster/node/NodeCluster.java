@@ -92,6 +92,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         this.clocks = clocks;
         partitioning = new Partitioning(founding.partitionCount());
         view = new ControlPlaneView<>(run.fleet());
+        KeptCopies.watch(run);
         // A program without shards may be among the founders.
         if (founding.founders().stream().anyMatch(its -> its.description().level() < FeatureLevel.SHARDS))
             run.useShards(1, 1);

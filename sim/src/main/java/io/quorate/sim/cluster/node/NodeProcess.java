@@ -59,6 +59,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The process of a whole node: the product's [NodeRuntime] for each shard, on a simulated machine.
 
@@ -310,6 +311,9 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     }
 
     private final class Hooks implements NodeHooks {
+
+        private @Nullable SlotMap map;
+
         @Override
         public void serving(int partition, Assignment assignment) {
             env.around().serving(partition, assignment);
@@ -323,13 +327,16 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         @Override
         public Replica replica(
                 ReplicaPorts ports, Replica.Listener listener, Snapshots snapshots, LogLimits limits, Rules rules) {
-            witnessed.add(new WitnessedReplica(env, ports, limits, rules, listener, snapshots));
+            witnessed.add(
+                    new WitnessedReplica(env, Objects.requireNonNull(map), ports, limits, rules, listener, snapshots));
             return witnessed.getLast().replica();
         }
 
         @Override
         public Routing routing(Routing byMetadata) {
+            map = byMetadata.map();
             if (!(settings.control() instanceof Control.Simulated simulated)) return byMetadata;
+            map = simulated.map();
             List<ShardId> peers = simulated.members().stream()
                     .filter(member -> !member.equals(self().node()))
                     .map(ShardId::first)

@@ -9,6 +9,8 @@ import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.Snapshots;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.sim.cluster.check.AcknowledgedWrites;
 import io.quorate.sim.cluster.check.LogOracle;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
 import io.quorate.sim.cluster.harness.Surroundings;
@@ -23,11 +25,13 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
     private final LogOracle oracle;
     private final WitnessedSnapshots snapshots;
     private final Replica replica;
+    private final AcknowledgedWrites writes;
     private long toldCommitted;
 
     /// @param above the listener of the partition above
     WitnessedReplica(
             SimNodeEnv env,
+            SlotMap map,
             ReplicaPorts ports,
             LogLimits limits,
             Rules rules,
@@ -39,7 +43,9 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
         partition = ports.partition();
         oracle = around.oracle(partition);
         this.snapshots = new WitnessedSnapshots(snapshots, this);
-        replica = new Replica(ports, this, this.snapshots, limits, rules);
+        writes = new AcknowledgedWrites(map, oracle);
+        replica =
+                new Replica(oracle.holdings().watch(ports, () -> replica().log()), this, this.snapshots, limits, rules);
     }
 
     Replica replica() {
@@ -115,7 +121,15 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
 
     @Override
     public void reached() {
+        writes.look(replica.log());
         above.reached();
+    }
+
+    @Override
+    public void acknowledged(long offset) {
+        Reign reign = replica.reign();
+        if (reign != null) writes.acknowledged(replica.log(), offset, reign.assignment());
+        above.acknowledged(offset);
     }
 
     @Override
