@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A leader's way into its epoch: it needs a majority's promises, and the longest log among them.
 ///
@@ -26,8 +27,8 @@ final class Takeover {
 
     private long pullCount;
     /// End of this log when entries were last requested. They are requested again once the log has grown, or after
-    /// a tick.
-    private Position pulledFor = Position.START;
+    /// a tick. Null if a request is due, whatever the log holds.
+    private @Nullable Position pulledFor;
 
     Takeover(Assignment assignment, NodeId self, ReplicaLog log, Peers peers, Rules rules) {
         this.assignment = assignment;
@@ -115,7 +116,7 @@ final class Takeover {
     /// Resends messages that may be lost.
     void tick(boolean isOwnPromiseSynced) {
         fence();
-        pulledFor = Position.START;
+        pulledFor = null;
         isWon(isOwnPromiseSynced);
     }
 

@@ -22,6 +22,16 @@ class TakeoverStoryTest implements RuleStories {
     }
 
     @Test
+    void aLeaderWithAnEmptyLogFetchesTheEntriesOfTheOthers() {
+        cluster.isolate(3);
+        cluster.lead(1, 1);
+        cluster.heal();
+        cluster.isolate(1);
+        cluster.lead(2, 3);
+        assertThat(three.log()).containsExactly("epoch 1", "epoch 2");
+    }
+
+    @Test
     @Needs(Rule.PROMISE_IS_SYNCED)
     void aPromiseIsAnsweredOnceItAndTheLogBeforeItAreSynced() {
         cluster.lead(1, 1);
