@@ -31,8 +31,25 @@ public record LoadReport(List<Led> led, List<Transfer> transfers, Hot hot, long 
     /// @param reason in one word
     /// @param partition the source
     /// @param bytes of the whole move, estimated
-    /// @param nanos time since its beginning; negative while it waits for room on a disk
+    /// @param nanos time since its beginning; negative while it waits
     public record Transfer(String reason, int partition, long sentBytes, long bytes, long nanos) {
+        /// The time of a move whose target lacks copies. Any other negative one stands for a lack of room on a disk.
+        public static final long WAITS_FOR_COPIES = -2;
+
+        public boolean waitsForCopies() {
+            return nanos == WAITS_FOR_COPIES;
+        }
+
+        public boolean waitsForRoom() {
+            return nanos < 0 && !waitsForCopies();
+        }
+
+        /// The state in words.
+        public String state() {
+            if (waitsForCopies()) return "waits for a replica of its target";
+            return waitsForRoom() ? "waits for room on a disk" : "works";
+        }
+
         /// Estimated from the pace so far; empty before the first byte.
         public OptionalLong millisLeft() {
             if (sentBytes == 0) return OptionalLong.empty();

@@ -97,7 +97,8 @@ final class TableViews {
                             .put("partition", move.partition())
                             .put("node", move.node())
                             .put("reason", transfer.reason())
-                            .put("waits-for-room", transfer.nanos() < 0)
+                            .put("waits-for-room", transfer.waitsForRoom())
+                            .put("waits-for-copies", transfer.waitsForCopies())
                             .put("bytes-sent", transfer.sentBytes())
                             .put("bytes", Math.max(transfer.bytes(), transfer.sentBytes()))
                             .put("ms-left", left.isPresent() ? left.getAsLong() : null);

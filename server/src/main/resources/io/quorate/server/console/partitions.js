@@ -13,6 +13,7 @@ import { badge, card, choice, figure, literal, missing, quiet, section, table } 
  *   leader: string | null, replicas: string[]} & Record<Measure, number | null>} Partition
  * @typedef {{key: string, database: number, reads: number, writes: number, share: number}} HotKey
  * @typedef {{partition: string, node: string, reason: string, 'waits-for-room': boolean, 'bytes-sent': number,
+ *   'waits-for-copies': boolean,
  *   bytes: number, 'ms-left': number | null}} Move
  * @typedef {{partitions: Section<Partition[]>, 'hot-keys': Section<HotKey[]>, moves: Section<Move[]>}} Answer
  */
@@ -125,7 +126,8 @@ function moves(all) {
   if (all.length === 0) return quiet('Nothing is moving.');
   return [table(['Partition', 'Why', 'From', 'Progress', '#Left'], all.slice(0, ROWS_MAX).map(move => [
     move.partition, move.reason, move.node,
-    move['waits-for-room'] ? badge('warning', 'waits for room on a disk') : [
+    move['waits-for-room'] || move['waits-for-copies'] ? badge('warning',
+      move['waits-for-room'] ? 'waits for room on a disk' : 'waits for a replica of its target') : [
       h('progress', { value: move['bytes-sent'], max: move.bytes || 1, 'aria-label': 'Bytes sent' }),
       h('small', {}, ` ${bytes(move['bytes-sent'])} of ${bytes(move.bytes)}`)],
     span(move['ms-left'])])), all.length > ROWS_MAX && quiet(`and ${all.length - ROWS_MAX} more`)];

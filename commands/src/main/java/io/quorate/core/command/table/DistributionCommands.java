@@ -161,7 +161,7 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
                     Reply.bulk("reason"), Reply.bulk(transfer.reason()),
                     Reply.bulk("partition"), Reply.bulk(moving.partition()),
                     Reply.bulk("node"), Reply.bulk(moving.node()),
-                    Reply.bulk("state"), Reply.bulk(transfer.nanos() < 0 ? "waits for room on a disk" : "works"),
+                    Reply.bulk("state"), Reply.bulk(transfer.state()),
                     Reply.bulk("bytes-sent"), Reply.integer(transfer.sentBytes()),
                     Reply.bulk("bytes-left"), Reply.integer(Math.max(0, transfer.bytes() - transfer.sentBytes())),
                     Reply.bulk("ms-left"), left.isPresent() ? Reply.integer(left.getAsLong()) : Reply.NULL)));

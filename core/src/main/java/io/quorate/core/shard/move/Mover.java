@@ -38,8 +38,11 @@ final class Mover {
     private @Nullable Outgoing outgoing;
     private @Nullable Incoming incoming;
 
-    /// The plan of the move that is under way, or that waits for room on a disk; null if there is none.
+    /// The plan of the move that is under way, or that waits; null if there is none.
     private Planner.@Nullable Plan plan;
+
+    /// True if the plan waits for a target with enough copies, and not for room on a disk.
+    private boolean lacksCopies;
 
     /// True while the partition settles, or deletes strays.
     private boolean isTidying;
@@ -96,8 +99,10 @@ final class Mover {
                 .orElse(null);
         PartitionState state =
                 to == null ? null : metadata.placements().find(to).orElse(null);
-        if (to == null || state == null || state.leader().isEmpty() || !lead.canKeepCopies(lead.id, to)) return;
         plan = next;
+        lacksCopies = true;
+        if (to == null || state == null || state.leader().isEmpty() || !lead.canKeepCopies(lead.id, to)) return;
+        lacksCopies = false;
         if (!state.current().nodes().stream()
                 .allMatch(node -> lead.node.hasRoom().test(node, next.bytes()))) {
             nextNanos = lead.nowNanos() + FAILED_NANOS;
@@ -147,7 +152,7 @@ final class Mover {
         return outgoing != null;
     }
 
-    /// The move that this partition sends, that waits for room, or whose strays it deletes.
+    /// The move that this partition sends, that waits, or whose strays it deletes.
     Optional<LoadReport.Transfer> transfer() {
         Planner.Plan its = plan;
         if (its == null)
@@ -157,7 +162,8 @@ final class Mover {
         int number = lead.partition.number();
         return Optional.of(
                 outgoing == null
-                        ? new LoadReport.Transfer(reason, number, 0, its.bytes(), -1)
+                        ? new LoadReport.Transfer(
+                                reason, number, 0, its.bytes(), lacksCopies ? LoadReport.Transfer.WAITS_FOR_COPIES : -1)
                         : new LoadReport.Transfer(
                                 reason,
                                 number,

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -135,6 +136,21 @@ class CopyStoryTest {
                 .allMatch(set -> set.size() == 3 && set.contains(new NodeId(3)));
     }
 
+    @Test
+    void aTableDoesNotRelocateToPartitionsWithFewerLivingCopies() {
+        Story story = story(Rules.ALL, 5, 1);
+        story.ask("TABLE ALTER t n=5");
+        story.await(() -> ranges(story).getFirst().established().size() == 5);
+        stop(story, 3); // alone in its zone, and so a replica of all partitions of the table default
+        assertThat(story.tryAt(story.node(1), "TABLE ALTER t n=3 partition=hash"))
+                .isEmpty();
+        assertThat(Replies.toString(story.askAt(story.node(1), "TABLE MOVES"))).contains("waits for a replica");
+        assertServes(story);
+        startUntilReady(story, 3);
+        story.await(() -> !story.now().tables().find("t").orElseThrow().isRelocating());
+        assertServes(story);
+    }
+
     private void tablesThatAreCreatedWithoutANodeHaveReplicasThere(Rules rules) {
         Story story = story(rules, 3, 1);
         stop(story, 3);
@@ -188,6 +204,7 @@ class CopyStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aPartitionThatChangesAllItsNodesStaysInAllZones() {
         Story story = story(Rules.ALL, 6, 1);
         for (List<NodeId> pins : List.of(nodes(1, 2, 3), nodes(6, 5, 4), nodes(3, 2, 1))) {
