@@ -86,7 +86,7 @@ final class Features {
             KeyspaceCounts counts) {
         this.shard = shard;
         authorizer = new Authorizer(this::table, shard.partitions());
-        var watches = new Watches(shard.rules());
+        var watches = new Watches(shard.partitions(), shard.rules());
         transactions = new TransactionCommands(watches, authorizer::errorAtExec, shard.rules());
         causal = new CausalRequests(shard);
         receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);

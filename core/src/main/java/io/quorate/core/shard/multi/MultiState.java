@@ -34,7 +34,9 @@ public final class MultiState {
     ///
     /// @param existed whether the key existed when the watch began
     /// @param token names the `WATCH` that has begun it
-    record Watch(boolean existed, long token) {}
+    /// @param partition the partition that had the key then
+    /// @param spanVersion that of the partition then
+    record Watch(boolean existed, long token, int partition, long spanVersion) {}
 
     /// Keys that this node watches.
     final Map<RowKey, Watch> watched = new TreeMap<>();

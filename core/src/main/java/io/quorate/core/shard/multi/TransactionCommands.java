@@ -154,7 +154,7 @@ public record TransactionCommands(
     /// True if a watched key has changed. A key past its deadline has changed, too, even if it is not deleted
     /// yet.
     private boolean isWatchBroken(MultiState state, Execution execution) {
-        if (state.isWatchBroken) {
+        if (watches.isBroken(state)) {
             // The reply reveals a change, so it has to wait until the change is durable.
             if (rules.hold(Rule.NIL_WAITS_FOR_WHAT_IT_SAW))
                 execution.transaction().seeAll();
@@ -203,7 +203,7 @@ public record TransactionCommands(
             Key key = execution.key(i);
             // A key past its deadline is deleted now, so that its deletion does not break the watch later.
             boolean exists = execution.transaction().exists(key);
-            execution.effect(() -> watches.watch(state, key.head(), exists, token));
+            execution.effect(() -> watches.watch(state, key.head(), exists, token, execution.partition()));
         }
         return Reply.OK;
     }

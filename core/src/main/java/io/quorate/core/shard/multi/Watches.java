@@ -1,10 +1,13 @@
 package io.quorate.core.shard.multi;
 
 import io.quorate.core.command.Caller;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.PartitionObserver;
+import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import java.util.Collections;
@@ -17,16 +20,19 @@ import org.jspecify.annotations.Nullable;
 /// The connections that watch each key: optimistic locking, as Redis's `WATCH`.
 public final class Watches implements PartitionObserver {
     private final NavigableMap<RowKey, Set<MultiState>> watchers = new TreeMap<>();
+    private final Partitions partitions;
     private final Rules rules;
 
-    public Watches(Rules rules) {
+    public Watches(Partitions partitions, Rules rules) {
+        this.partitions = partitions;
         this.rules = rules;
     }
 
     /// @param exists whether the key exists: a missing key does not change when all keys are deleted
-    void watch(MultiState state, RowKey head, boolean exists, long token) {
+    void watch(MultiState state, RowKey head, boolean exists, long token, int partition) {
         state.watches(head, token);
-        if (state.watched.putIfAbsent(head, new MultiState.Watch(exists, token)) != null) return;
+        var watch = new MultiState.Watch(exists, token, partition, partitions.spanVersion(partition));
+        if (state.watched.putIfAbsent(head, watch) != null) return;
         watchers.computeIfAbsent(head, _ -> new LinkedHashSet<>()).add(state);
     }
 
@@ -34,9 +40,25 @@ public final class Watches implements PartitionObserver {
     public boolean isIntact(RowKey head, long token) {
         for (MultiState state : watchers.getOrDefault(head, Collections.emptySet())) {
             MultiState.Watch watch = state.watched.get(head);
-            if (watch != null && watch.token() == token) return !state.isWatchBroken;
+            if (watch != null && watch.token() == token) return !state.isWatchBroken && !hasMoved(head, watch);
         }
         return false;
+    }
+
+    /// True if a watched key of a connection may have changed.
+    boolean isBroken(MultiState state) {
+        for (var each : state.watched.entrySet()) if (hasMoved(each.getKey(), each.getValue())) return true;
+        return state.isWatchBroken;
+    }
+
+    /// A key may come back to this shard by a move, after another leader has written it.
+    private boolean hasMoved(RowKey head, MultiState.Watch watch) {
+        try {
+            return partitions.spanVersion(watch.partition()) != watch.spanVersion()
+                    || !partitions.isIn(watch.partition(), Key.bytesOfHead(head.bytes()));
+        } catch (Refusal _) {
+            return true; // the table is being created or dropped
+        }
     }
 
     void unwatch(MultiState state) {
