@@ -236,6 +236,10 @@ final class CommandExecutor {
             features.spanning.requests.release(request); // the script that has the place may wait for these holds
             return new Verdict.Wait(WaitReason.SCRIPT);
         }
+        if (reply instanceof Reply.Blocked && !request.readsNewest()) { // only a leader's writes wake a request
+            request.requireLeader();
+            return shard.scheduler().delay(request, WaitReason.TURN, 0);
+        }
         if (features.followerReads.leavesToLeader(request, execution.transaction(), reply))
             return shard.scheduler().delay(request, WaitReason.TURN, 0);
         Verdict verdict = features.pieces.takePlace(request, reply);
