@@ -127,11 +127,24 @@ public final class CommitLog {
     /// Tells if a record with a payload of this size can be appended in this turn.
     public Room room(int bytes) {
         if (isFailed) return Room.FULL;
+        if (isStuck()) return refuse(Room.FULL);
         long batchBytes = (long) gathering.size() + BatchHeader.RECORD_OVERHEAD_MAX + bytes;
         if (!gathering.isEmpty() && batchBytes > config.batchBytesMax()) return refuse(Room.COMING);
         if (active != null && active.hasRoomFor(batchBytes) || pool.has(batchBytes)) return Room.READY;
         pool.want(batchBytes);
         return refuse(pool.isFull() ? Room.FULL : Room.COMING);
+    }
+
+    /// True if the disk has refused the next segment. The active one may still have room.
+    public boolean isFull() {
+        return pool.lacks(0) || isStuck();
+    }
+
+    /// True if appended records wait for a segment that the disk has refused.
+    public boolean isStuck() {
+        return pool.lacks(gathering.size())
+                && !gathering.isEmpty()
+                && (active == null || !active.hasRoomFor(gathering.size()));
     }
 
     /// Syncs everything appended so far, beside other writes.

@@ -39,6 +39,8 @@ final class SegmentPool {
     private long wantedBytes;
     private boolean isBusy;
     private boolean isFull;
+    /// As `isFull`, but it lasts through further attempts, until a spare is ready.
+    private boolean hasFoundNoSpace;
 
     /// @param nextSequence higher than the sequence number of every file in the folder
     /// @param leftovers files without any needed records, as found by recovery
@@ -106,6 +108,11 @@ final class SegmentPool {
         return isFull;
     }
 
+    /// True if no spare of this size is ready, and the last attempt to make one has found the disk full.
+    boolean lacks(long bytes) {
+        return hasFoundNoSpace && !has(bytes);
+    }
+
     /// Tries again to create a segment, after the disk was full.
     void retry() {
         isFull = false;
@@ -141,6 +148,7 @@ final class SegmentPool {
 
     private void ready(SegmentFile spare) {
         spares.add(spare);
+        hasFoundNoSpace = false;
         if (has(wantedBytes)) wantedBytes = 0;
         owner.poolChanged();
         work();
@@ -155,6 +163,7 @@ final class SegmentPool {
             }
             case Disk.Outcome.NoSpace _ -> {
                 isFull = true;
+                hasFoundNoSpace = true;
                 wantedBytes = 0; // otherwise smaller files would not be created either; the log asks again
                 if (file != null) retired.add(file);
                 owner.poolChanged();

@@ -41,7 +41,9 @@ public enum MessageKind {
     /// Read indexes, for reads on followers.
     READ_INDEXES(145),
     /// The sizes of tables with `max-bytes`, and the uses of their keys.
-    CAPACITY(146);
+    CAPACITY(146),
+    /// The states of full disks.
+    DISKS(147);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

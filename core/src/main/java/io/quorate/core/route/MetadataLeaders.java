@@ -89,9 +89,8 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
         return node.distances();
     }
 
-    /// A replica of a partition without a leader: this node if it has one and its clock is right, else the nearest that
-    /// it
-    /// hears. Partitions differ in their first choice, which spreads the load.
+    /// A replica of a partition without a leader: this node if it has one, room and a right clock, else the nearest
+    /// that it hears. Partitions differ in their first choice, which spreads the load.
     private Optional<Leadership> replicaOf(PartitionId id) {
         List<NodeId> replicas = new ArrayList<>(metadata.get()
                 .leaderless()
@@ -101,7 +100,8 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
         if (!replicas.isEmpty()) Collections.rotate(replicas, id.number() % replicas.size());
         return replicas.stream()
                 .filter(replica -> replica.equals(self) || node.isAlive(replica))
-                .min(Comparator.comparing((NodeId replica) ->
+                .min(Comparator.comparing(node.replicas().disks()::isSpent)
+                        .thenComparing(replica ->
                                 replica.equals(self) == node.skewMillis().isPresent())
                         .thenComparingLong(distances()::rank))
                 .flatMap(metadata.get().members()::find)

@@ -142,6 +142,7 @@ public final class NodeRuntime {
                 callbacks,
                 router);
         router.serve(shard.shard());
+        ClusterDisks.join(node, shard.shard().storage().backpressure());
         shard.shard().commitWait().measureWith(() -> allClocks(ports.nodeEnv()));
         node.tables().measureWith(shard.shard().transactions().counts()::addTo);
         shard.shard()

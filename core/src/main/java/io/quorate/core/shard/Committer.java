@@ -13,9 +13,6 @@ import io.quorate.core.store.WriteSet;
 ///
 /// The record is part of the newest state at once. All records of a turn share one write and one sync.
 record Committer(Backpressure backpressure, Features features, Responder responder) {
-    private static final Reply DISK_FULL =
-            Reply.error("MISCONF the disk is full: nothing was written; make room, then try again");
-
     /// Commits a run and has it answered. A run that finds no room yet is dropped, and the request waits.
     Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
         Transaction transaction = execution.transaction();
@@ -39,9 +36,15 @@ record Committer(Backpressure backpressure, Features features, Responder respond
             return responder.replyUnwritten(request, Reply.error(contradiction), beganNanos);
         FirstUses firstUses = features.firstUses;
         WriteSet writeSet = transaction.writeSet();
-        Room found = backpressure.room(writeSet);
+        boolean mayFit = !transaction.mayGrow()
+                || backpressure
+                        .disks()
+                        .haveRoom(
+                                request.target().number(),
+                                request.target().demand().ack());
+        Room found = mayFit ? backpressure.room(writeSet) : Room.FULL;
         if (found == Room.COMING) return features.room.await(request, Backpressure.sizeOf(writeSet));
-        Reply refusal = found == Room.FULL ? DISK_FULL : firstUses.prepare(transaction);
+        Reply refusal = found == Room.FULL ? Backpressure.DISK_FULL : firstUses.prepare(transaction);
         if (refusal == null) {
             long offset = request.target()
                     .partition()

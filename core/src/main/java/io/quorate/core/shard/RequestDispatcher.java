@@ -44,7 +44,7 @@ record RequestDispatcher(
             KeyspaceCounts counts,
             CommandObserver observer) {
         var admission = new Admission(shard.lifecycle(), features.authorizer);
-        var router = new RequestRouter(shard, features, resolver);
+        var router = new RequestRouter(shard, features, resolver, backpressure);
         var responder = new Responder(shard, features, counts, observer);
         var committer = new Committer(backpressure, features, responder);
         var executor =

@@ -12,6 +12,7 @@ import io.quorate.core.shard.bulk.SnapshotReads;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
+import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Prefix;
@@ -26,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The stage *route*: finds the partition of a request and, at each attempt, the replica that carries it out.
-record RequestRouter(ShardContext shard, Features features, TargetResolver resolver) {
+record RequestRouter(ShardContext shard, Features features, TargetResolver resolver, Backpressure backpressure) {
     private static final Reply ANOTHER_EPOCH =
             Reply.error("TRYAGAIN another reign has begun since this was asked: nothing was done");
     private static final Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another table: nothing was done");
@@ -104,7 +105,7 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         if (isCausal) request.show(features.causal.shownOffset(request));
         else
             request.show(request.mayBeStale() ? log.shownOffset(request.target().demand()) : PartitionLog.NEWEST);
-        if (!request.readsNewest() && !hasSpan(request)) request.show(PartitionLog.NEWEST);
+        if (!request.readsNewest() && (!hasSpan(request) || isLeftBehind(request))) request.show(PartitionLog.NEWEST);
         if (request.readsNewest()) verdict = features.followerReads.confirm(request);
         if (!verdict.goesOn()) return verdict;
         if (request.readsNewest()) {
@@ -127,6 +128,11 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         return request.target().partition().ownership().isSettled()
                 || SnapshotReads.isOfSnapshot(request)
                 || !shard.rules().hold(Rule.COPY_HAS_SPAN);
+    }
+
+    /// True if this node's copy gets ever staler, because its disk is full.
+    private boolean isLeftBehind(Request request) {
+        return backpressure.disks().isLeftBehind(request.target().number()) && !SnapshotReads.isOfSnapshot(request);
     }
 
     /// Finds the target again if tables have changed or keys have moved while the request waited.

@@ -480,6 +480,7 @@ public void keepScriptsWith(ScriptKeeper keeper) { features.scripts = keeper; }
             log.poll();
         }
         feed.tick();
+        storage.backpressure().tick();
         storage.memory().tick();
         dispatcher.tick();
         // The overlay also shrinks when the last fetch that kept it ends, and no event reports that.

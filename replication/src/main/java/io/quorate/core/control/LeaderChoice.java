@@ -4,6 +4,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +55,9 @@ final class LeaderChoice {
         return members.isPresent(node) && !trust.isUnfitToLead(node);
     }
 
-    /// False for a node that should lead only where no other can: see [Condition].
+    /// False for a node that should lead only where no other can: its [Condition] says so, or its disk is full.
     boolean isFit(NodeId node) {
-        return members.conditionOf(node) == Condition.FIT;
+        return members.conditionOf(node) == Condition.FIT && !trust.diskOf(node).isFull();
     }
 
     /// The living nodes of a replica set.
@@ -75,6 +76,11 @@ final class LeaderChoice {
         ordered.retainAll(candidates);
         for (NodeId candidate : candidates) if (!ordered.contains(candidate)) ordered.add(candidate);
         ordered.removeIf(candidate -> !isLiving(candidate));
+        // A node with less room may lack entries, and the room to fetch them.
+        ordered.stream()
+                .map(trust::diskOf)
+                .min(Comparator.naturalOrder())
+                .ifPresent(best -> ordered.removeIf(candidate -> trust.diskOf(candidate) != best));
         if (ordered.stream().anyMatch(this::isFit)) ordered.removeIf(candidate -> !isFit(candidate));
         // A node with recent trouble leads only if no other can: it may be about to fail again.
         List<NodeId> steady = ordered.stream().filter(trust::isSteady).toList();

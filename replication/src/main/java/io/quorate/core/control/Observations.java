@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.identity.NodeId;
 import java.util.Collections;
 import java.util.Optional;
@@ -13,11 +14,22 @@ import java.util.TreeSet;
 /// @param ended those of them whose machines say that their processes are gone
 /// @param stopping nodes that have announced that they are about to stop
 /// @param reports the newest report on each partition from its leader
+/// @param fullDisks the nodes whose disks are full
 public record Observations(
         SortedSet<NodeId> suspected,
         SortedSet<NodeId> ended,
         SortedSet<NodeId> stopping,
-        SortedMap<PartitionId, PartitionReport> reports) {
+        SortedMap<PartitionId, PartitionReport> reports,
+        SortedMap<NodeId, DiskState> fullDisks) {
+    /// Observations in which all disks have room.
+    public Observations(
+            SortedSet<NodeId> suspected,
+            SortedSet<NodeId> ended,
+            SortedSet<NodeId> stopping,
+            SortedMap<PartitionId, PartitionReport> reports) {
+        this(suspected, ended, stopping, reports, Collections.emptySortedMap());
+    }
+
     /// Observations in which no node stops.
     public Observations(
             SortedSet<NodeId> suspected, SortedSet<NodeId> ended, SortedMap<PartitionId, PartitionReport> reports) {
@@ -33,6 +45,7 @@ public record Observations(
         ended = Collections.unmodifiableSortedSet(new TreeSet<>(ended));
         stopping = Collections.unmodifiableSortedSet(new TreeSet<>(stopping));
         suspected = Collections.unmodifiableSortedSet(new TreeSet<>(suspected));
+        fullDisks = Sorted.copyOf(fullDisks);
         reports = Sorted.copyOf(reports);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.identity.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ final class Trust {
     private final ControllerConfig config;
     private final long beginNanos;
     private final Map<NodeId, Record> records = new TreeMap<>();
+    private Map<NodeId, DiskState> fullDisks = new TreeMap<>();
     private long nowNanos;
 
     /// Experience with one node. Mutable, because it never leaves this class.
@@ -41,6 +43,7 @@ final class Trust {
 
     void observe(long now, Metadata metadata, Observations seen) {
         nowNanos = now;
+        fullDisks = seen.fullDisks();
         boolean isFirst = records.isEmpty();
         for (Member member : metadata.members().byId().values()) {
             if (member.is(Member.State.REMOVED)) {
@@ -144,5 +147,9 @@ final class Trust {
     boolean isProven(NodeId node) {
         Record record = records.get(node);
         return record != null && isSteady(node) && nowNanos - record.seenSinceNanos >= config.calmAfterNanos();
+    }
+
+    DiskState diskOf(NodeId node) {
+        return fullDisks.getOrDefault(node, DiskState.ROOMY);
     }
 }

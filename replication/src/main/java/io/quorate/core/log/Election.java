@@ -26,6 +26,9 @@ import java.util.random.RandomGenerator;
 /// @see <a href="https://web.stanford.edu/~ouster/cgi-bin/papers/OngaroPhD.pdf">Ongaro 2014, sections 3.4, 6.2
 ///     and 9.6</a>
 public final class Election {
+    /// Time for which a leader with a full disk stays, to decide the hand-overs of its node's other partitions.
+    private static final long FULL_LEAD_NANOS = 3_000_000_000L;
+
     private final NodeId self;
     private final Replica replica;
     private final Candidate candidate;
@@ -57,6 +60,9 @@ public final class Election {
     private long reignSinceNanos;
     /// When the last heartbeat was sent.
     private long saidNanos;
+
+    /// The last tick at which this node had no reason to [abstain][#abstains()].
+    private long willingNanos;
 
     /// @param self the node of `replica`
     /// @param replica a recovered replica that votes ([Replica#voting]); only this class passes messages and ticks
@@ -143,6 +149,7 @@ public final class Election {
     /// Sends heartbeats and stands for election when due; to be called several times per heartbeat interval.
     public void tick(long nowNanos) {
         replica.tick();
+        if (!abstains()) willingNanos = nowNanos;
         Reign reign = replica.reign();
         if (reign != null) lead(reign, nowNanos);
         else if (nowNanos - patientSinceNanos >= patienceNanos) canvass(nowNanos);
@@ -185,7 +192,7 @@ public final class Election {
     /// Asks the other voters whether they miss their leader too.
     private void canvass(long nowNanos) {
         bePatient(nowNanos);
-        if (!voters().contains(self)) return;
+        if (!voters().contains(self) || abstains()) return;
         round++;
         consents.add(self);
         for (NodeId voter : voters()) {
@@ -221,6 +228,16 @@ public final class Election {
         candidate.stand(Math.max(replica.promised(), newestHeard) + 1);
     }
 
+    /// True if this node's disk is full, and a majority of the voters has room.
+    private boolean abstains() {
+        return peers.diskOf(self).isFull()
+                && voters().stream()
+                                .filter(voter -> peers.isReachable(voter)
+                                        && !peers.diskOf(voter).isFull())
+                                .count()
+                        >= majority();
+    }
+
     private int majority() {
         return voters().size() / 2 + 1;
     }
@@ -246,7 +263,7 @@ public final class Election {
         noticeReign(reign, nowNanos);
         boolean isHeard = hearsMajority(nowNanos) || !rules.hold(Rule.LEADER_HEARS_MAJORITY);
         if (rules.strikes(Fault.RESIGNATION)) isHeard = false;
-        if (!isHeard || candidate.isLeadingOthers()) {
+        if (!isHeard || candidate.isLeadingOthers() || nowNanos - willingNanos >= FULL_LEAD_NANOS) {
             replica.resign();
             bePatient(nowNanos);
         } else if (nowNanos - saidNanos >= config.heartbeatNanos()) {

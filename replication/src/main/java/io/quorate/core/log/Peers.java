@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 
@@ -18,6 +19,15 @@ public interface Peers {
     /// False if the failure detector suspects a node.
     default boolean isReachable(NodeId node) {
         return true;
+    }
+
+    /// The room on the disk of a node, which may be this one.
+    default DiskState diskOf(NodeId node) {
+        return DiskState.ROOMY;
+    }
+
+    default Supply supplyOf(NodeId node) {
+        return Supply.ALL;
     }
 
     /// The round trip to a node in ticks, rounded up; 0 if it is next door.

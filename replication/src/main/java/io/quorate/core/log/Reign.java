@@ -300,9 +300,10 @@ public final class Reign {
     }
 
     private void send(Follower follower) {
-        if (follower.isProbed()) return;
+        Supply supply = peers.supplyOf(follower.node());
+        if (follower.isProbed() || supply == Supply.NOTHING) return;
         if (follower.next() <= log.base().offset()) {
-            if (follower.offer()) offerSnapshot(follower);
+            if (supply == Supply.ALL && follower.offer()) offerSnapshot(follower);
             return;
         }
         follower.delegated(Long.MAX_VALUE);

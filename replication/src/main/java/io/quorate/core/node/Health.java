@@ -18,6 +18,7 @@ import io.quorate.core.node.metadata.SystemPartition;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.NodeEnv;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,11 +133,15 @@ public final class Health {
         Map<NodeId, Long> silences = new TreeMap<>();
         for (Verdict verdict : membership.verdicts())
             if (!verdict.isAlive()) silences.put(verdict.node(), now - verdict.sinceNanos());
-        return new Alarms(
+        List<String> all = new ArrayList<>(new Alarms(
                         system.metadata(),
                         node -> silences.getOrDefault(node, 0L),
                         repairAfter().toNanos())
-                .all();
+                .all());
+        for (NodeId node : system.fullDisks().keySet())
+            all.add("the disk of " + system.metadata().members().nameOf(node)
+                    + " is full: make room, since its replicas fall behind, and new data need a majority with room");
+        return all;
     }
 
     // ---- Damaged files ----

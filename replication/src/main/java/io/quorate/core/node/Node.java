@@ -73,6 +73,7 @@ public final class Node {
     private final Replicas replicas;
     private final ControlPlane control;
     private final Recycling recycling;
+    private final DiskHandOvers diskHandOvers;
 
     /// Null on all shards but the first.
     private final @Nullable Steward steward;
@@ -107,6 +108,7 @@ public final class Node {
         sight = steward == null ? Briefing.NONE : steward;
         recycling = new Recycling(env, store, replicas, setup.config().recycleEveryBytes());
         control = new ControlPlane(setup, env, rules, replicas, () -> sight, shards, this::send, random);
+        diskHandOvers = new DiskHandOvers(replicas, this::isAlive, wish -> send(shard(), wish));
         replicas.onTurnEnded(this::turnEnded);
     }
 
@@ -151,6 +153,7 @@ public final class Node {
     private void tick() {
         if (steward != null) steward.look();
         control.tick();
+        diskHandOvers.tick(env.monotonicNanos());
         if (steward != null) steward.decide();
         env.scheduleTick(setup.config().controlInterval().toNanos(), this::tick);
     }

@@ -9,6 +9,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
@@ -326,6 +327,9 @@ final class SpanningRequest implements RowSource {
         SortedMap<Integer, Share> shares = its.shares(execution.transaction());
         String contradiction = shares.isEmpty() ? null : owner.commitWait().refusal(its.terms(), its.time());
         if (contradiction != null) return new Verdict.Refuse(Reply.error(contradiction));
+        if (execution.transaction().mayGrow()
+                && !owner.haveRoom(shares.keySet(), its.terms().demand().ack()))
+            return new Verdict.Refuse(Backpressure.DISK_FULL);
         execution.beginCommit();
         return new Verdict.Wait(WaitReason.TRANSACTION, () -> {
             next = () -> {

@@ -10,6 +10,7 @@ import io.quorate.core.log.Position;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Target;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -60,6 +62,7 @@ public final class SpanningRequests {
     private final Function<Request, Verdict> divider;
     private final CommitWait commitWait;
     private final KeyEvents keyEvents;
+    private final Backpressure backpressure;
     private final Rows rows;
     private final Predicate<Key> stamped;
     private final TransactionCounts counts;
@@ -79,6 +82,7 @@ public final class SpanningRequests {
         this.blocking = blocking;
         this.divider = divider;
         this.commitWait = commitWait;
+        backpressure = storage.backpressure();
         keyEvents = storage.keyEvents();
         RowMemory memory = storage.memory();
         rows = Rows.remote(
@@ -91,6 +95,11 @@ public final class SpanningRequests {
 
     Attempts attempts() {
         return attempts;
+    }
+
+    /// True if the disks of all these partitions take more data.
+    boolean haveRoom(Set<Integer> partitions, Ack ack) {
+        return partitions.stream().allMatch(partition -> backpressure.disks().haveRoom(partition, ack));
     }
 
     CommitWait commitWait() {

@@ -195,7 +195,9 @@ final class CellCopy implements Copy {
             long lsn = Math.max(transaction.seenLsn(), marksLsn);
             if (!transaction.isReadOnly()) {
                 WriteSet writes = transaction.writeSet();
-                Room room = parts.backpressure().room(writes);
+                boolean mayFit = !transaction.mayGrow()
+                        || !parts.backpressure().diskState().isSpent();
+                Room room = mayFit ? parts.backpressure().room(writes) : Room.FULL;
                 if (room != Room.READY) {
                     awaitRoom(room);
                     return;

@@ -25,6 +25,7 @@ import io.quorate.core.shard.env.Event;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
@@ -73,6 +74,7 @@ public final class LeaderlessRequests {
     private final Forwarding forwarding;
     private final Watermarks watermarks;
     private final Pace bulkPace;
+    private final Backpressure backpressure;
     private final LeaderlessCommands commands;
     private final LeaderlessSweep sweep;
 
@@ -89,6 +91,7 @@ public final class LeaderlessRequests {
         this.watermarks = watermarks;
         this.bulkPace = bulkPace;
         env = shard.env();
+        backpressure = storage.backpressure();
         RowMemory memory = storage.memory();
         commands = new LeaderlessCommands(
                 commandTable, memory.readBytesMax(), memory.writeBytesMax(), storage.witnesses());
@@ -135,12 +138,16 @@ public final class LeaderlessRequests {
             return new Verdict.Refuse(NOT_LOCAL);
         Reply refusal = request.target().mayWrite() ? copy.writeRefusal() : null;
         if (refusal != null) return forwarding.pass(request, refusal);
-        if (Watermarks.isPart(request.command())) closeTime(request, copy);
-        else begin(request, copy);
-        return TAKEN;
+        if (Watermarks.isPart(request.command())) {
+            closeTime(request, copy);
+            return TAKEN;
+        }
+        if (backpressure.disks().isLeftBehind(request.target().number()))
+            return forwarding.pass(request, Backpressure.DISK_FULL);
+        return begin(request, copy);
     }
 
-    private void begin(Request request, LeaderlessPartition copy) {
+    private Verdict begin(Request request, LeaderlessPartition copy) {
         Count count = request.options().find(LevelCommands.COUNT);
         Table table = copy.table().orElseThrow();
         Replication.Quorum options = table.quorum().orElseThrow();
@@ -150,12 +157,16 @@ public final class LeaderlessRequests {
                     table, Token.decode(request.arguments()[2]).isEventual());
         }
         int w = count == null ? table.replicas(options.w()) : count.in(table);
+        if (request.command().is(Command.Flag.DENYOOM)
+                && !backpressure.disks().haveRoom(request.target().number(), w))
+            return new Verdict.Refuse(Backpressure.DISK_FULL);
         var terms = new LeaderlessCommands.Terms(options.conflict(), r, w);
         var run = new Run(
                 request,
                 copy,
                 r != Replication.Quorum.LOCAL && r + w > table.placement().n());
         run.begin(terms);
+        return TAKEN;
     }
 
     private void closeTime(Request request, LeaderlessPartition copy) {

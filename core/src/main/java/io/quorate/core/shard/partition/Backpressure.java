@@ -1,6 +1,8 @@
 package io.quorate.core.shard.partition;
 
+import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.shard.env.Event;
 import io.quorate.core.shard.env.ShardEnv;
@@ -13,6 +15,9 @@ import java.util.function.Supplier;
 /// A write that finds no room has no effect yet, and waits in line. There is room again when a segment of the
 /// log is ready, or when the overlay has shrunk. The log and the store's feed retry a full disk themselves.
 public final class Backpressure {
+    public static final Reply DISK_FULL =
+            Reply.error("MISCONF the disk is full: nothing was written; make room, then try again");
+
     /// Most bytes that a change takes in the log besides its key and value.
     private static final int CHANGE_OVERHEAD_BYTES = 16;
 
@@ -23,7 +28,8 @@ public final class Backpressure {
     private final Supplier<Partitions> partitions;
     private final long backlogBytesMax;
 
-    private boolean isLogFull;
+    private Supplier<DiskState> measured = () -> DiskState.ROOMY;
+    private ReplicaDisks disks = (_, _) -> !measured.get().isFull();
     /// The state that was reported last.
     private boolean isDiskFull;
 
@@ -44,6 +50,32 @@ public final class Backpressure {
         this.backlogBytesMax = backlogBytesMax;
     }
 
+    /// Sets the source of the disk's state by its free space.
+    public void measureWith(Supplier<DiskState> state) {
+        measured = state;
+    }
+
+    /// Lets the disks of all replicas decide about new data, instead of this node's alone.
+    public void join(ReplicaDisks cluster) {
+        disks = cluster;
+    }
+
+    /// To be asked before a write that adds data. Deletions need only [#room].
+    public ReplicaDisks disks() {
+        return disks;
+    }
+
+    /// The state of this shard's disk: the worst one if the log or the store was refused space, as under a quota.
+    public DiskState diskState() {
+        return log.isFull() || feed.isFull() ? DiskState.EXHAUSTED : measured.get();
+    }
+
+    /// Reports a change of [#diskState()].
+    public void tick() {
+        tellWhetherDiskIsFull(
+                log.isFull() ? "no room for another segment of the commit log" : "only the reserve is left");
+    }
+
     /// Tells whether a write may be appended in this turn, has to wait for room, or finds the disk full.
     public Room room(WriteSet writeSet) {
         return room(sizeOf(writeSet));
@@ -56,15 +88,14 @@ public final class Backpressure {
                 partition.fetches().yieldAbove(backlogBytesMax);
         }
         if (memory.overlayBytes() > backlogBytesMax) {
-            if (feed.isFull()) return Room.FULL;
+            if (feed.isFull() || log.isStuck()) return Room.FULL;
             env.report(new Event.BacklogFull(memory.overlayBytes()));
             log.sync();
             feed.apply();
             return Room.COMING;
         }
         Room room = log.room(bytes);
-        isLogFull = room == Room.FULL;
-        tellWhetherDiskIsFull("no room for another segment of the commit log");
+        if (room == Room.FULL) tick();
         return room;
     }
 
@@ -87,10 +118,9 @@ public final class Backpressure {
         tellWhetherDiskIsFull(message);
     }
 
-    /// Reports each change once: the disk is full if the log or the store finds no room, and has room when both
-    /// have some.
+    /// Reports each change once.
     private void tellWhetherDiskIsFull(String message) {
-        boolean isFull = isLogFull || feed.isFull();
+        boolean isFull = diskState().isFull();
         if (isFull == isDiskFull) return;
         isDiskFull = isFull;
         env.report(isFull ? new Event.DiskFull(message) : new Event.DiskHasRoom());

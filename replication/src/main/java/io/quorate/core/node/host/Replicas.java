@@ -1,6 +1,7 @@
 package io.quorate.core.node.host;
 
 import io.quorate.core.commitlog.CommitLog;
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.Distances;
@@ -19,6 +20,7 @@ import io.quorate.core.log.Peers;
 import io.quorate.core.log.Reception;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.ShardMessage;
+import io.quorate.core.log.Supply;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.node.transport.Outbox;
 import io.quorate.core.node.transport.ShardNumber;
@@ -73,6 +75,7 @@ public final class Replicas {
     private final ShardId shard;
     private final Confirmations confirmations;
     private final Relays relays;
+    private final FullDisks disks;
     private final PartitionTable<Hosted> partitions = new PartitionTable<>();
     private final Map<Reception, Long> ignored = new EnumMap<>(Reception.class);
 
@@ -131,6 +134,7 @@ public final class Replicas {
         // The wall clock may be set, forwards and back, so it must not time leases.
         LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
         confirmations = new Confirmations(self, this::send, leaseTerms, clock, rules);
+        disks = new FullDisks(this, env, node -> isReachable.test(node));
         relays = new Relays(self.node(), this, node -> isReachable.test(node));
     }
 
@@ -152,6 +156,10 @@ public final class Replicas {
     /// This shard. Its replicas talk only to the shards of the same number.
     public ShardId shard() {
         return shard;
+    }
+
+    public FullDisks disks() {
+        return disks;
     }
 
     public Outbox outbox() {
@@ -355,6 +363,7 @@ public final class Replicas {
         @Override
         public void send(NodeId peer, Message message) {
             if (!isRead(peer, message)) return;
+            if (message instanceof Message.Chunk && supplyOf(peer) != Supply.ALL) return;
             if (partition == PartitionId.SYSTEM.code()) {
                 MessageCodec.encode(partition, message, outbox.urgentlyTo(shard.on(peer)));
             } else if (message instanceof Message.Append && !distances.isLocal(peer)) {
@@ -367,6 +376,16 @@ public final class Replicas {
         @Override
         public boolean isReachable(NodeId node) {
             return isReachable.test(node);
+        }
+
+        @Override
+        public DiskState diskOf(NodeId node) {
+            return disks.of(node);
+        }
+
+        @Override
+        public Supply supplyOf(NodeId node) {
+            return disks.supplyOf(partition, node);
         }
 
         @Override
@@ -469,6 +488,7 @@ public final class Replicas {
     }
 
     private void tick() {
+        disks.tick();
         if (++tickCount % TICKS_FOR_ALL == 0) partitions().keySet().forEach(restless::add);
         for (int number : restless.toArray()) {
             Hosted its = find(number);

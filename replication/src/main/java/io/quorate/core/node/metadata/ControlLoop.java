@@ -120,7 +120,11 @@ public final class ControlLoop {
         }
         if (controller == null) controller = new Controller(config.controller(), rules, nowNanos);
         var seen = new Observations(
-                suspected, ended, board.stopping(metadata.members()), board.reportsBut(unheard, learners));
+                suspected,
+                ended,
+                board.stopping(metadata.members()),
+                board.reportsBut(unheard, learners),
+                system.fullDisks());
         Decisions decisions = controller.decide(nowNanos, metadata, seen, hasRoom);
         for (Change change : decisions.changes()) {
 

@@ -1,5 +1,6 @@
 package io.quorate.core.node.metadata;
 
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.ChangeCodec;
 import io.quorate.core.control.Founding;
@@ -11,6 +12,7 @@ import io.quorate.core.log.Election;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Freshness;
 import io.quorate.core.log.Message;
+import io.quorate.core.log.Peers;
 import io.quorate.core.log.Reception;
 import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;
@@ -24,6 +26,8 @@ import io.quorate.core.wire.ByteSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// The partition `system` on this node: the log of changes to the cluster's metadata, and the metadata that results
@@ -42,6 +46,7 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
     private final Listener listener;
     private final Runnable progressed;
     private final SystemState state;
+    private final Peers peers;
     private final Replica replica;
     private final Election election;
     private final Application application;
@@ -63,6 +68,7 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
             Runnable progressed) {
         this.env = env;
         this.rules = rules;
+        peers = ports.peers();
         founding = setup.founding();
         this.listener = listener;
         this.progressed = progressed;
@@ -109,6 +115,14 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
     /// See [Freshness#reachedNanos].
     public OptionalLong reachedNanos() {
         return freshness.reachedNanos();
+    }
+
+    /// The nodes whose disks are full.
+    public SortedMap<NodeId, DiskState> fullDisks() {
+        SortedMap<NodeId, DiskState> full = new TreeMap<>();
+        for (NodeId node : metadata.members().present())
+            if (peers.diskOf(node).isFull()) full.put(node, peers.diskOf(node));
+        return full;
     }
 
     public List<NodeId> voters() {
