@@ -151,7 +151,7 @@ final class ClusterStart {
                 .loads()
                 .follow(
                         () -> hosts.configuration().get(Keys.MOVE_RATE),
-                        () -> hosts.node.watch().vitals().diskFreeBytes());
+                        hosts.node.watch().reserve()::spareBytes);
         return node;
     }
 }

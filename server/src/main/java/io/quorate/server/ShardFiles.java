@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.storage.DiskReserve;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
@@ -89,7 +90,7 @@ final class ShardFiles {
         var usual = RocksConfig.DEFAULT;
         return new RocksConfig(
                 configuration.get(Keys.STORE_BLOCK_CACHE_BYTES),
-                MemoryPlan.ofThisProcess().share(configuration, Keys.STORE_WRITE_BUFFER_BYTES, shardCount),
+                Math.min(MemoryPlan.ofThisProcess().share(configuration, Keys.STORE_WRITE_BUFFER_BYTES, shardCount), DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
                 usual.writeBufferCount(),
                 configuration.count(Keys.STORE_READERS),
                 usual.waitingReadsMax(),

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.storage.DiskReserve;
 import io.netty.channel.EventLoop;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.backup.Gaps;
@@ -190,6 +191,7 @@ final class ShardHost implements Figures {
         schedule = new Schedule(
                 backups.s3(), new ScheduledNode(this, engine, storage.folder()), System::currentTimeMillis);
         console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode(), this::store));
+        shard().storage().backpressure().measureWith(all.node.watch().reserve()::state);
         shard().rights().listen(denials);
         shard().hotKeys().sketchWith(FrequentKeys::new);
         users.onChange(() -> Revocations.apply(clients, shard().rights()));
@@ -283,7 +285,7 @@ final class ShardHost implements Figures {
                 isSynced ? ShardConfig.Durability.FSYNC : ShardConfig.Durability.BUFFERED,
                 configuration.get(Keys.ROWS_CACHE_BYTES) / shardCount,
                 memory.share(configuration, Keys.ROWS_BACKLOG_BYTES, shardCount),
-                configuration.get(Keys.COMMITLOG_FLUSH_BYTES),
+                Math.min(configuration.get(Keys.COMMITLOG_FLUSH_BYTES), DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
                 BUFFERED_SYNC_INTERVAL,
                 memory.readBytesMax(),
                 memory.writeBytesMax());
@@ -422,7 +424,8 @@ final class ShardHost implements Figures {
                         replayed.toLsn());
             case Event.DiskFull full -> {
                 isDiskFull = true;
-                NodeLog.warn("disk.full", "why", full.message(), "effect", "writes are refused");
+                NodeLog.warn(
+                        "disk.full", "why", full.message(), "effect", "new data go to other replicas, or are refused");
             }
             case Event.DiskHasRoom _ -> {
                 isDiskFull = false;

@@ -5,6 +5,7 @@ import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.memory.HeapShrinker;
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.StoreEstimates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,11 @@ final class Watch implements AutoCloseable {
     /// The alarm ends at this multiple of its threshold, so that it does not change with every write.
     private static final double ROOM_TO_END_ALARM = 1.1;
 
+    /// A fast writer needs a few times as long for half of a small reserve.
+    private static final long RESERVE_LOOK_MILLIS = 100;
+
     private final Path folder;
+    private final DiskReserve reserve;
     private final Supplier<Configuration> configuration;
     private final Supplier<Optional<StoreEstimates>> store;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -37,9 +42,13 @@ final class Watch implements AutoCloseable {
         this.folder = folder;
         this.configuration = configuration;
         this.store = store;
+        reserve = new DiskReserve(folder, configuration.get().get(Keys.DISK_RESERVE_BYTES));
     }
 
     void start() {
+        reserve.look();
+        thread.scheduleWithFixedDelay(
+                NodeLog.loggingBugs(reserve::look), 0, RESERVE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         thread.scheduleWithFixedDelay(NodeLog.loggingBugs(this::look), 0, 1, TimeUnit.SECONDS);
         var shrinker = HeapShrinker.of(MemoryPlan.ofThisProcess().spare(configuration.get()));
         also(shrinker::look);
@@ -48,6 +57,10 @@ final class Watch implements AutoCloseable {
     /// Runs one more check once a second.
     void also(Runnable check) {
         thread.scheduleWithFixedDelay(NodeLog.loggingBugs(check), 1, 1, TimeUnit.SECONDS);
+    }
+
+    DiskReserve reserve() {
+        return reserve;
     }
 
     /// The figures, at most a second old. Any thread may call.
@@ -69,7 +82,8 @@ final class Watch implements AutoCloseable {
         }
         long threshold = configuration.get().get(Keys.DISK_ALARM_FREE_BYTES);
         boolean wasLow = !alarms.isEmpty();
-        boolean isLow = vitals.diskFreeBytes() < (wasLow ? threshold * ROOM_TO_END_ALARM : threshold);
+        boolean isFull = reserve.state().isFull();
+        boolean isLow = isFull || vitals.diskFreeBytes() < (wasLow ? threshold * ROOM_TO_END_ALARM : threshold);
         if (isLow && !wasLow) {
             NodeLog.warn(
                     "disk.low", "free-bytes", vitals.diskFreeBytes(), "threshold-bytes", threshold, "folder", folder);
@@ -78,7 +92,8 @@ final class Watch implements AutoCloseable {
         }
         alarms = isLow
                 ? List.of("only " + vitals.diskFreeBytes() + " bytes are free on the disk of " + folder
-                        + ": free some space before writes are refused")
+                        + ": free some space"
+                        + (isFull ? ", since the rest is kept for deletions" : " before writes are refused"))
                 : List.of();
     }
 

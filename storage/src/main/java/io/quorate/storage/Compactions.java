@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -45,13 +46,12 @@ final class Compactions implements AutoCloseable {
     private static final long UPPER_LEVELS_BYTES = 512L << 20;
     /// Size of a file. Spans that lie closer together share files, and are compacted as one.
     private static final long FILE_BYTES = 64L << 20;
-    /// Most bytes that RocksDB writes before it deletes the files that they replace: 25 files, and those that overlap.
-    private static final long SPARE_BYTES_MAX = 2L << 30;
-
     private static final byte[] FIRST_KEY = {0};
     private static final byte[] END_OF_KEYS = {(byte) 0xff};
 
     private final RocksDB db;
+    private final long levelBytes;
+    private final long stepBytes;
     private final Path folder;
     private final Garbage garbage;
     private final Supplier<OrderedStore.Outcome> flush;
@@ -68,8 +68,10 @@ final class Compactions implements AutoCloseable {
     private long judgedWorth;
 
     /// @param flush writes the write buffers to files; blocks
-    Compactions(RocksDB db, Path folder, Garbage garbage, Supplier<OrderedStore.Outcome> flush) {
-        this.db = db;
+    Compactions(RocksDatabase database, Path folder, Garbage garbage, Supplier<OrderedStore.Outcome> flush) {
+        db = database.db();
+        levelBytes = database.levelBytes();
+        stepBytes = database.compactionBytesMax();
         this.folder = folder;
         this.garbage = garbage;
         this.flush = flush;
@@ -111,7 +113,7 @@ final class Compactions implements AutoCloseable {
             long bytes = Math.min(storeBytes, bytesBetween(db, range.from(), range.to()) + UPPER_LEVELS_BYTES);
             if (worthOf(range) < Math.max(COST_BYTES_MIN, bytes)) continue;
             judgedWorth = 0;
-            if (hasRoomFor(bytes - range.bytes())) compact(range);
+            compact(range, bytes - range.bytes());
         }
     }
 
@@ -131,9 +133,29 @@ final class Compactions implements AutoCloseable {
         return groups;
     }
 
-    /// True if the disk has room for the live rows of a compaction. One that fills the disk would stop all writes.
-    private boolean hasRoomFor(long liveBytes) {
-        return folder.toFile().getUsableSpace() >= Math.min(liveBytes, SPARE_BYTES_MAX);
+    /// Compacts a range, in smaller steps if the disk lacks room for its live rows. Waits if it lacks room for the
+    /// first step, which takes all of level 0: a compaction that fills the disk would stop all writes.
+    private void compact(Span range, long liveBytes) {
+        long freeBytes = folder.toFile().getUsableSpace();
+        long firstBytes = db.getLiveFilesMetaData().stream()
+                .filter(file -> file.level() == 0)
+                .mapToLong(LiveFileMetaData::size)
+                .sum();
+        try {
+            if (freeBytes <= Math.clamp(liveBytes, 0, firstBytes + levelBytes)) return;
+            boolean isTight = freeBytes / 2 < Math.min(liveBytes, stepBytes);
+            if (isTight) limitSteps(freeBytes / 2);
+            compact(range);
+            if (isTight) limitSteps(stepBytes);
+        } catch (RocksDBException failure) {
+            // No room for the file with the options: the next look tries again.
+        }
+    }
+
+    private void limitSteps(long bytes) throws RocksDBException {
+        db.setOptions(MutableColumnFamilyOptions.builder()
+                .setMaxCompactionBytes(bytes)
+                .build());
     }
 
     private void compact(Span range) {

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// ORIGIN     a random number, if the folder was restored ([OriginFile])
 /// SERIES     the name of a single node's scheduled backups ([SeriesFile])
 /// SHARDS     the number of shards that the node's cluster uses, if there are several
+/// RESERVE    zeros that hold room for a full disk ([DiskReserve])
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
 /// shards/N/  log/ and rows/ of each shard but the first
@@ -97,6 +98,7 @@ public final class DataFolder implements AutoCloseable {
         }
         try {
             refuseForeign(folder);
+            DiskReserve.makeRoomToStart(folder);
             PrivateFolder.close(folder);
             return take(folder);
         } catch (IOException e) {

@@ -50,6 +50,9 @@ final class RocksDatabase implements AutoCloseable {
     /// bring many rows.
     private static final long LEVEL_0_BYTES = 256L << 20;
 
+    /// Level 0 is at most this fraction of the disk.
+    private static final int LEVEL_0_DISK_PARTS = 24;
+
     private static final int LEVEL_0_FILES = 12;
     /// Open files while a backup is verified.
     private static final int VERIFY_OPEN_FILES_MAX = 64;
@@ -111,6 +114,7 @@ final class RocksDatabase implements AutoCloseable {
         var filter = new BloomFilter(FILTER_BITS_PER_ROW);
         var pace = new CompactionPace();
         Options options = options(config, blockCache, filter).setRateLimiter(pace.limiter());
+        fitToDisk(options, DiskReserve.diskBytes(folder));
         RocksDB db = null;
         try {
             db = RocksDB.open(options, folder.toString());
@@ -228,6 +232,16 @@ final class RocksDatabase implements AutoCloseable {
         return options.writeBufferSize();
     }
 
+    /// The size of the level below level 0.
+    long levelBytes() {
+        return options.maxBytesForLevelBase();
+    }
+
+    /// Most bytes that RocksDB writes before it deletes the files that they replace.
+    long compactionBytesMax() {
+        return options.maxCompactionBytes();
+    }
+
     CompactionPace pace() {
         return pace;
     }
@@ -300,7 +314,6 @@ final class RocksDatabase implements AutoCloseable {
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(config.writeBufferBytes())
                 .setMaxWriteBufferNumber(config.writeBufferCount())
-                .setMaxBytesForLevelBase(LEVEL_0_BYTES)
                 .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
                 .setMaxBackgroundJobs(config.backgroundJobCount())
                 // Levels 0 and 1 are rewritten soon, so compressing them would not pay.
@@ -329,11 +342,22 @@ final class RocksDatabase implements AutoCloseable {
                 .setAvoidUnnecessaryBlockingIO(true)
                 .setBytesPerSync(BYTES_PER_SYNC)
                 .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
+                // The usual 4 MiB would take all room that is kept for a start.
+                .setManifestPreallocationSize(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
                 .setKeepLogFileNum(2)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
+    }
+
+    /// On a small disk levels and files are smaller, so that one compaction fits into the [DiskReserve].
+    private static void fitToDisk(Options options, long diskBytes) {
+        long levelBytes = Math.min(LEVEL_0_BYTES, diskBytes / LEVEL_0_DISK_PARTS);
+        options.setMaxBytesForLevelBase(levelBytes);
+        if (levelBytes < LEVEL_0_BYTES)
+            options.setTargetFileSizeBase(levelBytes / 8).setMaxCompactionBytes(levelBytes);
+        else options.setMaxCompactionBytes(25 * options.targetFileSizeBase()); // as RocksDB would
     }
 
     /// Options with which a write buffer searches the place of a row from the last row with the same first byte, and

@@ -109,7 +109,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         diskReads = new DiskReads(database.db(), garbage);
         aheadReads = new AheadReads(database.db());
         diskWrites = new DiskWrites(database, garbage);
-        compactions = new Compactions(database.db(), folder, garbage, diskWrites::flush);
+        compactions = new Compactions(database, folder, garbage, diskWrites::flush);
         waitingReadsMax = config.waitingReadsMax();
         readers = threads("rows-read", config.readerCount(), waitingReadsMax);
         ahead = threads("rows-ahead", AHEAD_THREADS, AHEAD_THREADS);

@@ -26,6 +26,9 @@ public interface Copy {
         /// Announces rows that the step is about to read, so that they are fetched together.
         default void require(Collection<RowKey> rows) {}
 
+        /// Announces that a read waits for the rows that the step writes. They may use the reserve of a full disk.
+        default void repairForRead() {}
+
         void put(RowKey row, Cell cell);
 
         void remove(RowKey row);

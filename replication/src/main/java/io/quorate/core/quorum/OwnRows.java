@@ -126,6 +126,7 @@ final class OwnRows {
     ///
     /// @return the highest stamp above that of a client's new write; empty if there is none
     Optional<Stamp> merge(Copy.Cells cells, Rowset rows, Reason reason) {
+        if (reason == Reason.READ) cells.repairForRead();
         long stable = cells.marks().stable();
         Optional<Stamp> highest = Optional.empty();
         if (rows.cells().size() > 1) cells.require(rows.cells().keySet());
@@ -216,6 +217,11 @@ final class OwnRows {
         @Override
         public void require(Collection<RowKey> wanted) {
             cells.require(wanted);
+        }
+
+        @Override
+        public void repairForRead() {
+            cells.repairForRead();
         }
 
         @Override

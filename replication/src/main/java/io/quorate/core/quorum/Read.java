@@ -159,6 +159,7 @@ final class Read {
     /// @return empty if a replica has answered with rows that lack removals
     private Optional<Merged> merge(Copy.Cells cells, RowKey end) {
         for (Rowset its : sent) if (site.rows.isOutdated(cells, its)) return Optional.empty();
+        cells.repairForRead();
         for (Rowset its : sent) site.rows.merge(cells, its, Reason.REPAIR);
         SortedMap<RowKey, Cell> merged = new TreeMap<>();
         for (Found its : found.values()) {

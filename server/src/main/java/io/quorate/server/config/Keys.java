@@ -388,6 +388,12 @@ public final class Keys {
                 `/metrics`.\
                 """);
 
+    public static final Key<Long> DISK_RESERVE_BYTES =
+            fixed("disk.reserve-bytes", new Bytes(16 * MIB, 1024 * GIB), 512 * MIB, """
+                Free space below which the data's disk counts as full; at most a fifth of the disk. It is kept for \
+                deletions and their compactions.\
+                """);
+
     private Keys() {}
 
     /// All keys, in the order of the manual.

@@ -128,6 +128,14 @@ final class CellCopy implements Copy {
         for (Attempt<?> each; (each = waitingForRoom.poll()) != null; ) each.refuse("this replica has left");
     }
 
+    /// With a spent reserve, only the repairs that a read cannot make elsewhere are taken.
+    private boolean takesData(boolean isForRead) {
+        return !parts.backpressure().diskState().isSpent()
+                || isForRead
+                        && !log.isFull()
+                        && !parts.backpressure().disks().haveRoom(partition.number(), Ack.MAJORITY);
+    }
+
     private long durableLsn() {
         return isSynced.getAsBoolean() ? log.syncedLsn() : log.writtenLsn();
     }
@@ -195,8 +203,7 @@ final class CellCopy implements Copy {
             long lsn = Math.max(transaction.seenLsn(), marksLsn);
             if (!transaction.isReadOnly()) {
                 WriteSet writes = transaction.writeSet();
-                boolean mayFit = !transaction.mayGrow()
-                        || !parts.backpressure().diskState().isSpent();
+                boolean mayFit = !transaction.mayGrow() || takesData(cells.isForRead());
                 Room room = mayFit ? parts.backpressure().room(writes) : Room.FULL;
                 if (room != Room.READY) {
                     awaitRoom(room);

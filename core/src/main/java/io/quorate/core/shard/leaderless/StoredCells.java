@@ -62,6 +62,8 @@ public final class StoredCells implements Copy.Cells {
     private int nextLast;
     /// The rows that were announced last. They are fetched together once one row is missed.
     private Collection<RowKey> announced = List.of();
+    private boolean isForRead;
+
     /// Null until they are read.
     private @Nullable Marks marks;
     /// Times of the hints that were read as a page, so that they need not be fetched again one by one.
@@ -127,6 +129,15 @@ public final class StoredCells implements Copy.Cells {
     public void require(Collection<RowKey> rows) {
         if (rows.size() > LAST_ROWS) transaction.requireRows(List.copyOf(rows));
         else announced = rows;
+    }
+
+    @Override
+    public void repairForRead() {
+        isForRead = true;
+    }
+
+    boolean isForRead() {
+        return isForRead;
     }
 
     private static Cell cell(byte[] value) {

@@ -33,7 +33,7 @@ class FullDiskStoryTest {
         assertThat(controller(story)).isNotEqualTo(full);
         assertThat(story.alarms()).anyMatch(alarm -> alarm.contains("is full"));
         servesAllKeys(story, full, 2);
-        story.pass(60);
+        story.pass(45);
         assertThat(story.leads(full)).isZero();
         servesAllKeys(story, full, 3);
 
@@ -69,7 +69,7 @@ class FullDiskStoryTest {
         }
         assertThat(story.askAt(story.node(1), "MSET a 1 b 2 c 3").toString()).contains("MISCONF");
         assertThat(story.askAt(story.node(1), "UNLINK 20 21 22 23")).isEqualTo(Reply.integer(4));
-        for (String line : List.of("TABLE DROP t", "FLUSHALL", "TABLE DROP lax"))
+        for (String line : List.of("TABLE DROP t FORCE", "FLUSHALL", "TABLE DROP lax FORCE"))
             assertThat(story.askAt(story.node(1), line)).as(line).isEqualTo(Reply.OK);
         assertThat(story.ask("DBSIZE")).isEqualTo(Reply.integer(0));
     }
