@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.storage.DiskReserve;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
@@ -19,6 +18,7 @@ import io.quorate.server.config.OpenFiles;
 import io.quorate.server.config.Processors;
 import io.quorate.server.log.NodeLog;
 import io.quorate.storage.DataFolder;
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.DiskWitness;
 import io.quorate.storage.FileDisk;
 import io.quorate.storage.RocksConfig;
@@ -90,7 +90,9 @@ final class ShardFiles {
         var usual = RocksConfig.DEFAULT;
         return new RocksConfig(
                 configuration.get(Keys.STORE_BLOCK_CACHE_BYTES),
-                Math.min(MemoryPlan.ofThisProcess().share(configuration, Keys.STORE_WRITE_BUFFER_BYTES, shardCount), DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
+                Math.min(
+                        MemoryPlan.ofThisProcess().share(configuration, Keys.STORE_WRITE_BUFFER_BYTES, shardCount),
+                        DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
                 usual.writeBufferCount(),
                 configuration.count(Keys.STORE_READERS),
                 usual.waitingReadsMax(),

@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.storage.DiskReserve;
 import io.netty.channel.EventLoop;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.backup.Gaps;
@@ -70,6 +69,7 @@ import io.quorate.server.stats.SlowLog;
 import io.quorate.server.stats.Traffic;
 import io.quorate.server.tls.Handshakes;
 import io.quorate.server.users.Users;
+import io.quorate.storage.DiskReserve;
 import io.quorate.storage.StoreEstimates;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -285,7 +285,9 @@ final class ShardHost implements Figures {
                 isSynced ? ShardConfig.Durability.FSYNC : ShardConfig.Durability.BUFFERED,
                 configuration.get(Keys.ROWS_CACHE_BYTES) / shardCount,
                 memory.share(configuration, Keys.ROWS_BACKLOG_BYTES, shardCount),
-                Math.min(configuration.get(Keys.COMMITLOG_FLUSH_BYTES), DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
+                Math.min(
+                        configuration.get(Keys.COMMITLOG_FLUSH_BYTES),
+                        DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
                 BUFFERED_SYNC_INTERVAL,
                 memory.readBytesMax(),
                 memory.writeBytesMax());

@@ -10,10 +10,10 @@ import java.nio.file.StandardOpenOption;
 /// The last bytes of a disk, which are kept for deletions: those need room in the log, for a flush and for a
 /// compaction.
 ///
-/// Other programs may take all free space. So a file of zeros holds three quarters of the reserve while the disk is
+/// Other programs may take all free space. So a file of zeros holds two thirds of the reserve while the disk is
 /// nearly full, and gives them up once it is full. A small rest of the file is given up only to start a node.
 ///
-/// One thread calls [#look()]; any thread may read the results.
+/// One thread calls [#look()] ten times a second; any thread may read the results.
 public final class DiskReserve {
     private static final String FILE = "RESERVE";
 
@@ -33,12 +33,18 @@ public final class DiskReserve {
     private static final int FLUSH_PARTS = 32;
 
     private static final long FLUSH_BYTES_MIN = 1 << 20;
+    /// Looks at a full disk that loses no more room, before the file is given up. A program that is still filling the
+    /// disk would take that room, too.
+    private static final int CALM_LOOKS = 15;
+
     private static final int PIECE_BYTES = 256 << 10;
     private static final long LOOK_BYTES_MAX = 8 << 20;
 
     private final Path folder;
     private final Path file;
     private final long bytesMax;
+    private int calmLooks;
+    private long lastFreeBytes;
     private volatile DiskState state = DiskState.ROOMY;
     private volatile long spareBytes = Long.MAX_VALUE;
 
@@ -86,10 +92,15 @@ public final class DiskReserve {
         long held = file.toFile().length();
         long free = folder.toFile().getUsableSpace();
         long room = free + Math.max(0, held - START_BYTES);
-        state = stateAt((double) room / (double) reserve);
+        calmLooks = state.isFull() && free + START_BYTES > lastFreeBytes ? Math.min(calmLooks + 1, CALM_LOOKS) : 0;
+        lastFreeBytes = free;
+        DiskState next = stateAt((double) room / (double) reserve);
+        // The room in the file is of no use before it is given up.
+        state = next == DiskState.FULL && free < reserve / 6 ? DiskState.SPENT : next;
         spareBytes = state.isFull() ? 0 : room - reserve;
+        if (state.isFull() && calmLooks < CALM_LOOKS && held >= START_BYTES) return;
         boolean isHeld = !state.isFull() && (room < NEAR_TIMES * reserve || held > START_BYTES);
-        long wanted = START_BYTES + (isHeld ? reserve - reserve / 4 : 0);
+        long wanted = START_BYTES + (isHeld ? reserve - reserve / 3 : 0);
         try {
             if (held > wanted) shrinkTo(wanted);
             else growBy(Math.min(Math.min(wanted - held, LOOK_BYTES_MAX), free - START_BYTES));

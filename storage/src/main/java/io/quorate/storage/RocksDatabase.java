@@ -97,7 +97,7 @@ final class RocksDatabase implements AutoCloseable {
     static RocksDatabase open(Path folder, RocksConfig config) throws UnusableStoreException {
         var own = new SharedRocks(folder, config.blockCacheBytes(), 1);
         try {
-            RocksDatabase database = open(folder, config, own.blockCache());
+            RocksDatabase database = open(folder, config, own);
             database.own = own;
             return database;
         } catch (UnusableStoreException unusable) {
@@ -107,14 +107,14 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /// As above, with the block cache of other databases.
-    static RocksDatabase open(Path folder, RocksConfig config, HyperClockCache blockCache)
-            throws UnusableStoreException {
+    static RocksDatabase open(Path folder, RocksConfig config, SharedRocks shared) throws UnusableStoreException {
         requireWhole(folder);
+        HyperClockCache blockCache = shared.blockCache();
 
         var filter = new BloomFilter(FILTER_BITS_PER_ROW);
         var pace = new CompactionPace();
         Options options = options(config, blockCache, filter).setRateLimiter(pace.limiter());
-        fitToDisk(options, DiskReserve.diskBytes(folder));
+        fitToDisk(options, DiskReserve.diskBytes(folder) / shared.storeCount());
         RocksDB db = null;
         try {
             db = RocksDB.open(options, folder.toString());

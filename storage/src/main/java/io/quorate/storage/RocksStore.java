@@ -158,8 +158,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     /// As above, for one of the stores of a node. The block cache is the shared one.
     public static RocksStore open(Path folder, RocksConfig config, SharedRocks shared, Executor shard)
             throws UnusableStoreException {
-        return new RocksStore(
-                RocksDatabase.open(folder, config, shared.blockCache()), folder, config, shared.storeCount(), shard);
+        return new RocksStore(RocksDatabase.open(folder, config, shared), folder, config, shared.storeCount(), shard);
     }
 
     /// Lets [#get] read rows from the files, too, for as long as that is fast: see [InlineReads]. Called before the
