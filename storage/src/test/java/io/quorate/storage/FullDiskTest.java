@@ -5,6 +5,7 @@ import static io.quorate.storage.StoreDriver.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.store.OrderedStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +45,31 @@ class FullDiskTest {
     @AfterEach
     void unmount() throws IOException, InterruptedException {
         disk.unmount();
+    }
+
+    @Test
+    void theReserveOutlastsAProgramThatFillsTheDisk() throws IOException {
+        var reserve = new DiskReserve(folder, 16 << 20);
+        reserve.look();
+        assertThat(reserve.state()).isEqualTo(DiskState.ROOMY);
+
+        disk.fillUpTo(0);
+        reserve.look();
+        assertThat(reserve.state()).isEqualTo(DiskState.SPENT);
+        assertThat(folder.toFile().getUsableSpace()).isZero();
+        for (int i = 0; i < 20; i++) reserve.look();
+        assertThat(reserve.state()).isEqualTo(DiskState.FULL);
+        assertThat(folder.toFile().getUsableSpace()).isGreaterThan(3 << 20);
+
+        disk.fillUpTo(0);
+        reserve.look();
+        assertThat(reserve.state()).isEqualTo(DiskState.EXHAUSTED);
+        DiskReserve.makeRoomToStart(folder);
+        assertThat(folder.toFile().getUsableSpace()).isPositive();
+
+        disk.makeRoom();
+        reserve.look();
+        assertThat(reserve.state()).isEqualTo(DiskState.ROOMY);
     }
 
     @Test

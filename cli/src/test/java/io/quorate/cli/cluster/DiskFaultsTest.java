@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
 import io.quorate.core.FreshSeed;
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,8 +81,7 @@ class DiskFaultsTest {
         }
     }
 
-    /// A majority of the nodes has room. Writes to partitions of the full node are refused, or another node
-    /// takes the lead.
+    /// A majority of the nodes has room. The full node hands its leads over, and no write is refused.
     @Test
     void aFullDiskOnOneNodeCostsNothingAndPassesWhenThereIsRoom() throws Exception {
         try (var cluster = start()) {
@@ -91,14 +91,23 @@ class DiskFaultsTest {
                 Path ballast = disks.getFirst().folder().resolve("ballast");
                 fill(ballast);
                 workload.use("full");
-                // The free space in the existing segments is used up first.
-                while (!workload.wasTold("MISCONF")) workload.awaitAnswers(1);
+                while (leadsAny(cluster, 0)) workload.awaitAnswers(10);
                 workload.awaitAnswers(ANSWERS);
+                assertThat(workload.wasTold("MISCONF")).isFalse();
                 Files.delete(ballast);
                 workload.use("room");
                 workload.awaitAnswers(ANSWERS);
             }
             assertThat(workload.violations()).as("%s", workload.outcomes()).isEmpty();
+        }
+    }
+
+    /// True if the node's line in `CLUSTER NODES` ends with slots.
+    private static boolean leadsAny(ClusterProcesses cluster, int node) throws IOException {
+        try (var client = new RespClient(cluster.directPort(node))) {
+            return String.valueOf(client.call("CLUSTER", "NODES"))
+                    .lines()
+                    .noneMatch(line -> line.contains("myself") && line.strip().endsWith("connected"));
         }
     }
 

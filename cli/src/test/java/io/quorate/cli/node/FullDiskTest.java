@@ -35,12 +35,14 @@ class FullDiskTest {
             var options = SmallStore.options("disk.alarm-free-bytes=" + megabytes / 2 + "mb");
             try (var node = NodeProcess.start(data, List.of(), options);
                     var client = new RespClient(node.port())) {
+                assertThat(client.ask("SET", "first", VALUE)).isEqualTo("OK");
                 Files.write(ballast, new byte[megabytes / 2 * MEGABYTE]);
                 node.awaitLine(line -> line.contains("disk.low"));
 
                 Refused refused = fill(client, written);
                 assertThat(refused.message()).startsWith("MISCONF ");
                 assertThat(client.ask("GET", "refused")).isNull();
+                assertThat(client.ask("DEL", "first")).isEqualTo(1L);
                 compare(client, written);
 
                 Files.delete(ballast);

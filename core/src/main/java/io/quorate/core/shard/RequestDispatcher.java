@@ -1,9 +1,9 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.command.Errors;
 import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
+import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Invariant;
@@ -81,7 +81,8 @@ record RequestDispatcher(
     @Override
     public void dispatch(Request request) {
         Connection connection = request.connection();
-        Verdict verdict = admission.admit(request); if (request.isExec() || request.command().isScripting()) noteScripts(request, verdict);
+        Verdict verdict = admission.admit(request);
+        if (request.isExec() || request.command().isScripting()) noteScripts(request, verdict);
         if (verdict.goesOn()) verdict = router.route(request);
         if (verdict == ROUTED) start(request);
         else if (verdict instanceof Verdict.Answer(var reply)) shard.gate().answer(connection, reply);
@@ -90,11 +91,12 @@ record RequestDispatcher(
     }
 
     /// A client also takes a script for sent if its request was shed.
-private void noteScripts(Request request, Verdict admitted) {
-if (admitted.goesOn() || admitted instanceof Verdict.Refuse(Reply error) && Errors.isNothingDone(error)) features.scripts.note(request);
-}
+    private void noteScripts(Request request, Verdict admitted) {
+        if (admitted.goesOn() || admitted instanceof Verdict.Refuse(Reply error) && Errors.isNothingDone(error))
+            features.scripts.note(request);
+    }
 
-/// Makes the first attempt.
+    /// Makes the first attempt.
     private void start(Request request) {
         boolean isShown = request.connection().client().isShown();
         byte[][] arguments = request.arguments();

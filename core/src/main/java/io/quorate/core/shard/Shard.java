@@ -1,6 +1,5 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.shard.request.ScriptKeeper;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Caller;
@@ -42,6 +41,7 @@ import io.quorate.core.shard.request.PartitionProvider;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.ReplyGate;
 import io.quorate.core.shard.request.Scheduler;
+import io.quorate.core.shard.request.ScriptKeeper;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.script.LongScript;
@@ -318,9 +318,11 @@ public final class Shard {
     }
 
     /// Sets the keeper of the scripts that connections send.
-public void keepScriptsWith(ScriptKeeper keeper) { features.scripts = keeper; }
+    public void keepScriptsWith(ScriptKeeper keeper) {
+        features.scripts = keeper;
+    }
 
-/// Adds a receiver of all writes: see [PartitionObserver#wrote].
+    /// Adds a receiver of all writes: see [PartitionObserver#wrote].
     public void listen(BiConsumer<WriteSet, @Nullable Connection> listener) {
         storage.observers().add(new PartitionObserver() {
             @Override

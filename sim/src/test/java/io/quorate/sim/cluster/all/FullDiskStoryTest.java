@@ -8,6 +8,7 @@ import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ class FullDiskStoryTest {
     private static final List<String> TABLES = List.of("", "lax:", "t:");
 
     /// The disk refuses every new file, without any warning by its free space.
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
     void aFullControllerHandsOverAndServesAllKeys(int shardCount) {
