@@ -86,7 +86,12 @@ public enum Profile {
             TransactionSimulation::run,
             TransactionSimulation::runWithout),
     /// A cluster whose partitions split and merge, and whose tables change their placement.
-    MOVES(MoveSimulation.RULES, MoveSimulation.RARE_EVENTS, Map.of(), MoveSimulation::run, MoveSimulation::runWithout),
+    MOVES(
+            MoveSimulation.RULES,
+            MoveSimulation.RARE_EVENTS,
+            MoveSimulation.UNIT_TESTED,
+            MoveSimulation::run,
+            MoveSimulation::runWithout),
     /// A cluster that loses nodes for good, so that tables lose their majority.
     OUTAGE(
             OutageSimulation.RULES,

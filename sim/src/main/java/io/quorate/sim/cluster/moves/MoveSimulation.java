@@ -14,7 +14,10 @@ import io.quorate.sim.cluster.transactions.BankWorkload;
 import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /// Runs seeds of a cluster whose keys keep moving between partitions, with faults at each step of a move.
 public final class MoveSimulation {
@@ -33,12 +36,23 @@ public final class MoveSimulation {
     /// The rules that this simulation tests.
     public static final List<Rule> RULES = Rule.of(Rule.Part.MOVE);
 
+    /// The rules that are about time, or need a rare replica set, each with the test that fails without it.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
+
     private static final long STORM_NANOS_MIN = 30_000_000_000L;
 
     /// Time in which a cluster forms, and creates a table.
     private static final long HEAD_START_NANOS = 4_000_000_000L;
 
     private MoveSimulation() {}
+
+    private static Map<Rule, String> unitTested() {
+        Map<Rule, String> tests = new EnumMap<>(Rule.class);
+        for (Rule rule :
+                List.of(Rule.NEW_TABLE_HAS_ALL_COPIES, Rule.SHORT_SET_GROWS_AT_ONCE, Rule.REMOVAL_KEEPS_COPIES))
+            tests.put(rule, "CopyStoryTest.aStoryFailsWithoutItsRule");
+        return tests;
+    }
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
     public static SeedResult run(long seed) {

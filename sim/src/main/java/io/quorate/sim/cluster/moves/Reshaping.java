@@ -11,6 +11,7 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Message;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import io.quorate.sim.cluster.check.ReplayedRows;
@@ -18,6 +19,7 @@ import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
+import io.quorate.sim.cluster.node.NodeCall;
 import io.quorate.sim.cluster.node.NodeClient;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.CommitFaults;
@@ -56,6 +58,7 @@ public final class Reshaping implements ClusterWorkload {
     private static final long REST_NANOS = 3_000_000_000L;
 
     private static final long DELAY_NANOS_MAX = 700_000_000;
+    private static final long ISOLATION_NANOS_MIN = 1_000_000_000;
 
     /// Each partition costs the simulator time.
     private static final int PARTITIONS_MAX = 6;
@@ -101,14 +104,40 @@ public final class Reshaping implements ClusterWorkload {
             callers.ask(client, _ -> {}, ("TABLE ALTER " + table.name() + " " + options(table)).split(" ", -1));
         } else if (count < PARTITIONS_MAX) {
             String prefix = table.name().equals(TableName.DEFAULT) ? "" : table.name() + ":";
-            callers.ask(
-                    client,
-                    _ -> {},
-                    "TABLE",
-                    "SPLIT",
-                    table.name(),
-                    prefix + chance.oneOf(List.of("", "{", "m")) + chance.below(100));
+            String key = prefix + chance.oneOf(List.of("", "{", "m")) + chance.below(100);
+            if (run.nowNanos() >= nextNanos && chance.oneIn(8)) splitAtIsolatedLeader(table, key);
+            else callers.ask(client, _ -> {}, "TABLE", "SPLIT", table.name(), key);
         }
+    }
+
+    /// Asks a leader for a split once it hears nobody. Its messages arrive after the cut, as they do over TCP.
+    private void splitAtIsolatedLeader(Table table, String key) {
+        NodeId leader = view.newest()
+                .placements()
+                .of(table.placement())
+                .flatMap(its -> its.partitions()
+                        .get(its.spans()
+                                .ownerOf(HashSlot.of(KeySpan.bytes(key)), key)
+                                .number())
+                        .leader())
+                .map(ProcessId::node)
+                .orElse(null);
+        if (leader == null) return;
+        long nanos = chance.between(ISOLATION_NANOS_MIN, 3 * ISOLATION_NANOS_MIN);
+        nextNanos = run.nowNanos() + nanos + REST_NANOS;
+        run.after(
+                nanos,
+                run.fleet()
+                        .network()
+                        .hold(message ->
+                                message.from().equals(leader) || message.to().equals(leader)));
+        run.after(
+                nanos * 3 / 4,
+                () -> run.fleet()
+                        .process(leader)
+                        .filter(process -> run.isOpen() && process.admitsClients())
+                        .ifPresent(process ->
+                                new NodeCall(run, process, _ -> {}).send("TABLE SPLIT " + table.name() + " " + key)));
     }
 
     private String options(Table table) {

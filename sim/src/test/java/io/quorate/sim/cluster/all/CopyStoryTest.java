@@ -137,6 +137,7 @@ class CopyStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aTableDoesNotRelocateToPartitionsWithFewerLivingCopies() {
         Story story = story(Rules.ALL, 5, 1);
         story.ask("TABLE ALTER t n=5");

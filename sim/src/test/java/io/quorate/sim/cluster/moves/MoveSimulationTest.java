@@ -33,7 +33,7 @@ class MoveSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return MoveSimulation.RULES.stream();
+        return MoveSimulation.RULES.stream().filter(rule -> !MoveSimulation.UNIT_TESTED.containsKey(rule));
     }
 
     @ParameterizedTest
