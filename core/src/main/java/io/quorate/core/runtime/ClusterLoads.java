@@ -64,7 +64,7 @@ public final class ClusterLoads implements Distribution {
         PartitionContext storage = this.shard.storage();
         env = storage.env();
         snapshots = shard.snapshots();
-        survey = new LoadSurvey(self, env, node, this::report, snapshots.bandwidth());
+        survey = new LoadSurvey(self, env, node, this::report, this::ownAlarms, snapshots.bandwidth());
         moves = new Moves(
                 self,
                 node.shard().number(),
@@ -80,7 +80,9 @@ public final class ClusterLoads implements Distribution {
         balancer = new Balancer(storage.rules());
         roundNanos = storage.rules().limit(ROUND_MILLIS, 200) * 1_000_000L;
         if (node.shard().isFirst()) node.checkLearners(this::hasRoom);
-        if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);
+        // A controller of an older release passes no alarms on.
+if (node.shard().isFirst()) node.health().watchMoves(() -> survey.alarms().isEmpty() ? ownAlarms() : survey.alarms());
+if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);
     }
 
     /// Sets the sources of two figures that may change at any time.
@@ -110,7 +112,9 @@ public final class ClusterLoads implements Distribution {
         return (double) Math.max(1, own) / Math.max(1, IntStream.of(counts).sum());
     }
 
-    private LoadReport report(String table) {
+    private List<String> ownAlarms() { return MoveAlarms.of(node, moves); }
+
+private LoadReport report(String table) {
         List<LoadReport.Led> led = moves.loads();
         List<LoadReport.Transfer> transfers = new ArrayList<>(moves.transfers());
         transfers.addAll(snapshots.fills().transfers());

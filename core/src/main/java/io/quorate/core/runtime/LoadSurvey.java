@@ -15,21 +15,26 @@ import io.quorate.core.rpc.Timers;
 import io.quorate.core.table.LoadReport;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Gathers the [LoadReport]s of all shards.
 ///
 /// ```
-/// question:  | 1 u8 | request id | table | mean rate | count | node | free bytes | ... |
-/// answer:    | 2 u8 | request id | report |
+/// question:  | 1 u8 | request id | table | mean rate | count | node | free bytes | ... | alarms |
+/// answer:    | 2 u8 | request id | report | alarms |
 /// ```
 ///
 /// A question names the nodes with little room on their disks, so that no leader sends them a span. It also has
-/// the requests a second that a shard leads on average.
+/// the requests a second that a shard leads on average. The [MoveAlarms] of all shards reach every node in the same
+/// way; older releases send none.
 final class LoadSurvey implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
@@ -43,20 +48,34 @@ final class LoadSurvey implements PeerService {
 
     private static final long RESERVE_BYTES = 16L << 20;
 
+    /// Most alarms that are passed on: many have one cause.
+    private static final int ALARMS_MAX = 8;
+
+    private record Answer(LoadReport report, List<String> alarms) {}
+
     private final NodeId self;
+    private final Supplier<List<String>> ownAlarms;
     private final Node node;
     private final Function<String, LoadReport> own;
     private final Bandwidth bandwidth;
     private final PeerChannel channel;
-    private final PeerCalls<LoadReport> calls;
+    private final PeerCalls<Answer> calls;
 
     /// The last known room of the nodes that have little.
     private final Map<NodeId, Long> freeBytes = new TreeMap<>();
 
     private long meanRate;
+    private List<String> alarms = List.of();
 
     /// @param own makes this node's report, with the hot keys of a table
-    LoadSurvey(ProcessId self, Timers timers, Node node, Function<String, LoadReport> own, Bandwidth bandwidth) {
+    LoadSurvey(
+            ProcessId self,
+            Timers timers,
+            Node node,
+            Function<String, LoadReport> own,
+            Supplier<List<String>> ownAlarms,
+            Bandwidth bandwidth) {
+        this.ownAlarms = ownAlarms;
         this.bandwidth = bandwidth;
         this.self = self.node();
         this.node = node;
@@ -77,8 +96,12 @@ final class LoadSurvey implements PeerService {
                 .filter(other -> !other.equals(node.shard()))
                 .toList();
         Map<ShardId, LoadReport> reports = new TreeMap<>();
+        Set<String> raised = new TreeSet<>(ownAlarms.get());
         calls.call(others, (to, request) -> channel.send(to, sink -> putQuestion(request, table, sink)))
-                .onAnswer(reports::put)
+                .onAnswer((from, answer) -> {
+                    reports.put(from, answer.report());
+                    raised.addAll(answer.alarms());
+                })
                 .onEnd(_ -> {
                     reports.put(node.shard(), own.apply(table));
                     long largest = reports.values().stream()
@@ -95,8 +118,14 @@ final class LoadSurvey implements PeerService {
                                     .sum()
                             / reports.size();
                     bandwidth.othersLead(meanRate);
+                    alarms = raised.stream().limit(ALARMS_MAX).toList();
                     then.accept(reports);
                 });
+    }
+
+    /// The last known alarms of all shards of the cluster.
+    List<String> alarms() {
+        return alarms;
     }
 
     /// False if so many more bytes would fill the disk of a node.
@@ -119,6 +148,18 @@ final class LoadSurvey implements PeerService {
             on.encode(sink);
             sink.putVarint(bytes);
         });
+        putAlarms(alarms, sink);
+    }
+
+    private static void putAlarms(List<String> all, ByteSink sink) {
+        sink.putVarint(Math.min(all.size(), ALARMS_MAX));
+        all.stream().limit(ALARMS_MAX).forEach(sink::putText);
+    }
+
+    private static List<String> getAlarms(ByteSource source) {
+        List<String> all = new ArrayList<>();
+        for (int left = source.remaining() == 0 ? 0 : source.getCount(1); left > 0; left--) all.add(source.getText());
+        return all;
     }
 
     @Override
@@ -131,7 +172,7 @@ final class LoadSurvey implements PeerService {
         int kind = message.getByte();
         RequestId request = RequestId.decode(message);
         if (kind == ANSWER) {
-            calls.answered(from, request, LoadReport.decode(message));
+            calls.answered(from, request, new Answer(LoadReport.decode(message), getAlarms(message)));
             return;
         }
         LoadReport report = own.apply(message.getText());
@@ -141,11 +182,13 @@ final class LoadSurvey implements PeerService {
             freeBytes.clear();
             for (int left = message.getCount(NodeId.BYTES); left > 0; left--)
                 freeBytes.put(NodeId.decode(message), message.getVarint());
+            alarms = getAlarms(message);
         }
         channel.send(from, sink -> {
             sink.putByte(ANSWER);
             request.encode(sink);
             report.encode(sink);
+            putAlarms(ownAlarms.get(), sink);
         });
     }
 }

@@ -383,7 +383,7 @@ final class ClusterNode {
 
     /// Begins to recycle the commit log, as every node of a cluster does.
     void recycle(long everyBytes) {
-        new Recycling(new NodeEnv(), store, replicas, everyBytes).begin();
+        new Recycling(new NodeEnv(), store, replicas, everyBytes, LogLimits.DEFAULT).begin();
     }
 
     /// Removes this node's replica of a partition.

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The chunks of a snapshot that are on their way to a distant receiver.
+/// The chunks of a snapshot that are on their way to one receiver.
 ///
 /// The receiver asks for each chunk once it has stored the one before, which acknowledges that one. The window grows
 /// while chunks take hardly longer than the bare round trip, and shrinks once they queue: entries share the link.
@@ -26,10 +26,16 @@ final class ChunkWindow {
     /// The beginning of the next chunk; null once the last one is sent.
     private byte @Nullable [] next;
 
-    private int size = 2;
+    private final int sizeMax;
+    private int size;
 
     /// Time after which a chunk that is asked for again counts as lost.
     private long patienceTicks;
+
+    ChunkWindow(int sizeMax) {
+        this.sizeMax = sizeMax;
+        size = Math.min(2, sizeMax);
+    }
 
     /// Takes the receiver's request for a chunk.
     void asked(byte[] after, long nowTick, int roundTripTicks) {
@@ -48,7 +54,7 @@ final class ChunkWindow {
         while (!underWay.isEmpty() && !Arrays.equals(underWay.element().after(), after)) {
             long tookTicks = nowTick - underWay.remove().tick();
             boolean isQuick = tookTicks <= roundTripTicks + roundTripTicks / 4 + WORK_TICKS;
-            size = Math.clamp(size + (isQuick ? 1L : -1L), 1, SIZE_MAX);
+            size = Math.clamp(size + (isQuick ? 1L : -1L), 1, sizeMax);
             patienceTicks = Math.min(PATIENCE_TICKS_MAX, 2 * tookTicks);
         }
     }

@@ -39,7 +39,7 @@ final class Follower {
     /// The offset that a snapshot from another follower reaches; the highest `long` if none is under way.
     private long delegatedOffset = Long.MAX_VALUE;
 
-    /// For a distant follower: the leader's commit offset one to two periods ago, and when this period began.
+    /// The leader's commit offset one to two periods ago, and when this period began.
     private long dueOffset;
 
     private long nextDueOffset;
@@ -52,7 +52,7 @@ final class Follower {
         nextDueOffset = dueOffset;
     }
 
-    /// Counts a tick for a distant follower.
+    /// Counts a tick.
     ///
     /// @param lengthTicks of a period: the time in which it acknowledges an entry if it keeps up
     void aged(int lengthTicks, long committedNow) {
@@ -62,7 +62,7 @@ final class Follower {
         nextDueOffset = committedNow;
     }
 
-    /// The offset that a distant follower has by now if it keeps up.
+    /// The offset that the follower has by now if it keeps up.
     long dueOffset() {
         return dueOffset;
     }

@@ -9,7 +9,8 @@ package io.quorate.core.log;
 /// @param chunkBytesMax approximate size of a snapshot chunk. One chunk is on its way to a near receiver at a time: a
 ///     disk and a network handle it in some milliseconds, so other traffic passes in between
 /// @param viewBytesMax most payload bytes that a log keeps in memory behind the last entry of a snapshot that is being
-///     sent. The receiver needs these entries next; beyond this bound it needs another snapshot instead
+///     sent. The receiver needs these entries next; beyond this bound it needs another snapshot instead. The
+///     [Backlogs] of all logs of a shard may be twice as large together
 public record LogLimits(int appendBytesMax, int windowBytesMax, int chunkBytesMax, long viewBytesMax) {
     /// Defaults of a node.
     public static final LogLimits DEFAULT = new LogLimits(256 << 10, 4 << 20);
@@ -20,6 +21,11 @@ public record LogLimits(int appendBytesMax, int windowBytesMax, int chunkBytesMa
                     + windowBytesMax + ", chunkBytesMax: " + chunkBytesMax + ", viewBytesMax: " + viewBytesMax
                     + " (must be at least 1, windowBytesMax at least appendBytesMax, viewBytesMax at least 0)");
         }
+    }
+
+    /// The same limits, with at least so much memory for receivers of snapshots.
+    public LogLimits keeping(long bytes) {
+        return new LogLimits(appendBytesMax, windowBytesMax, chunkBytesMax, Math.max(viewBytesMax, bytes));
     }
 
     /// Limits with the default sizes for snapshots.

@@ -71,7 +71,12 @@ public sealed interface Message extends Versioned {
 
     /// Offers a snapshot, because the receiver's log ends before the first entry that the sender still has in
     /// memory.
-    record Offer(long epoch, Snapshot snapshot) implements Message {}
+    record Offer(long epoch, Snapshot snapshot) implements Message {
+        @Override
+        public int levelNeeded() {
+            return snapshot.id().levelNeeded();
+        }
+    }
 
     /// Asks a follower to offer its snapshot to a node of its region, in the place of the distant leader.
     ///
@@ -86,10 +91,28 @@ public sealed interface Message extends Versioned {
     /// Asks for the next chunk of a snapshot.
     ///
     /// @param after where it begins, as given by the previous chunk; empty for the first
-    record Fetch(long epoch, SnapshotId snapshot, byte[] after) implements Message {}
+    record Fetch(long epoch, SnapshotId snapshot, byte[] after) implements Message {
+        @Override
+        public int levelNeeded() {
+            return snapshot.levelNeeded();
+        }
+    }
 
     /// A chunk of a snapshot; answers a [Fetch].
-    record Chunk(long epoch, SnapshotId snapshot, SnapshotChunk chunk) implements Message {}
+    record Chunk(long epoch, SnapshotId snapshot, SnapshotChunk chunk) implements Message {
+        @Override
+        public int levelNeeded() {
+            return snapshot.levelNeeded();
+        }
+    }
+
+    /// Asks the sender of a rolling snapshot, and the leader, to keep the entries behind an offset.
+    record Awaits(long epoch, long offset) implements Message {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.ROLLING_SNAPSHOTS;
+        }
+    }
 
     /// Gives up all leases that the receiver has granted for this partition, until the reign ends. Sent by a leader
     /// that is ready to hand over.

@@ -37,6 +37,7 @@ public final class MessageCodec {
     private static final int PRE_VOTED = 15;
     private static final int LEASE_GIVEN_UP = 16;
     private static final int DELEGATE = 17;
+    private static final int AWAITS = 18;
 
     /// Smallest encoding of an entry: epoch, kind, length.
     private static final int ENTRY_BYTES_MIN = 3;
@@ -103,6 +104,7 @@ public final class MessageCodec {
                 delegate.to().encode(sink);
                 sink.putVarint(delegate.base());
             }
+            case Message.Awaits awaits -> sink.putVarint(awaits.offset());
             case Message.LeaseGivenUp _ -> {}
         }
         sink.setInt(lengthAt, sink.size() - lengthAt - Integer.BYTES);
@@ -160,6 +162,7 @@ public final class MessageCodec {
             case Message.PreVoted _ -> PRE_VOTED;
             case Message.LeaseGivenUp _ -> LEASE_GIVEN_UP;
             case Message.Delegate _ -> DELEGATE;
+            case Message.Awaits _ -> AWAITS;
         };
     }
 
@@ -278,6 +281,7 @@ public final class MessageCodec {
             case PRE_VOTE -> new Message.PreVote(epoch, number(source));
             case PRE_VOTED -> new Message.PreVoted(epoch, number(source), number(source));
             case DELEGATE -> new Message.Delegate(epoch, NodeId.decode(source), number(source));
+            case AWAITS -> new Message.Awaits(epoch, number(source));
             case LEASE_GIVEN_UP -> new Message.LeaseGivenUp(epoch);
             default -> throw new MalformedException("unknown kind of message: " + kind);
         };

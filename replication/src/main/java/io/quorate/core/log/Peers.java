@@ -1,6 +1,7 @@
 package io.quorate.core.log;
 
 import io.quorate.core.commitlog.DiskState;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 
@@ -16,7 +17,10 @@ public interface Peers {
         return Distances.NONE;
     }
 
-    /// False if the failure detector suspects a node.
+    /// The feature level of the program on a node.
+default int level(NodeId node) { return FeatureLevel.FIRST; }
+
+/// False if the failure detector suspects a node.
     default boolean isReachable(NodeId node) {
         return true;
     }

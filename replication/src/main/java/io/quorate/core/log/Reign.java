@@ -205,10 +205,18 @@ public final class Reign {
     ///
     /// A distant node is never level with a busy leader. It need only have what was committed some round trips ago.
     public boolean isCaughtUp(NodeId node) {
+return hasCommitted(node, peers.ticksTo(node) > 0 && rules.hold(Rule.DISTANT_LEARNER_MAY_LAG));
+}
+
+/// True if a near learner has what was committed a few ticks ago. One with a slower disk than the majority is never
+/// level with a busy leader either.
+public boolean keepsUp(NodeId learner) { return hasCommitted(learner, peers.ticksTo(learner) == 0); }
+
+private boolean hasCommitted(NodeId node, boolean allowsLag) {
         Follower follower = followers.get(node);
         if (follower == null) return false;
         long last = rules.hold(Rule.CAUGHT_UP_IS_DURABLE) ? follower.synced() : follower.sent();
-        boolean mayLag = peers.ticksTo(node) > 0 && !follower.isProbed() && rules.hold(Rule.DISTANT_LEARNER_MAY_LAG);
+        boolean mayLag = allowsLag && !follower.isProbed();
         long due = mayLag ? Math.max(openingOffset, Math.min(follower.dueOffset(), log.committed())) : log.committed();
         return isServing && last >= Math.max(due, returnOffsets.getOrDefault(node, 0L));
     }
@@ -354,7 +362,7 @@ public final class Reign {
     void tick() {
         for (Follower follower : followers.values()) {
             int slackTicks = 2 * peers.ticksTo(follower.node());
-            if (slackTicks > 0) follower.aged(slackTicks, log.committed());
+            follower.aged(Math.max(2, slackTicks), log.committed());
             if (follower.isBehind(log.end().offset(), log.committed()) && follower.isOverdue(slackTicks)) {
                 follower.probe();
                 if (rules.strikes(Fault.NEEDLESS_SNAPSHOT)) snapshots.offer(follower.node(), epoch());

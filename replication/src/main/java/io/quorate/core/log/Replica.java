@@ -63,7 +63,9 @@ public final class Replica {
     private final LossLedger ledger;
     private final ReplicaLog log;
     private final SnapshotSource source;
-    private final SnapshotReceipt receipt;
+    private final RollingSource rolling;
+private final Backlogs backlogs;
+private final SnapshotReceipt receipt;
     private final Checkpoints checkpoints;
 
     /// The voters, where epochs are won by vote; null where the control plane assigns them.
@@ -113,7 +115,9 @@ public final class Replica {
         receipt = new SnapshotReceipt(snapshots, peers, rules, new ReceiptOwner());
         checkpoints = new Checkpoints(journal, log, ledger, rules);
         promise = new Promise(ports.partition(), ports.confirmations(), journal, rules);
-        orders = new Orders(self, rules);
+        backlogs = new Backlogs(log, limits);
+rolling = new RollingSource(() -> snapshots.roll(log, rules), promise::epoch, backlogs, peers, limits);
+orders = new Orders(self, rules);
         following = new Following(self.start(), log, listener, rules);
         retirement = new Retirement(journal, snapshots);
         electorate = founders.map(nodes -> new Electorate(log, nodes, rules)).orElse(null);
@@ -181,7 +185,13 @@ public final class Replica {
         return ledger;
     }
 
-    /// The newest promised epoch; older ones are refused.
+    /// The entries that this replica keeps for receivers of snapshots.
+public Backlogs backlogs() { return backlogs; }
+
+/// How often the snapshot that this replica receives has begun; 0 if it receives none.
+public int snapshotAttempt() { return receipt.attempt(); }
+
+/// The newest promised epoch; older ones are refused.
     public long promised() {
         return promise.epoch();
     }
@@ -239,7 +249,9 @@ public final class Replica {
         long keptLsn = rules.strikes(Fault.EARLY_RELEASE) ? Long.MAX_VALUE : recentLsn;
         Reign reign = leadership.reign();
         long viewOffset = Math.min(source.viewOffset(), reign == null ? Long.MAX_VALUE : reign.delegatedOffset());
-        log.release(applied, keptLsn, viewOffset, limits.viewBytesMax());
+        long needed = backlogs.neededOffset();
+if (log.base().offset() <= needed && needed < log.end().offset()) keptLsn = Math.min(keptLsn, log.lsnAbove(needed, keptLsn) - 1);
+log.release(applied, keptLsn, viewOffset, limits.viewBytesMax());
     }
 
     /// Records a checkpoint: the whole replica except for its newest entries. Once it is synced, older records are
@@ -271,7 +283,8 @@ public final class Replica {
         if (promise.epoch() < epoch && !promise.mayBeGiven(self.node())) return;
         source.close();
         receipt.giveUp();
-        orders.leave();
+        receipt.needless();
+orders.leave();
         if (log.end().equals(Position.START)) return;
         if (promise.epoch() < epoch) promise(epoch, Optional.empty());
         drop();
@@ -294,7 +307,9 @@ public final class Replica {
     }
 
     private void drop() {
-        log.drop();
+        rolling.close();
+backlogs.clear();
+log.drop();
         following.end();
         if (!rules.hold(Rule.REMOVED_KEEPS_PROMISE)) promise.forget();
         checkpoint();
@@ -449,7 +464,16 @@ public final class Replica {
                 goOnWithTakeover();
                 yield Reception.TAKEN;
             }
-            case Message.Accepted answer -> leadership.accepted(from, answer);
+            case Message.Awaits(long epoch, long offset) -> {
+Reception reception = requestReception(epoch);
+if (reception == Reception.TAKEN) backlogs.awaits(from, offset);
+yield reception;
+}
+case Message.Accepted answer -> {
+Reception reception = leadership.accepted(from, answer);
+if (reception == Reception.TAKEN) backlogs.accepted(from, answer.written());
+yield reception;
+}
             case Message.Mismatched answer -> leadership.mismatched(from, answer);
             case Message.Refused answer -> leadership.refused(answer);
             case Message.LeaseGivenUp(long epoch) -> {
@@ -514,6 +538,7 @@ public final class Replica {
         if (precedesRebuild(append.epoch()) && following.contradictsCommitted(append.entries())) return dropOldCopy();
         if (following.append(append)) following.commit(append.committed());
         else peers.send(from, following.mismatch(append.epoch()));
+if (log.committed() >= append.committed()) receipt.needless();
         return Reception.TAKEN;
     }
 
@@ -531,7 +556,8 @@ public final class Replica {
     private Reception fetch(NodeId from, Message.Fetch fetch) {
         Reception reception = requestReception(fetch.epoch());
         if (reception != Reception.TAKEN) return reception;
-        source.fetch(from, fetch);
+        if (fetch.snapshot().isRolling()) rolling.fetch(from, fetch);
+else source.fetch(from, fetch);
         Reign reign = leadership.reign();
         if (reign != null) reign.fetched(from);
         return Reception.TAKEN;
@@ -613,7 +639,10 @@ public final class Replica {
         goOnWithPostponed();
         join();
         source.tick();
-        receipt.tick(promise.epoch());
+        rolling.tick();
+backlogs.tick(leadership.reign() != null);
+receipt.tick(promise.epoch());
+receipt.remind(promise.epoch(), leadership.isFollowing() ? leadership.leader() : Optional.empty());
         leadership.tick(promise.isCounted());
         if (leadership.reign() == null) following.tick();
     }
@@ -625,7 +654,7 @@ public final class Replica {
                 && (reign == null ? following.isAtRest() : reign.isAtRest())
                 && (isHeard() || orders.leader().isEmpty())
                 && !orders.isPostponed()
-                && source.isAtRest()
+                && source.isAtRest() && rolling.isAtRest() && backlogs.isAtRest()
                 && receipt.isAtRest();
     }
 
@@ -654,7 +683,8 @@ public final class Replica {
     private void goOnWithTakeover() {
         if (isStateChanging() || !leadership.isWon(promise.isCounted())) return;
         receipt.giveUp();
-        leadership.lead();
+        receipt.needless();
+leadership.lead();
     }
 
     /// All state that determines future behaviour: replicas with equal texts react alike to every input.

@@ -128,6 +128,15 @@ public final class ReplicaLog {
         return entries;
     }
 
+    /// The payload bytes of the entries behind one offset and up to another.
+    ///
+    /// @param enough the count ends once it has reached so many
+    public long bytesBetween(long after, long last, long enough) {
+        long bytes = 0;
+        for (long at = after + 1; at <= last && bytes < enough; at++) bytes += kept.payloadBytes(indexOf(at));
+        return bytes;
+    }
+
     /// Appends an entry.
     ///
     /// @param isUrgent whether its reply waits for the sync

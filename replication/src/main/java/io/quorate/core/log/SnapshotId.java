@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -7,8 +8,26 @@ import io.quorate.core.wire.ByteSource;
 /// Names one view of one process. Chunks with the same name fit together, no matter which node asks for them, and when.
 ///
 /// @param sender the process that opened the view
-/// @param number counts the views of its replica, from 1
+/// @param number counts the views of its replica, from 1; 0 for a rolling snapshot, which has no lasting view
 public record SnapshotId(ProcessId sender, long number) {
+    static SnapshotId rolling(ProcessId sender) {
+        return new SnapshotId(sender, 0);
+    }
+
+    /// True if the chunks follow the writes: see [RollingMark].
+    public boolean isRolling() {
+        return number == 0;
+    }
+
+    /// True if the chunks of both fit together. Those of rolling snapshots do, whoever sends them.
+    boolean fits(SnapshotId other) {
+        return equals(other) || isRolling() && other.isRolling();
+    }
+
+    int levelNeeded() {
+        return isRolling() ? FeatureLevel.ROLLING_SNAPSHOTS : FeatureLevel.FIRST;
+    }
+
     /// Appends the encoded name to a sink.
     public void encode(ByteSink sink) {
         sender.encode(sink);

@@ -55,6 +55,12 @@ final class SnapshotReceipt {
     /// True if the last request was a repetition.
     private boolean isAskedAgain;
 
+    /// The offset behind which a rolling snapshot needs the entries; negative until this process has a chunk of one.
+    private long awaitedOffset = -1;
+
+    /// Number of first chunks since the replica last had the whole log.
+    private int attemptCount;
+
     /// Chunks of a distant sender that have arrived before their turn.
     private final List<Message.Chunk> early = new ArrayList<>();
 
@@ -72,6 +78,24 @@ final class SnapshotReceipt {
             onDisk = unfinished.snapshot().id();
             after = unfinished.after();
         });
+    }
+
+    /// The number of the attempt that is under way, from 1; 0 if there is none.
+    int attempt() {
+        return snapshot == null ? 0 : attemptCount;
+    }
+
+    /// Learns that the replica needs no snapshot.
+    void needless() {
+        attemptCount = 0;
+    }
+
+    /// Asks the sender and the leader to keep the entries that come next, also while the disk is busy.
+    void remind(long promised, Optional<NodeId> leader) {
+        if (snapshot == null || sender == null || awaitedOffset < 0) return;
+        var awaits = new Message.Awaits(promised, awaitedOffset);
+        peers.send(sender, awaits);
+        if (leader.isPresent() && !leader.get().equals(sender)) peers.send(leader.get(), awaits);
     }
 
     boolean isInstalling() {
@@ -93,15 +117,15 @@ final class SnapshotReceipt {
     /// Handles an offer in the promised epoch.
     void offered(NodeId from, Message.Offer offer) {
         if (isInstalling || !owner.isWanted(offer.snapshot().coverage())) return;
-        boolean isSame =
-                snapshot != null && snapshot.id().equals(offer.snapshot().id());
-        // While one sender's snapshot is arriving, another sender's would only start over.
-        if (!isSame && isComing(offer.epoch()) && !from.equals(sender)) return;
+        boolean isSame = snapshot != null && snapshot.id().fits(offer.snapshot().id());
+        // While one sender's snapshot is arriving, another sender's might start over.
+        if (isComing(offer.epoch()) && !from.equals(sender)) return;
         // A distant sender repeats its offer while chunks are on their way.
         if (isSame && graceTicks > 0 && epoch == offer.epoch() && from.equals(sender)) return;
         // The disk is given one task at a time; the snapshot will be offered again.
         if (!isSame && isWriting) return;
         if (!isSame) begin(offer.snapshot());
+        else if (offer.snapshot().id().isRolling()) snapshot = offer.snapshot();
         sender = from;
         epoch = offer.epoch();
         wasHeard = true;
@@ -110,6 +134,7 @@ final class SnapshotReceipt {
 
     private void begin(Snapshot offered) {
         snapshot = offered;
+        awaitedOffset = -1;
         early.clear();
         after = SnapshotChunk.BEGINNING;
     }
@@ -140,7 +165,7 @@ final class SnapshotReceipt {
         Snapshot receiving = snapshot;
         if (receiving == null || isInstalling || message.epoch() != epoch) return;
         SnapshotChunk chunk = message.chunk();
-        if (!message.snapshot().equals(receiving.id())) return;
+        if (!message.snapshot().fits(receiving.id())) return;
         if (!Arrays.equals(chunk.after(), after)) {
             keepEarly(message);
             return;
@@ -148,14 +173,17 @@ final class SnapshotReceipt {
         if (isWriting) return;
         wasHeard = true;
         isWriting = true;
-        if (!receiving.id().equals(onDisk)) {
+        RollingHead head = receiving.id().isRolling() ? RollingHead.of(chunk) : null;
+        if (head != null) awaitedOffset = head.mark().redone();
+        if (head != null ? head.isFirst() : !receiving.id().equals(onDisk)) {
+            attemptCount++;
             snapshots.begin(receiving);
             onDisk = receiving.id();
         }
         snapshots.receive(chunk, () -> {
             isWriting = false;
             if (chunk.isLast()) {
-                install(receiving);
+                install(head == null ? receiving : head.revise(receiving));
             } else {
                 after = chunk.next();
                 fetch();
@@ -171,6 +199,7 @@ final class SnapshotReceipt {
             giveUp();
             return;
         }
+        snapshot = whole;
         isInstalling = true;
         boolean waits = rules.hold(Rule.SNAPSHOT_IS_ON_DISK);
         if (!waits) owner.installed(whole.coverage(), epoch);

@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Fault;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Sends other replicas the parts of the log that they lack: entries, or a snapshot of the applied state if the
 /// entries are no longer in memory. One view serves all receivers, each at its own pace. A receiver
 /// requests one chunk after the other, so at most one is on its way to it. A distant one is sent
-/// more ahead: see [ChunkWindow].
+/// more ahead: see [ChunkWindow]. Rolling snapshots need no view: they are offered here, and sent by [RollingSource].
 final class SnapshotSource {
     /// Ticks for which a view waits for a request. The receiver may be restarting; but after that time the view's
     /// hold on the store, and on the log behind it, costs more than it is worth.
@@ -71,6 +72,12 @@ final class SnapshotSource {
 
     /// Offers a snapshot to a node whose log ends before the first entry that this log has in memory.
     void offer(NodeId to, long epoch) {
+        if (snapshots.rolls() && peers.level(to) >= FeatureLevel.ROLLING_SNAPSHOTS && rules.hold(Rule.SNAPSHOT_ROLLS)) {
+            peers.send(
+                    to,
+                    new Message.Offer(epoch, new Snapshot(SnapshotId.rolling(self), log.coverage(log.committed(), 0))));
+            return;
+        }
         // The log must continue from the view, or the receiver would need another snapshot at once.
         if (viewOffset() < log.base().offset()) close();
         if (view != null) {
@@ -126,7 +133,7 @@ final class SnapshotSource {
         idleTicks = 0;
         int ticks = peers.ticksTo(from);
         if (ticks > 0) {
-            ChunkWindow window = windows.computeIfAbsent(from, _ -> new ChunkWindow());
+            ChunkWindow window = windows.computeIfAbsent(from, _ -> new ChunkWindow(ChunkWindow.SIZE_MAX));
             window.asked(fetch.after(), tickCount, ticks);
             sendAhead(from, fetch, current, window);
             return;

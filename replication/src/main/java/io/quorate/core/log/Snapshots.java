@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.rule.Rules;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -10,18 +11,22 @@ import java.util.function.Consumer;
 /// runs.
 public interface Snapshots {
     /// A consistent view of everything that was applied when it was opened.
-    interface View {
+    interface View extends Chunks {
         /// The part of the log that the view contains.
         Coverage coverage();
+    }
+
+    /// The source of a snapshot's chunks.
+    interface Chunks {
 
         /// Reads a chunk.
         ///
         /// @param after where it begins, as given by an earlier chunk; empty for the first
         /// @param bytesMax approximate bound of its size; at least one row is read
-        /// @param then receives the chunk; not called once the view is closed
+        /// @param then receives the chunk; not called after [#close]
         void read(byte[] after, int bytesMax, Consumer<SnapshotChunk> then);
 
-        /// Releases the view.
+        /// Releases the source.
         void close();
     }
 
@@ -32,6 +37,18 @@ public interface Snapshots {
 
     /// Opens a view. It contains everything that is applied by the time it is opened.
     void open(Consumer<View> then);
+
+    /// True if the state is sent as rolling snapshots to the nodes that know them.
+    default boolean rolls() {
+        return false;
+    }
+
+    /// The chunks of a rolling snapshot, for one receiver and one read at a time. Each begins with a [RollingHead].
+    ///
+    /// @param log the log under the state
+    default Chunks roll(ReplicaLog log, Rules rules) {
+        throw new IllegalStateException("this state has no rolling snapshots");
+    }
 
     /// The receipt that a restart has interrupted, to be resumed.
     Optional<Unfinished> unfinished();

@@ -26,6 +26,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The health of this node and of its cluster: measures this node's delays for the controller, asks for a rebuild if
 /// its files are damaged, and names the alarms.
@@ -58,6 +60,7 @@ public final class Health {
     private final RecentDelays turns = new RecentDelays(TURNS_MAX);
     private volatile Duration ownRepairAfter = USUAL_REPAIR_AFTER;
     private Optional<NodeId> former = Optional.empty();
+    private Supplier<List<String>> moveAlarms = List::of;
     private boolean isDamaged;
     private long tickedNanos;
     private long reportedNanos;
@@ -127,8 +130,17 @@ public final class Health {
         return millis.isPresent() ? Duration.ofMillis(millis.getAsLong()) : ownRepairAfter;
     }
 
-    /// See [Alarms#all].
+    /// Sets the source of the alarms about snapshots and moves.
+    public void watchMoves(Supplier<List<String>> alarms) {
+        moveAlarms = alarms;
+    }
+
+    /// The alarms about members (see [Alarms#all]), and those about moves.
     public List<String> alarms() {
+        return Stream.concat(memberAlarms().stream(), moveAlarms.get().stream()).toList();
+    }
+
+    private List<String> memberAlarms() {
         long now = env.monotonicNanos();
         Map<NodeId, Long> silences = new TreeMap<>();
         for (Verdict verdict : membership.verdicts())

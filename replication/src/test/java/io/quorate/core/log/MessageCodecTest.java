@@ -53,6 +53,7 @@ class MessageCodecTest {
                 new Message.PreVote(9, 300),
                 new Message.PreVoted(9, 300, 1L << 40),
                 new Message.Delegate(9, new NodeId(-5), 250),
+                new Message.Awaits(9, 250),
                 new Message.LeaseGivenUp(9));
     }
 

@@ -204,7 +204,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 usual.controlInterval(),
                 usual.stuckAfter(),
                 usual.leaseTerms(),
-                usual.logLimits(),
+                usual.logLimits().keeping(Math.min(wanted, bytesMax)),
                 Math.min(wanted, bytesMax),
                 usual.quorum().withSkewMax(terms.clockSkewMax()));
     }

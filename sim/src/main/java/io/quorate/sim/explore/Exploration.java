@@ -333,7 +333,7 @@ public final class Exploration {
                 isGone || isLed && answer.written() == answer.synced() && isIdle(cluster, id);
             case Message.Mismatched _ -> isGone;
             // No log is truncated here, so none of these is sent.
-            case Message.Offer _, Message.Delegate _, Message.Fetch _, Message.Chunk _ -> false;
+            case Message.Offer _, Message.Delegate _, Message.Awaits _, Message.Fetch _, Message.Chunk _ -> false;
             // Epochs are handed out here, so nobody asks for votes; and there are no leases.
             case Message.PreVote _, Message.PreVoted _, Message.LeaseGivenUp _ -> true;
             case Message.Fence _ -> hasTakenOver && receiver.durablePromise() >= epoch;

@@ -60,7 +60,9 @@ public final class Moves implements PartitionObserver, PeerService {
             BiPredicate<NodeId, Long> hasRoom,
             Bandwidth bandwidth) {}
 
-    private final ShardId self;
+    final Restarts restarts = new Restarts();
+
+private final ShardId self;
     private final Surroundings node;
     private final ShardEnv env;
     private final PeerChannel channel;
@@ -157,7 +159,12 @@ public final class Moves implements PartitionObserver, PeerService {
         return led.values().stream().flatMap(mover -> mover.transfer().stream()).toList();
     }
 
-    // ---- Messages ----
+    /// The partitions whose moves were given up at least so often in a row.
+public List<Integer> restarting(int count) {
+return restarts.atLeast(count, partition -> Optional.ofNullable(led.get(partition)).filter(Mover::isSending).isPresent(), env.monotonicNanos());
+}
+
+// ---- Messages ----
 
     /// Asks the leader of a partition for a split. The wish has to be repeated until the map shows it.
     public void wishSplit(NodeId leader, int partition, byte[] key) {

@@ -8,6 +8,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.OwnRun;
+import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.WriteSet;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The source's side of one move. It sends one piece at a time, and only what is committed here.
+///
+/// The writes of clients neither wait for the limit of bandwidth nor count against it, and the pages grow by the
+/// writes that are ahead of them. So a move ends under any load: if its pieces are too slow, the writes wait.
 final class Outgoing {
     /// The end of a move.
     enum Outcome {
@@ -40,8 +44,11 @@ final class Outgoing {
     /// Weight of a piece. Each replica applies it in one turn, which takes a millisecond or two.
     private static final int PIECE_BYTES = 512 << 10;
 
-    /// Clients wait when so many pieces of their writes are not sent yet.
+    /// Writes wait when so many pieces are not sent yet.
     private static final int BACKLOG_PIECES = 16;
+
+    /// As above, while the target is silent: it may have failed.
+    private static final int SILENT_BACKLOG_PIECES = 64;
 
     /// Most pages that are read for one piece: the target must hear of a source that finds few rows.
     private static final int PAGES_MAX = 64;
@@ -70,8 +77,14 @@ final class Outgoing {
     private long sequence;
     private long sentBytes;
 
-    /// The weight of the queue before the last piece, if all pages were read by then.
-    private long tailWeight = Long.MAX_VALUE;
+    /// The weight of the queue above which writes wait. Once all pages are read, it shrinks with each piece.
+    private long backlogMax;
+
+    /// The weight of the writes ahead of the pages, which these have yet to make up for.
+    private long aheadWeight;
+
+    /// The weight of the pages that have not had their share of a piece yet.
+    private long pageWeight;
 
     /// When the last piece was begun, and until when the move rests after it.
     private long stepNanos;
@@ -80,9 +93,6 @@ final class Outgoing {
 
     /// True while the next piece is read, committed or under way.
     private boolean isBusy;
-
-    /// True if the freeze only lets the pieces catch up with the writes.
-    private boolean isThrottling;
 
     private boolean hasSentLast;
     private boolean isProposed;
@@ -105,6 +115,7 @@ final class Outgoing {
         boolean isSmallRange = lead.id.isRanged() && move.table().isEmpty() && bytes < lead.gauge.bytes() / SMALL_PARTS;
         copy = new SpanCopy(MovedRows.of(move, lead.metadata()), isSmallRange, lead.rules);
         usualPieceBytes = lead.rules.limit(PIECE_BYTES, 256);
+        backlogMax = (long) BACKLOG_PIECES * usualPieceBytes;
         beganNanos = lead.nowNanos();
         stepNanos = beganNanos;
         sinceNanos = beganNanos - freezeNanosMax;
@@ -132,9 +143,14 @@ final class Outgoing {
             lead.env().schedule(0, () -> close(Outcome.FAILED));
         }
         if (isOver) return;
-        copy.wrote(record);
-        if (copy.queuedWeight() > (long) BACKLOG_PIECES * usualPieceBytes && freeze == null)
-            lead.env().schedule(0, this::freeze);
+        aheadWeight = Math.min(aheadWeight + copy.wrote(record), (long) BACKLOG_PIECES * usualPieceBytes);
+        setBrake();
+    }
+
+    private void setBrake() {
+        boolean isSilent = lead.nowNanos() - stepNanos > freezeNanosMax;
+        long most = isSilent ? (long) SILENT_BACKLOG_PIECES * usualPieceBytes : backlogMax;
+        lead.partition.brake().set(WriteBrake.Cause.MOVE, !isOver && copy.queuedWeight() > most);
     }
 
     // ---- Pieces ----
@@ -147,12 +163,13 @@ final class Outgoing {
         if (isOver || isBusy || hasSentLast) return;
         isBusy = true;
         long nanos = isFrozen() ? 0 : lead.node.bandwidth().waitNanos();
-        // The writes of clients must not pile up during a rest.
-        if (nanos == 0 && !isFrozen() && !copy.isRead() && copy.queuedWeight() < 2L * pieceBytes())
-            nanos = Math.min(restedNanos - lead.nowNanos(), LOOK_NANOS);
-        if (nanos <= 0) {
+        boolean isAllowed = nanos == 0;
+        if (isAllowed && !isFrozen() && !copy.isRead()) nanos = Math.min(restedNanos - lead.nowNanos(), LOOK_NANOS);
+        boolean hasWritesDue =
+                copy.queuedWeight() - pageWeight + aheadWeight >= usualPieceBytes || copy.queuedWeight() > backlogMax;
+        if (nanos <= 0 || hasWritesDue) {
             stepNanos = lead.nowNanos();
-            read(PAGES_MAX);
+            read(PAGES_MAX, isAllowed);
         } else if (lead.nowNanos() - stepNanos > SILENCE_NANOS_MAX) {
             stepNanos = lead.nowNanos();
             send(List.of(), 0);
@@ -164,20 +181,39 @@ final class Outgoing {
         }
     }
 
-    private void read(int pagesLeft) {
-        // Each piece reads a page, or the writes of clients could keep the copy from ever ending.
-        boolean isFull = copy.queuedWeight() >= (pagesLeft == PAGES_MAX ? BACKLOG_PIECES / 2L : 1L) * pieceBytes();
-        if (copy.isRead() || pagesLeft == 0 || isFull) {
+    /// The size of the next page for this piece; 0 if it has enough.
+    ///
+    /// @param isAllowed false if the limit of bandwidth is used up
+    private int pageBytes(boolean isFirst, boolean isAllowed) {
+        // Pages and writes each get a share of the pieces, or one could keep the other from ever ending.
+        boolean hasShare = pageWeight < shareOfPages(usualPieceBytes);
+        boolean isDue = isAllowed && (copy.queuedWeight() < pieceBytes() || isFirst && hasShare);
+        return Math.max(
+                isDue ? Math.max(1, pieceBytes() / 4) : 0,
+                hasShare ? (int) Math.min(aheadWeight, usualPieceBytes / 4) : 0);
+    }
+
+    private static long shareOfPages(long weight) {
+        return weight * 3 / 4;
+    }
+
+    private void read(int pagesLeft, boolean isAllowed) {
+        int pageBytes = pageBytes(pagesLeft == PAGES_MAX, isAllowed);
+        if (copy.isRead() || pagesLeft == 0 || pageBytes == 0) {
             sendNext();
             return;
         }
-        int pageBytes = Math.max(1, pieceBytes() / 4);
         OwnRun.of(
                 lead.partition,
                 () -> !isOver,
                 transaction -> {
+                    long before = copy.queuedWeight();
                     copy.readPage(transaction, pageBytes, this::mayHaveKeys);
-                    lead.env().schedule(0, () -> read(pagesLeft - 1));
+                    long weight = copy.queuedWeight() - before;
+                    pageWeight += weight;
+                    lead.node.bandwidth().sent(Math.max(0, weight - aheadWeight));
+                    aheadWeight = Math.max(0, aheadWeight - weight);
+                    lead.env().schedule(0, () -> read(pagesLeft - 1, isAllowed));
                 },
                 () -> end(Outcome.FAILED));
     }
@@ -192,14 +228,16 @@ final class Outgoing {
 
     private void sendNext() {
         if (isOver) return;
-        boolean isShort = copy.queuedWeight() <= pieceBytes();
-        // Without a freeze, a queue that does not shrink would never end.
-        if (copy.isRead() && (isShort || copy.queuedWeight() >= tailWeight)) freeze();
-        else if (isShort && isFrozen() && isThrottling) thaw();
-        tailWeight = copy.isRead() ? copy.queuedWeight() : Long.MAX_VALUE;
+        long queued = copy.queuedWeight();
+        if (copy.isRead()) {
+            backlogMax = Math.max(usualPieceBytes, Math.min(backlogMax, queued) - usualPieceBytes / 2);
+            if (backlogMax == usualPieceBytes) freeze();
+        }
         isBusy = false;
         if (isOver) return;
-        List<MoveMessage.Row> rows = copy.take(pieceBytes());
+        List<MoveMessage.Row> rows = copy.take(usualPieceBytes);
+        pageWeight = Math.clamp(pageWeight - shareOfPages(queued - copy.queuedWeight()), 0, copy.queuedWeight());
+        setBrake();
         hasSentLast = isFrozen() && copy.isRead() && copy.queuedWeight() == 0;
         if (rows.isEmpty() && copy.isRead() && !hasSentLast) return; // until the freeze is granted, or the next tick
         isBusy = true;
@@ -214,10 +252,7 @@ final class Outgoing {
     private void send(List<MoveMessage.Row> rows, long lastTime) {
         if (isOver) return;
         isBusy = true;
-        for (MoveMessage.Row row : rows) {
-            sentBytes += row.bytes();
-            lead.node.bandwidth().sent(row.weight());
-        }
+        for (MoveMessage.Row row : rows) sentBytes += row.bytes();
         long number = sequence++;
         sender.send(request -> new MoveMessage.Piece(request, move, number, bytes, lastTime, rows), this::taken);
     }
@@ -248,7 +283,7 @@ final class Outgoing {
         if (locks.isPausing()) return;
         Hold hold = locks.open(Hold.Kind.FREEZE);
         freeze = hold;
-        isThrottling = !copy.isRead();
+
         sinceNanos = lead.nowNanos();
         if (locks.claim(hold, List.of(), true, this::frozen) == LockTable.Outcome.GRANTED) frozen();
     }
@@ -291,6 +326,7 @@ final class Outgoing {
 
     /// To be called several times a second, and when the metadata have changed.
     void tick() {
+        setBrake();
         long nanos = lead.nowNanos() - sinceNanos;
         if (!move.isPossible(lead.metadata(), lead.rules)) {
             end(Outcome.DECIDED);
@@ -313,6 +349,7 @@ final class Outgoing {
 
     private void close(Outcome outcome) {
         if (!lead.isOver) lead.partition.tap(null);
+        setBrake();
         thaw();
         then.accept(outcome);
     }

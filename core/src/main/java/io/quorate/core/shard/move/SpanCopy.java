@@ -164,12 +164,17 @@ final class SpanCopy {
     // ---- Writes ----
 
     /// Queues the changes of a record to rows that no later page has.
-    void wrote(WriteSet writeSet) {
-        if (!rules.hold(Rule.CHANGES_FOLLOW_COPY)) return;
+    ///
+    /// @return the weight by which later pages may have grown
+    long wrote(WriteSet writeSet) {
+        if (!rules.hold(Rule.CHANGES_FOLLOW_COPY)) return 0;
+        long ahead = 0;
         List<WriteSet.Change.OfRow> heads = new ArrayList<>(1);
         List<WriteSet.Change.OfRow> others = new ArrayList<>(0);
         for (WriteSet.Change change : writeSet.changes()) {
             if (!(change instanceof WriteSet.Change.OfRow row)) continue;
+            if (row instanceof WriteSet.Change.Put && isAhead(row.key()))
+                ahead += new MoveMessage.Row(row, false).weight();
             if (row.key().kind() != RowKey.HEAD_SPACE) others.add(row);
             else if (isPassed(row.key())
                     && moved.hasKey(Key.bytesOfHead(row.key().bytes()))) heads.add(row);
@@ -178,6 +183,15 @@ final class SpanCopy {
         heads.forEach(this::forgetReplaced);
         for (WriteSet.Change.OfRow head : heads) addHead(head, false);
         others.forEach(this::wroteOther);
+        return ahead;
+    }
+
+    /// True if a later page may have a row.
+    private boolean isAhead(RowKey row) {
+        if (row.kind() == RowKey.HEAD_SPACE) return !isPassed(row) && moved.hasKey(Key.bytesOfHead(row.bytes()));
+        if (row.kind() != RowKey.ELEMENT_SPACE) return next != null && KeptRows.isOnce(row);
+        Copied collection = byFirstRow.get(Key.generationRow(row));
+        return collection == null ? next != null : !collection.hasAllElements();
     }
 
     private boolean isPassed(RowKey head) {

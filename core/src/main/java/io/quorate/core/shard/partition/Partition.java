@@ -57,6 +57,7 @@ public final class Partition {
     private final LockTable locks = new LockTable();
     private final CutViews cuts;
     private final Ownership ownership;
+    private final WriteBrake brake;
     private final Traffic traffic = new Traffic();
     private final KnownCounts counts = new KnownCounts();
     private final KeptRowGc kept = new KeptRowGc();
@@ -94,6 +95,7 @@ public final class Partition {
         fetches = new Fetches(env, parts.store(), number, rows);
         cuts = new CutViews(env, parts.store(), number, rules, feed::apply);
         ownership = new Ownership(number, parts);
+        brake = new WriteBrake(env);
         sweepPlans = log.hasKeys()
                 ? List.of(
                         counts,
@@ -120,6 +122,10 @@ public final class Partition {
 
     public Ownership ownership() {
         return ownership;
+    }
+
+    public WriteBrake brake() {
+        return brake;
     }
 
     public Traffic traffic() {

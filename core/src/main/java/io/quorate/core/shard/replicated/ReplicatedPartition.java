@@ -26,6 +26,7 @@ import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.partition.StoreFeed;
+import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.shard.request.ReplyGate;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
@@ -233,6 +234,7 @@ public final class ReplicatedPartition implements HostedReplica {
         replies.held().release();
         feed.settled(partition);
         replica.sendGathered();
+        partition.brake().set(WriteBrake.Cause.REPLICA, replica.backlogs().isBraking());
         if (interim.isDue()) interim.look(env.monotonicNanos());
     }
 

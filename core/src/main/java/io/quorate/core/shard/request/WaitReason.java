@@ -8,6 +8,8 @@ public enum WaitReason {
     LEADER(true),
     /// Room in the commit log, or in the memory for records that the store lacks.
     ROOM(false),
+    /// A copy of the partition's keys that has fallen behind the writes.
+    COPY(true),
     /// A higher feature level of the cluster, which the request has asked for.
     LEVEL(true),
     /// The place of the one request that runs in pieces.

@@ -1,8 +1,12 @@
 package io.quorate.core.node.host;
 
+import io.quorate.core.log.Backlogs;
+import io.quorate.core.log.LogLimits;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.store.OrderedStore;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +30,7 @@ public final class Recycling {
     private final OrderedStore store;
     private final Replicas replicas;
     private final long everyBytes;
+    private final long backlogBytesMax;
 
     /// Records up to this LSN are noted as no longer needed.
     private long notedLsn;
@@ -38,7 +43,8 @@ public final class Recycling {
 
     /// @param everyBytes bytes appended to the commit log between two rounds. Twice as much is kept on disk, and
     ///     read after a crash; one and a half times as much is in memory
-    public Recycling(NodeEnv env, OrderedStore store, Replicas replicas, long everyBytes) {
+    public Recycling(NodeEnv env, OrderedStore store, Replicas replicas, long everyBytes, LogLimits limits) {
+        backlogBytesMax = 2 * limits.viewBytesMax();
         this.env = env;
         this.store = store;
         this.replicas = replicas;
@@ -87,6 +93,7 @@ public final class Recycling {
             if (!isDone(outcome, () -> flush(lsn))) return;
             notedLsn = lsn;
             replicas.recycleBelow(lsn + 1);
+            limitBacklogs();
             long recentLsn = lsnBelowNewest(everyBytes / 2);
             long bytes = replicas.loggedBytesAbove(roundLsn);
             flushes.forEach((number, flushed) -> {
@@ -96,6 +103,18 @@ public final class Recycling {
             checkpointBytes = replicas.loggedBytesAbove(roundLsn) - bytes;
             isUnderWay = false;
         });
+    }
+
+    /// Gives up the largest backlogs until the others fit into their memory together.
+    private void limitBacklogs() {
+        List<Backlogs> all = new ArrayList<>();
+        replicas.forEachReplica((hosted, _) -> all.add(hosted.replica().backlogs()));
+        all.sort(Comparator.comparingLong(Backlogs::bytes));
+        long left = backlogBytesMax;
+        for (Backlogs each : all) {
+            each.limit(left);
+            left -= each.bytes();
+        }
     }
 
     /// The lowest LSN with at most this many bytes of the commit log behind it.

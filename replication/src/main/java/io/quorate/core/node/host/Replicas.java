@@ -360,7 +360,9 @@ public final class Replicas {
             this.partition = partition;
         }
 
-        @Override
+        @Override public int level(NodeId node) { return env.level(node); }
+
+@Override
         public void send(NodeId peer, Message message) {
             if (!isRead(peer, message)) return;
             if (message instanceof Message.Chunk && supplyOf(peer) != Supply.ALL) return;

@@ -1,10 +1,14 @@
 package io.quorate.core.node.host;
 
 import io.quorate.core.log.Coverage;
+import io.quorate.core.log.ReplicaLog;
+import io.quorate.core.log.RollingHead;
+import io.quorate.core.log.RollingMark;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.SnapshotId;
 import io.quorate.core.log.Snapshots;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
@@ -24,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Snapshots of a partition's rows. Received rows are kept in the store beside the partition's own, under a number that
 /// no partition has, with a mark of how far the snapshot has come. A complete snapshot replaces the partition's rows
-/// atomically. Its keys are counted as they arrive.
+/// atomically. The keys of a view are counted as they arrive; a rolling snapshot names their number.
 public final class RowSnapshots implements Snapshots {
     /// The partition that the rows belong to.
     public interface Owner {
@@ -48,7 +52,7 @@ public final class RowSnapshots implements Snapshots {
     }
 
     /// Delay before a write refused for lack of space, or a failed read, is tried again.
-    private static final long RETRY_NANOS = 500_000_000;
+    static final long RETRY_NANOS = 500_000_000;
     /// Added to a partition's number, gives the number for rows that are being received.
     private static final int BESIDE = Integer.MIN_VALUE;
 
@@ -105,6 +109,9 @@ public final class RowSnapshots implements Snapshots {
     /// Counts receipts, to recognize answers of the store that belong to an earlier one.
     private long receiptCount;
 
+    /// See [RollingHead#isUrgent].
+    private boolean isUrgent;
+
     /// @param turns the node's turns for sending snapshots
     public RowSnapshots(int partition, OrderedStore store, SnapshotTurns turns, Owner owner) {
         this.partition = partition;
@@ -126,6 +133,16 @@ public final class RowSnapshots implements Snapshots {
     }
 
     // ---- Sending ----
+
+    @Override
+    public boolean rolls() {
+        return true;
+    }
+
+    @Override
+    public Chunks roll(ReplicaLog log, Rules rules) {
+        return new RollingRows(partition, store, log, turns, owner, rules);
+    }
 
     @Override
     public void open(Consumer<View> then) {
@@ -177,7 +194,7 @@ public final class RowSnapshots implements Snapshots {
                 switch (fetched) {
                     case OrderedStore.Fetched.Value<Page>(Page page) -> {
                         SnapshotChunk piece = RowPieces.piece(after, counted(page));
-                        if (hasTurn) turns.sent(transfer, piece.bytes().length);
+                        if (hasTurn) turns.sent(transfer, piece.bytes().length, 0);
                         then.accept(piece);
                         if (piece.isLast()) endTurn();
                         owner.progressed();
@@ -230,6 +247,24 @@ public final class RowSnapshots implements Snapshots {
     @Override
     public void receive(SnapshotChunk chunk, Runnable then) {
         Receipt before = receiving();
+        if (before.snapshot().id().isRolling()) receiveRolling(before, chunk, then);
+        else receiveRows(before, chunk, then);
+    }
+
+    private void receiveRolling(Receipt before, SnapshotChunk chunk, Runnable then) {
+        var source = new ByteSource(chunk.bytes());
+        RollingHead head = RollingHead.decode(source);
+        List<WriteSet> writes = new ArrayList<>();
+        while (source.remaining() > 0) writes.add(WriteSet.decode(source));
+        isUrgent = head.isUrgent();
+        RollingMark mark = head.mark();
+        keep(
+                writes,
+                new Receipt(head.revise(before.snapshot()), chunk.next(), mark.keyCount(), mark.expiringCount()),
+                then);
+    }
+
+    private void receiveRows(Receipt before, SnapshotChunk chunk, Runnable then) {
         List<WriteSet.Change> rows = new ArrayList<>();
         long keyCount = before.keyCount();
         long expiringCount = before.expiringCount();
@@ -252,7 +287,11 @@ public final class RowSnapshots implements Snapshots {
             if (Head.decode(row.value()).expires()) expiringCount++;
         }
         var after = new Receipt(before.snapshot(), chunk.next(), keyCount, expiringCount);
-        var batch = new OrderedStore.Batch(List.of(new WriteSet(0, 0, 0, rows)), after.mark());
+        keep(List.of(new WriteSet(0, 0, 0, rows)), after, then);
+    }
+
+    private void keep(List<WriteSet> writes, Receipt after, Runnable then) {
+        var batch = new OrderedStore.Batch(writes, after.mark());
         var batches = new TreeMap<>(Collections.singletonMap(beside(), batch));
         long receipts = receiptCount;
         ask(new Change(true, done -> store.apply(batches, done), () -> {
@@ -271,7 +310,7 @@ public final class RowSnapshots implements Snapshots {
     public void install(Runnable then) {
         OrderedStore.Applied mark = receiving().whole();
         // A replica that has had rows may be needed for a majority, or be about to lead.
-        long periodNanos = store.applied(partition).lsn() > 0 ? 0 : SharedFlushes.NEW_COPY_NANOS;
+        long periodNanos = isUrgent || store.applied(partition).lsn() > 0 ? 0 : SharedFlushes.NEW_COPY_NANOS;
         change(done -> store.replace(partition, beside(), mark, done), mark, periodNanos, then);
     }
 

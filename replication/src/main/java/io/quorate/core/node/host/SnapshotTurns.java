@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /// Limits how many partitions of a node send snapshots at the same time. The others wait, so that each snapshot takes
-/// little time: while it is sent, the partition's log keeps all newer entries in memory.
+/// little time: while it is sent, the partition's log keeps entries in memory for its receiver.
 public final class SnapshotTurns {
     /// Two: one is read from the store while the chunks of the other are on their way.
     private static final int COUNT_MAX = 2;
@@ -90,9 +90,14 @@ public final class SnapshotTurns {
         else schedule.accept(nanos, () -> awaitBandwidth(schedule, read));
     }
 
-    void sent(Transfer transfer, int bytes) {
+    long nowNanos() {
+        return nowNanos.getAsLong();
+    }
+
+    /// @param freeBytes so many of the bytes do not count against the limit
+    void sent(Transfer transfer, long bytes, long freeBytes) {
         transfer.bytes += bytes;
-        bandwidth.sent(bytes);
+        bandwidth.sent(Math.max(0, bytes - freeBytes));
     }
 
     SharedFlushes flushes() {

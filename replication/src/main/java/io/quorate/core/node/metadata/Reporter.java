@@ -71,6 +71,7 @@ public final class Reporter {
         all.addAll(reign.assignment().learners());
         SortedSet<NodeId> caughtUp = new TreeSet<>();
         for (NodeId node : all) if (reign.isCaughtUp(node)) caughtUp.add(node);
+        for (NodeId node : reign.assignment().learners()) if (reign.keepsUp(node)) caughtUp.add(node);
         return caughtUp;
     }
 }

@@ -1,8 +1,10 @@
 package io.quorate.sim.cluster.moves;
 
+import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.lock.LockClients;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
@@ -27,6 +29,7 @@ public final class MoveSimulation {
             Reshaping.MERGED,
             Reshaping.RELOCATED,
             Reshaping.STRUCK,
+            SteadyWrites.CAUGHT_UP,
             RangeWorkload.LISTED,
             RangeWorkload.FLUSHED,
             SaltWorkload.SUMMED,
@@ -66,13 +69,13 @@ public final class MoveSimulation {
 
     private static SeedResult run(long seed, Rules rules) {
         return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules)))
+                        seed, run -> cluster(run, run.faults().in(rules), seed))
                 .run(STORM_NANOS_MIN, 0);
     }
 
-    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
         Chance chance = run.chance().split();
-        var cluster = new NodeCluster(run, rules)
+        var cluster = (Math.floorMod(seed, 4) == 0 ? underSteadyWrites(run, rules) : new NodeCluster(run, rules))
                 .with(new Reshaping(run))
                 .with(new Convergence(run))
                 .with(new RangeWorkload(run));
@@ -84,5 +87,17 @@ public final class MoveSimulation {
         if (chance.oneIn(3)) cluster.with(new SessionWorkload(run, false));
         if (chance.oneIn(3)) cluster.with(new LockClients(run, false, false));
         return cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+    }
+
+    private static NodeCluster underSteadyWrites(ClusterRun<NodeProcess> run, Rules rules) {
+        NodeCluster.Clocks clocks = NodeCluster.Clocks.WRONG;
+        return new NodeCluster(
+                        run,
+                        rules,
+                        Draws.founding(run.chance(), Draws.nodeCount(run.chance()), 2),
+                        clocks,
+                        RouteConfig.DEFAULT,
+                        chance -> SteadyWrites.withShortLogs(Draws.node(chance, clocks.leases())))
+                .with(new SteadyWrites(run));
     }
 }

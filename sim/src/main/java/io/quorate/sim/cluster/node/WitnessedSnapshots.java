@@ -1,9 +1,12 @@
 package io.quorate.sim.cluster.node;
 
+import io.quorate.core.log.ReplicaLog;
+import io.quorate.core.log.RollingHead;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.Snapshots;
 import io.quorate.core.rule.Invariant;
+import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.control.Unfinished;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,6 +46,16 @@ final class WitnessedSnapshots implements Snapshots {
     }
 
     @Override
+    public boolean rolls() {
+        return snapshots.rolls();
+    }
+
+    @Override
+    public Chunks roll(ReplicaLog log, Rules rules) {
+        return snapshots.roll(log, rules);
+    }
+
+    @Override
     public void open(Consumer<View> then) {
         snapshots.open(then);
     }
@@ -68,6 +81,8 @@ final class WitnessedSnapshots implements Snapshots {
     public void receive(SnapshotChunk chunk, Runnable then) {
         if (isUnfinished && chunk.after().length > 0) witness.count("snapshot resumed");
         isUnfinished = false;
+        receiving = receiving.map(
+                its -> its.id().isRolling() ? RollingHead.of(chunk).revise(its) : its);
         long receipt = receiptCount;
         snapshots.receive(chunk, () -> {
             Invariant.check("a stored chunk belongs to the current receipt", receipt == receiptCount);

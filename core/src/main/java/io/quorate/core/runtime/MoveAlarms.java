@@ -1,0 +1,35 @@
+package io.quorate.core.runtime;
+
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.node.Node;
+import io.quorate.core.shard.move.Moves;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The alarms of one shard about snapshots and moves that keep starting again.
+final class MoveAlarms {
+    /// A single fault may cause a restart or two.
+    private static final int RESTARTS = 3;
+
+    private MoveAlarms() {}
+
+    static List<String> of(Node node, Moves moves) {
+        List<String> alarms = new ArrayList<>();
+        node.replicas().forEachReplica((hosted, partition) -> {
+            if (hosted.replica().snapshotAttempt() > RESTARTS) alarms.add(ofSnapshot(node, partition));
+        });
+        for (int partition : moves.restarting(RESTARTS)) {
+            alarms.add(
+                    "the move of keys out of partition " + PartitionId.of(partition) + " keeps starting again: let it"
+                            + " end before you change tables, flush or restart nodes, check the disks and links of its replicas, or raise move-rate");
+        }
+        return alarms;
+    }
+
+    private static String ofSnapshot(Node node, int partition) {
+        String name = node.metadata().members().nameOf(node.shard().node());
+        return "the snapshot of partition " + PartitionId.of(partition) + " for " + name
+                + " keeps starting again: check the disk and the link of " + name
+                + ", write less until it has caught up, or upgrade the nodes of an older release";
+    }
+}

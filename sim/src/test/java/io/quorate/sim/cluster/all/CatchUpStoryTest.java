@@ -1,0 +1,259 @@
+package io.quorate.sim.cluster.all;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.Rearrangement;
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Message;
+import io.quorate.core.log.Replica;
+import io.quorate.core.log.RollingHead;
+import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.cluster.moves.SteadyWrites;
+import io.quorate.sim.cluster.node.Convergence;
+import io.quorate.sim.cluster.node.NodeCall;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Snapshots and moves under writes that never pause, and that are faster than `move-rate`.
+@Tag("slow")
+class CatchUpStoryTest {
+    private static final long MILLI = 1_000_000;
+    private static final String VALUE = "v".repeat(1_000);
+
+private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + VALUE; }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET t:new# ", "RPUSH t:list ", "XADD t:stream * field "})
+    void aSnapshotEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        busy.returnUnder(30 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
+        busy.catchUp();
+        assertThat(busy.beginCount).isOne();
+    }
+
+    @Test
+    void aSnapshotOfOneMomentKeepsStartingAgainAndEachNodeSaysSo() {
+        var busy = new Busy(Rules.without(Rule.SNAPSHOT_ROLLS), "partition=one");
+        busy.returnUnder(30 * MILLI, CatchUpStoryTest::overwrite);
+        assertThatThrownBy(busy::catchUp).isInstanceOf(AssertionError.class);
+        busy.await(() -> busy.alarmedCount("keeps starting again: check the disk") == 3);
+        busy.rest();
+        busy.await(() -> busy.alarmedCount("") == 0);
+    }
+
+    @Test
+    void aSnapshotGoesOnUnderAnotherLeader() {
+        var busy = new Busy(Rules.ALL, "partition=one n=5", 5);
+        busy.returnUnder(200 * MILLI, CatchUpStoryTest::overwrite);
+        busy.story.pass(5);
+        SimNode<NodeProcess> leader = busy.leader();
+        leader.kill();
+        busy.await(busy::isClose);
+        assertThat(busy.beginCount).isOne();
+        busy.story.run.start(leader);
+        busy.rest();
+    }
+
+    @Test
+    void writesWaitForAReceiverThatIsSlowerThanThey() {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        busy.story.run.fleet().network().distance(busy.follower.id(), 40 * MILLI);
+        busy.returnUnder(MILLI, CatchUpStoryTest::overwrite);
+        busy.await(() -> busy.replica(busy.leader()).backlogs().isBraking());
+        busy.await(() -> busy.replica(busy.follower).log().end().offset()
+                > busy.replica(busy.leader()).log().base().offset());
+        assertThat(busy.beginCount).isOne();
+        busy.rest();
+    }
+
+    @Test
+    void aNodeOfAnOlderReleaseGetsASnapshotOfOneMoment() {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        busy.story.run.install(busy.follower.id(), FeatureLevel.ROLLING_SNAPSHOTS - 1);
+        busy.returnUnder(10 * Story.SECOND, CatchUpStoryTest::overwrite);
+        busy.catchUp();
+        assertThat(busy.beginCount).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partition=one", "AS available"})
+    void aNewNodeWithASlowerDiskTakesThePlaceOfAnother(String options) {
+        var busy = new Busy(Rules.ALL, options);
+        busy.fill();
+        NodeId spare = busy.story.cluster.join();
+        busy.story.run.fleet().find(spare).orElseThrow().disk().answerWithin(40 * MILLI);
+        busy.story.pass(5);
+        busy.write(10 * MILLI, CatchUpStoryTest::overwrite);
+        busy.story.request(new Rearrangement.Replace("n3", spare.toString()));
+        busy.await(() -> !busy.story.now().isInvolved(new NodeId(3)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET t:new# ", "RPUSH t:list "})
+    void aMoveEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        busy.fill();
+        busy.write(10 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
+        busy.story.pass(1);
+        busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
+        busy.await(() -> busy.id().isRanged() && NodeCluster.isOpen(busy.story.run.fleet(), "t"));
+        busy.rest();
+    }
+
+    @Test
+    void aMoveThatIsCancelledAgainAndAgainRaisesAnAlarm() {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        busy.fill();
+        busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
+        for (int i = 0; i < 3; i++) {
+            busy.story.ask("TABLE CREATE other" + i);
+            busy.story.pass(3);
+        }
+        busy.await(() -> busy.alarmedCount("the move of keys") == 3);
+        busy.await(() -> busy.alarmedCount("") == 0);
+    }
+
+    /// A cluster with the table `t`, whose logs keep a fifth of its 300 kB, and whose moves take 10 kB a second.
+    private static final class Busy {
+        final Story story;
+        final SimNode<NodeProcess> follower;
+
+        /// Number of first chunks of rolling snapshots of the table.
+        int beginCount;
+
+        private int writeCount;
+        private boolean isResting;
+
+        Busy(Rules rules, String options) {
+            this(rules, options, 3);
+        }
+
+        Busy(Rules rules, String options, int nodeCount) {
+            story = new Story(
+                    rules,
+                    run -> Draws.founding(run.chance(), nodeCount, 2),
+                    SteadyWrites.withShortLogs(NodeConfig.DEFAULT));
+            story.run.fleet().network().deliverWithin(MILLI / 2);
+            for (SimNode<NodeProcess> node : story.run.fleet().nodes()) {
+                node.disk().answerWithin(MILLI / 2);
+                node.machine().store().answerWithin(MILLI / 2);
+                limitMoves(node.running());
+            }
+            story.run.onStart(this::limitMoves);
+            story.ask("TABLE CREATE t " + options);
+            story.awaitRest();
+            follower = story.node(options.startsWith("partition") && leader().equals(story.node(3)) ? 2 : 3);
+        }
+
+        private void limitMoves(NodeProcess process) {
+            process.runtime().loads().follow(() -> isResting ? 0 : 10_000, () -> Long.MAX_VALUE);
+        }
+
+        PartitionId id() {
+            Metadata now = story.now();
+            return new PartitionId(
+                    now.placements()
+                            .of(now.tables().find("t").orElseThrow().table().placement())
+                            .orElseThrow()
+                            .id(),
+                    0);
+        }
+
+        SimNode<NodeProcess> leader() {
+            return story.node((int) story.partitions("t")
+                    .getFirst()
+                    .leader()
+                    .orElseThrow()
+                    .node()
+                    .value());
+        }
+
+        Replica replica(SimNode<NodeProcess> node) {
+            return Objects.requireNonNull(node.running().node().replicas().replica(id().code()))
+                    .replica();
+        }
+
+        void fill() {
+            for (int i = 0; i < 300; i++) story.ask(overwrite(i));
+        }
+
+        /// Has the follower miss the table's keys, and return under writes.
+        void returnUnder(long pauseNanos, IntFunction<String> line) {
+            follower.kill();
+            fill();
+            int code = id().code();
+            story.run.fleet().network().watch(message -> {
+                if (message.inLog(code) instanceof Message.Chunk sent
+                        && sent.snapshot().isRolling()
+                        && RollingHead.of(sent.chunk()).isFirst()) beginCount++;
+            });
+            write(pauseNanos, line);
+            story.run.start(follower);
+        }
+
+        /// Sends a write after each pause that follows a reply.
+        void write(long pauseNanos, IntFunction<String> line) {
+            if (isResting) return;
+            NodeProcess door = story.run
+                    .fleet()
+                    .processes()
+                    .filter(its -> !its.self().node().equals(follower.id()))
+                    .findFirst()
+                    .orElseThrow();
+            new NodeCall(
+                            story.run,
+                            door,
+                            Connection.Kind.PLAIN,
+                            _ -> story.run.after(pauseNanos, () -> write(pauseNanos, line)))
+                    .send(line.apply(writeCount++));
+        }
+
+        boolean isClose() {
+            return replica(follower).log().end().offset()
+                    >= story.run.oracle(id().code()).committedCount();
+        }
+
+        void catchUp() {
+            await(this::isClose);
+            rest();
+        }
+
+        long alarmedCount(String words) {
+            return story.run
+                    .fleet()
+                    .processes()
+                    .filter(its -> its.node().health().alarms().stream().anyMatch(alarm -> alarm.contains(words)))
+                    .count();
+        }
+
+        /// Waits for twice the time that the keys take at the limit.
+        void await(BooleanSupplier isSo) {
+            assertThat(story.run.await(isSo, 75 * Story.SECOND))
+                    .as(() -> story.run.violation().toString())
+                    .isTrue();
+        }
+
+        /// Ends the writes, and compares the rows of each copy with its log.
+        void rest() {
+            isResting = true;
+            new Convergence(story.run).check();
+            assertThat(story.run.violation()).isEmpty();
+        }
+    }
+}
