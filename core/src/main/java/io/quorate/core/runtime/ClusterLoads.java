@@ -81,8 +81,9 @@ public final class ClusterLoads implements Distribution {
         roundNanos = storage.rules().limit(ROUND_MILLIS, 200) * 1_000_000L;
         if (node.shard().isFirst()) node.checkLearners(this::hasRoom);
         // A controller of an older release passes no alarms on.
-if (node.shard().isFirst()) node.health().watchMoves(() -> survey.alarms().isEmpty() ? ownAlarms() : survey.alarms());
-if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);
+        if (node.shard().isFirst())
+            node.health().watchMoves(() -> survey.alarms().isEmpty() ? ownAlarms() : survey.alarms());
+        if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);
     }
 
     /// Sets the sources of two figures that may change at any time.
@@ -112,9 +113,11 @@ if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);
         return (double) Math.max(1, own) / Math.max(1, IntStream.of(counts).sum());
     }
 
-    private List<String> ownAlarms() { return MoveAlarms.of(node, moves); }
+    private List<String> ownAlarms() {
+        return MoveAlarms.of(node, moves);
+    }
 
-private LoadReport report(String table) {
+    private LoadReport report(String table) {
         List<LoadReport.Led> led = moves.loads();
         List<LoadReport.Transfer> transfers = new ArrayList<>(moves.transfers());
         transfers.addAll(snapshots.fills().transfers());

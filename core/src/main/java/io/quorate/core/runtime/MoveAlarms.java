@@ -21,7 +21,8 @@ final class MoveAlarms {
         for (int partition : moves.restarting(RESTARTS)) {
             alarms.add(
                     "the move of keys out of partition " + PartitionId.of(partition) + " keeps starting again: let it"
-                            + " end before you change tables, flush or restart nodes, check the disks and links of its replicas, or raise move-rate");
+                            + " end before you change tables, flush or restart nodes, check the disks and links of its"
+                            + " replicas, or raise move-rate");
         }
         return alarms;
     }

@@ -3,7 +3,6 @@ package io.quorate.core.shard;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 
-import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -16,6 +15,7 @@ import io.quorate.core.shard.multi.TransactionCommands;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
@@ -120,9 +120,11 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
                         WaitReason.LEADER,
                         () -> log.park(() -> shard.scheduler().wake(request, null)));
             }
-WriteBrake brake = request.target().partition().brake();
-if (brake.isOn() && request.target().mayWrite())
-return new Verdict.Wait(WaitReason.COPY, () -> brake.await(() -> shard.scheduler().wake(request, null)));
+            WriteBrake brake = request.target().partition().brake();
+            if (brake.isOn() && request.target().mayWrite())
+                return new Verdict.Wait(
+                        WaitReason.COPY,
+                        () -> brake.await(() -> shard.scheduler().wake(request, null)));
         }
         return isCausal ? checkSession(request) : CONTINUE;
     }

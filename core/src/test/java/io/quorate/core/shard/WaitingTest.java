@@ -2,13 +2,13 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Ticket;
@@ -84,14 +84,18 @@ class WaitingTest {
                 yield waiting(cluster, other, other.connectPlain().say("MSET a 1 b 1"));
             }
             case COPY -> {
-Node node = Node.serving();
-WriteBrake brake = node.shard.partitions().all().iterator().next().brake();
-brake.set(WriteBrake.Cause.MOVE, true);
-Node.Session client = node.connect().say("SET a 1");
-Story braked = waiting(node, client);
-yield new Story(node.shard, client.connection, client.heard(), () -> { brake.set(WriteBrake.Cause.MOVE, false); braked.wakes.run(); });
-}
-case ROOM -> {
+                Node node = Node.serving();
+                WriteBrake brake =
+                        node.shard.partitions().all().iterator().next().brake();
+                brake.set(WriteBrake.Cause.MOVE, true);
+                Node.Session client = node.connect().say("SET a 1");
+                Story braked = waiting(node, client);
+                yield new Story(node.shard, client.connection, client.heard(), () -> {
+                    brake.set(WriteBrake.Cause.MOVE, false);
+                    braked.wakes.run();
+                });
+            }
+            case ROOM -> {
                 Node node = Node.serving();
                 node.connect().say("SET a " + VALUE);
                 yield waiting(node, node.connect().say("SET b " + VALUE));

@@ -141,7 +141,12 @@ public final class Election {
             case Message.Mismatched answer -> answered(from, answer.epoch(), nowNanos);
             case Message.Refused(long _, long newer) -> newestHeard = Math.max(newestHeard, newer);
             case Message.Fetch(long epoch, SnapshotId _, byte[] _) -> answered(from, epoch, nowNanos);
-            case Message.Promised _, Message.Pull _, Message.Offer _, Message.LeaseGivenUp _, Message.Delegate _, Message.Awaits _ -> {}
+            case Message.Promised _,
+                    Message.Pull _,
+                    Message.Offer _,
+                    Message.LeaseGivenUp _,
+                    Message.Delegate _,
+                    Message.Awaits _ -> {}
         }
         return reception == Reception.NO_VOTE ? Reception.TAKEN : reception;
     }

@@ -205,14 +205,16 @@ public final class Reign {
     ///
     /// A distant node is never level with a busy leader. It need only have what was committed some round trips ago.
     public boolean isCaughtUp(NodeId node) {
-return hasCommitted(node, peers.ticksTo(node) > 0 && rules.hold(Rule.DISTANT_LEARNER_MAY_LAG));
-}
+        return hasCommitted(node, peers.ticksTo(node) > 0 && rules.hold(Rule.DISTANT_LEARNER_MAY_LAG));
+    }
 
-/// True if a near learner has what was committed a few ticks ago. One with a slower disk than the majority is never
-/// level with a busy leader either.
-public boolean keepsUp(NodeId learner) { return hasCommitted(learner, peers.ticksTo(learner) == 0); }
+    /// True if a near learner has what was committed a few ticks ago. One with a slower disk than the majority is never
+    /// level with a busy leader either.
+    public boolean keepsUp(NodeId learner) {
+        return hasCommitted(learner, peers.ticksTo(learner) == 0);
+    }
 
-private boolean hasCommitted(NodeId node, boolean allowsLag) {
+    private boolean hasCommitted(NodeId node, boolean allowsLag) {
         Follower follower = followers.get(node);
         if (follower == null) return false;
         long last = rules.hold(Rule.CAUGHT_UP_IS_DURABLE) ? follower.synced() : follower.sent();

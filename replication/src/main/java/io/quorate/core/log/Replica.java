@@ -64,8 +64,8 @@ public final class Replica {
     private final ReplicaLog log;
     private final SnapshotSource source;
     private final RollingSource rolling;
-private final Backlogs backlogs;
-private final SnapshotReceipt receipt;
+    private final Backlogs backlogs;
+    private final SnapshotReceipt receipt;
     private final Checkpoints checkpoints;
 
     /// The voters, where epochs are won by vote; null where the control plane assigns them.
@@ -116,8 +116,8 @@ private final SnapshotReceipt receipt;
         checkpoints = new Checkpoints(journal, log, ledger, rules);
         promise = new Promise(ports.partition(), ports.confirmations(), journal, rules);
         backlogs = new Backlogs(log, limits);
-rolling = new RollingSource(() -> snapshots.roll(log, rules), promise::epoch, backlogs, peers, limits);
-orders = new Orders(self, rules);
+        rolling = new RollingSource(() -> snapshots.roll(log, rules), promise::epoch, backlogs, peers, limits);
+        orders = new Orders(self, rules);
         following = new Following(self.start(), log, listener, rules);
         retirement = new Retirement(journal, snapshots);
         electorate = founders.map(nodes -> new Electorate(log, nodes, rules)).orElse(null);
@@ -186,12 +186,16 @@ orders = new Orders(self, rules);
     }
 
     /// The entries that this replica keeps for receivers of snapshots.
-public Backlogs backlogs() { return backlogs; }
+    public Backlogs backlogs() {
+        return backlogs;
+    }
 
-/// How often the snapshot that this replica receives has begun; 0 if it receives none.
-public int snapshotAttempt() { return receipt.attempt(); }
+    /// How often the snapshot that this replica receives has begun; 0 if it receives none.
+    public int snapshotAttempt() {
+        return receipt.attempt();
+    }
 
-/// The newest promised epoch; older ones are refused.
+    /// The newest promised epoch; older ones are refused.
     public long promised() {
         return promise.epoch();
     }
@@ -250,8 +254,9 @@ public int snapshotAttempt() { return receipt.attempt(); }
         Reign reign = leadership.reign();
         long viewOffset = Math.min(source.viewOffset(), reign == null ? Long.MAX_VALUE : reign.delegatedOffset());
         long needed = backlogs.neededOffset();
-if (log.base().offset() <= needed && needed < log.end().offset()) keptLsn = Math.min(keptLsn, log.lsnAbove(needed, keptLsn) - 1);
-log.release(applied, keptLsn, viewOffset, limits.viewBytesMax());
+        if (log.base().offset() <= needed && needed < log.end().offset())
+            keptLsn = Math.min(keptLsn, log.lsnAbove(needed, keptLsn) - 1);
+        log.release(applied, keptLsn, viewOffset, limits.viewBytesMax());
     }
 
     /// Records a checkpoint: the whole replica except for its newest entries. Once it is synced, older records are
@@ -284,7 +289,7 @@ log.release(applied, keptLsn, viewOffset, limits.viewBytesMax());
         source.close();
         receipt.giveUp();
         receipt.needless();
-orders.leave();
+        orders.leave();
         if (log.end().equals(Position.START)) return;
         if (promise.epoch() < epoch) promise(epoch, Optional.empty());
         drop();
@@ -308,8 +313,8 @@ orders.leave();
 
     private void drop() {
         rolling.close();
-backlogs.clear();
-log.drop();
+        backlogs.clear();
+        log.drop();
         following.end();
         if (!rules.hold(Rule.REMOVED_KEEPS_PROMISE)) promise.forget();
         checkpoint();
@@ -465,15 +470,15 @@ log.drop();
                 yield Reception.TAKEN;
             }
             case Message.Awaits(long epoch, long offset) -> {
-Reception reception = requestReception(epoch);
-if (reception == Reception.TAKEN) backlogs.awaits(from, offset);
-yield reception;
-}
-case Message.Accepted answer -> {
-Reception reception = leadership.accepted(from, answer);
-if (reception == Reception.TAKEN) backlogs.accepted(from, answer.written());
-yield reception;
-}
+                Reception reception = requestReception(epoch);
+                if (reception == Reception.TAKEN) backlogs.awaits(from, offset);
+                yield reception;
+            }
+            case Message.Accepted answer -> {
+                Reception reception = leadership.accepted(from, answer);
+                if (reception == Reception.TAKEN) backlogs.accepted(from, answer.written());
+                yield reception;
+            }
             case Message.Mismatched answer -> leadership.mismatched(from, answer);
             case Message.Refused answer -> leadership.refused(answer);
             case Message.LeaseGivenUp(long epoch) -> {
@@ -538,7 +543,7 @@ yield reception;
         if (precedesRebuild(append.epoch()) && following.contradictsCommitted(append.entries())) return dropOldCopy();
         if (following.append(append)) following.commit(append.committed());
         else peers.send(from, following.mismatch(append.epoch()));
-if (log.committed() >= append.committed()) receipt.needless();
+        if (log.committed() >= append.committed()) receipt.needless();
         return Reception.TAKEN;
     }
 
@@ -557,7 +562,7 @@ if (log.committed() >= append.committed()) receipt.needless();
         Reception reception = requestReception(fetch.epoch());
         if (reception != Reception.TAKEN) return reception;
         if (fetch.snapshot().isRolling()) rolling.fetch(from, fetch);
-else source.fetch(from, fetch);
+        else source.fetch(from, fetch);
         Reign reign = leadership.reign();
         if (reign != null) reign.fetched(from);
         return Reception.TAKEN;
@@ -640,9 +645,9 @@ else source.fetch(from, fetch);
         join();
         source.tick();
         rolling.tick();
-backlogs.tick(leadership.reign() != null);
-receipt.tick(promise.epoch());
-receipt.remind(promise.epoch(), leadership.isFollowing() ? leadership.leader() : Optional.empty());
+        backlogs.tick(leadership.reign() != null);
+        receipt.tick(promise.epoch());
+        receipt.remind(promise.epoch(), leadership.isFollowing() ? leadership.leader() : Optional.empty());
         leadership.tick(promise.isCounted());
         if (leadership.reign() == null) following.tick();
     }
@@ -654,7 +659,9 @@ receipt.remind(promise.epoch(), leadership.isFollowing() ? leadership.leader() :
                 && (reign == null ? following.isAtRest() : reign.isAtRest())
                 && (isHeard() || orders.leader().isEmpty())
                 && !orders.isPostponed()
-                && source.isAtRest() && rolling.isAtRest() && backlogs.isAtRest()
+                && source.isAtRest()
+                && rolling.isAtRest()
+                && backlogs.isAtRest()
                 && receipt.isAtRest();
     }
 
@@ -684,7 +691,7 @@ receipt.remind(promise.epoch(), leadership.isFollowing() ? leadership.leader() :
         if (isStateChanging() || !leadership.isWon(promise.isCounted())) return;
         receipt.giveUp();
         receipt.needless();
-leadership.lead();
+        leadership.lead();
     }
 
     /// All state that determines future behaviour: replicas with equal texts react alike to every input.

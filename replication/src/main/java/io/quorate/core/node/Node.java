@@ -106,7 +106,12 @@ public final class Node {
         replicas = new Replicas(process(), shards.own(), detours, setup.config().leaseTerms(), rules, maker, log);
         steward = shard().isFirst() ? newSteward(random) : null;
         sight = steward == null ? Briefing.NONE : steward;
-        recycling = new Recycling(env, store, replicas, setup.config().recycleEveryBytes(), setup.config().logLimits());
+        recycling = new Recycling(
+                env,
+                store,
+                replicas,
+                setup.config().recycleEveryBytes(),
+                setup.config().logLimits());
         control = new ControlPlane(setup, env, rules, replicas, () -> sight, shards, this::send, random);
         diskHandOvers = new DiskHandOvers(replicas, this::isAlive, wish -> send(shard(), wish));
         replicas.onTurnEnded(this::turnEnded);

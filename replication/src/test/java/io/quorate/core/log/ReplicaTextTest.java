@@ -48,6 +48,11 @@ class ReplicaTextTest {
             "dueOffset",
             "nextDueOffset",
             "periodTicks",
+            // Only rolling snapshots and their alarm use these, and the explorer has none.
+            "rolling",
+            "backlogs",
+            "awaitedOffset",
+            "attemptCount",
             // Checkpoints only determine how much of the journal is kept.
             "checkpoints");
 

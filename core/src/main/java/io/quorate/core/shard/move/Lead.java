@@ -107,7 +107,8 @@ final class Lead {
                 () -> !isOver && isWanted.getAsBoolean(),
                 transaction -> {
                     WriteSet record = partition.takesWrites() ? step.apply(transaction) : null;
-                    if (!partition.takesWrites() || partition.brake().isOn()
+                    if (!partition.takesWrites()
+                            || partition.brake().isOn()
                             || record != null && node.storage().backpressure().room(record) != Room.READY) {
                         env().schedule(ROOM_NANOS, () -> write(isWanted, step, then));
                         return;

@@ -139,8 +139,8 @@ final class Mover {
         if (outcome == Outgoing.Outcome.TARGET_BUSY)
             empty.isBusy(ended.move.target().partition());
         if (ended.isProposed()) moves.restarts.succeeded(lead.partition.number());
-else if (ended.sentBytes() > 0) moves.restarts.failed(lead.partition.number(), lead.nowNanos());
-if (outcome == Outgoing.Outcome.TOO_SLOW) freezeNanos = Math.min(2 * freezeNanos, FREEZE_NANOS_MAX);
+        else if (ended.sentBytes() > 0) moves.restarts.failed(lead.partition.number(), lead.nowNanos());
+        if (outcome == Outgoing.Outcome.TOO_SLOW) freezeNanos = Math.min(2 * freezeNanos, FREEZE_NANOS_MAX);
         nextNanos = lead.nowNanos()
                 + switch (outcome) {
                     case DECIDED -> 0;

@@ -62,7 +62,7 @@ public final class Moves implements PartitionObserver, PeerService {
 
     final Restarts restarts = new Restarts();
 
-private final ShardId self;
+    private final ShardId self;
     private final Surroundings node;
     private final ShardEnv env;
     private final PeerChannel channel;
@@ -160,11 +160,16 @@ private final ShardId self;
     }
 
     /// The partitions whose moves were given up at least so often in a row.
-public List<Integer> restarting(int count) {
-return restarts.atLeast(count, partition -> Optional.ofNullable(led.get(partition)).filter(Mover::isSending).isPresent(), env.monotonicNanos());
-}
+    public List<Integer> restarting(int count) {
+        return restarts.atLeast(
+                count,
+                partition -> Optional.ofNullable(led.get(partition))
+                        .filter(Mover::isSending)
+                        .isPresent(),
+                env.monotonicNanos());
+    }
 
-// ---- Messages ----
+    // ---- Messages ----
 
     /// Asks the leader of a partition for a split. The wish has to be repeated until the map shows it.
     public void wishSplit(NodeId leader, int partition, byte[] key) {

@@ -80,7 +80,8 @@ final class Outgoing {
     /// The weight of the queue above which writes wait. Once all pages are read, it shrinks with each piece.
     private long backlogMax;
 
-    /// The weight of the writes ahead of the pages, which these have yet to make up for.
+    /// The weight of the writes ahead of the pages, which these have yet to make up for. Negative: the weight of
+    /// the queued pages that has yet to count against the limit.
     private long aheadWeight;
 
     /// The weight of the pages that have not had their share of a piece yet.
@@ -150,7 +151,12 @@ final class Outgoing {
     private void setBrake() {
         boolean isSilent = lead.nowNanos() - stepNanos > freezeNanosMax;
         long most = isSilent ? (long) SILENT_BACKLOG_PIECES * usualPieceBytes : backlogMax;
-        lead.partition.brake().set(WriteBrake.Cause.MOVE, !isOver && copy.queuedWeight() > most);
+        lead.partition.brake().set(WriteBrake.Cause.MOVE, !isOver && backlog() > most);
+    }
+
+    /// The part of the queue's weight that writes have caused.
+    private long backlog() {
+        return copy.queuedWeight() + Math.min(0, aheadWeight);
     }
 
     // ---- Pieces ----
@@ -165,8 +171,7 @@ final class Outgoing {
         long nanos = isFrozen() ? 0 : lead.node.bandwidth().waitNanos();
         boolean isAllowed = nanos == 0;
         if (isAllowed && !isFrozen() && !copy.isRead()) nanos = Math.min(restedNanos - lead.nowNanos(), LOOK_NANOS);
-        boolean hasWritesDue =
-                copy.queuedWeight() - pageWeight + aheadWeight >= usualPieceBytes || copy.queuedWeight() > backlogMax;
+        boolean hasWritesDue = copy.queuedWeight() + aheadWeight >= usualPieceBytes;
         if (nanos <= 0 || hasWritesDue) {
             stepNanos = lead.nowNanos();
             read(PAGES_MAX, isAllowed);
@@ -200,7 +205,7 @@ final class Outgoing {
     private void read(int pagesLeft, boolean isAllowed) {
         int pageBytes = pageBytes(pagesLeft == PAGES_MAX, isAllowed);
         if (copy.isRead() || pagesLeft == 0 || pageBytes == 0) {
-            sendNext();
+            sendNext(isAllowed ? pieceBytes() : 0);
             return;
         }
         OwnRun.of(
@@ -211,8 +216,7 @@ final class Outgoing {
                     copy.readPage(transaction, pageBytes, this::mayHaveKeys);
                     long weight = copy.queuedWeight() - before;
                     pageWeight += weight;
-                    lead.node.bandwidth().sent(Math.max(0, weight - aheadWeight));
-                    aheadWeight = Math.max(0, aheadWeight - weight);
+                    aheadWeight -= weight;
                     lead.env().schedule(0, () -> read(pagesLeft - 1, isAllowed));
                 },
                 () -> end(Outcome.FAILED));
@@ -226,17 +230,24 @@ final class Outgoing {
                 .orElse(true);
     }
 
-    private void sendNext() {
+    private void sendNext(int allowedWeight) {
         if (isOver) return;
         long queued = copy.queuedWeight();
-        if (copy.isRead()) {
+        long backlog = backlog();
+        if (copy.isRead() && queued - backlog <= pieceBytes()) {
             backlogMax = Math.max(usualPieceBytes, Math.min(backlogMax, queued) - usualPieceBytes / 2);
             if (backlogMax == usualPieceBytes) freeze();
         }
         isBusy = false;
         if (isOver) return;
-        List<MoveMessage.Row> rows = copy.take(usualPieceBytes);
-        pageWeight = Math.clamp(pageWeight - shareOfPages(queued - copy.queuedWeight()), 0, copy.queuedWeight());
+        List<MoveMessage.Row> rows =
+                copy.take(isFrozen() ? usualPieceBytes : Math.clamp(backlog + allowedWeight, 1, usualPieceBytes));
+        long taken = queued - copy.queuedWeight();
+        long counted = Math.clamp(
+                shareOfPages(Math.min(taken, allowedWeight)), Math.max(0, taken - backlog), queued - backlog);
+        aheadWeight += counted;
+        lead.node.bandwidth().sent(counted);
+        pageWeight = Math.clamp(pageWeight - shareOfPages(taken), 0, copy.queuedWeight());
         setBrake();
         hasSentLast = isFrozen() && copy.isRead() && copy.queuedWeight() == 0;
         if (rows.isEmpty() && copy.isRead() && !hasSentLast) return; // until the freeze is granted, or the next tick

@@ -360,9 +360,12 @@ public final class Replicas {
             this.partition = partition;
         }
 
-        @Override public int level(NodeId node) { return env.level(node); }
+        @Override
+        public int level(NodeId node) {
+            return env.level(node);
+        }
 
-@Override
+        @Override
         public void send(NodeId peer, Message message) {
             if (!isRead(peer, message)) return;
             if (message instanceof Message.Chunk && supplyOf(peer) != Supply.ALL) return;

@@ -52,6 +52,11 @@ public final class SteadyWrites implements ClusterWorkload {
 
     /// A configuration whose logs keep the writes of a few seconds, as those of a busy node do.
     public static NodeConfig withShortLogs(NodeConfig drawn) {
+        return withShortLogs(drawn, LOG_BYTES);
+    }
+
+    /// As above, with another [LogLimits#viewBytesMax].
+    public static NodeConfig withShortLogs(NodeConfig drawn, long viewBytesMax) {
         return new NodeConfig(
                 drawn.membership(),
                 drawn.controller(),
@@ -59,7 +64,7 @@ public final class SteadyWrites implements ClusterWorkload {
                 drawn.controlInterval(),
                 drawn.stuckAfter(),
                 drawn.leaseTerms(),
-                new LogLimits(256 << 10, 4 << 20, 4_000, LOG_BYTES),
+                new LogLimits(256 << 10, 4 << 20, 4_000, viewBytesMax),
                 LOG_BYTES);
     }
 

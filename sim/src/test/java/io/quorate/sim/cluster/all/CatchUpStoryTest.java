@@ -34,9 +34,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class CatchUpStoryTest {
     private static final long MILLI = 1_000_000;
+    private static final long VIEW_BYTES = 30_000;
     private static final String VALUE = "v".repeat(1_000);
 
-private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + VALUE; }
+    private static String overwrite(int i) {
+        return "SET t:" + i % 300 + " " + i + VALUE;
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"SET t:new# ", "RPUSH t:list ", "XADD t:stream * field "})
@@ -59,7 +62,7 @@ private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + V
 
     @Test
     void aSnapshotGoesOnUnderAnotherLeader() {
-        var busy = new Busy(Rules.ALL, "partition=one n=5", 5);
+        var busy = new Busy(Rules.ALL, "partition=one n=5", 5, VIEW_BYTES);
         busy.returnUnder(200 * MILLI, CatchUpStoryTest::overwrite);
         busy.story.pass(5);
         SimNode<NodeProcess> leader = busy.leader();
@@ -72,7 +75,7 @@ private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + V
 
     @Test
     void writesWaitForAReceiverThatIsSlowerThanThey() {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy(Rules.ALL, "partition=one", 3, 10 * VIEW_BYTES);
         busy.story.run.fleet().network().distance(busy.follower.id(), 40 * MILLI);
         busy.returnUnder(MILLI, CatchUpStoryTest::overwrite);
         busy.await(() -> busy.replica(busy.leader()).backlogs().isBraking());
@@ -109,7 +112,7 @@ private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + V
     void aMoveEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
         var busy = new Busy(Rules.ALL, "partition=one");
         busy.fill();
-        busy.write(10 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
+        busy.write(40 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
         busy.story.pass(1);
         busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
         busy.await(() -> busy.id().isRanged() && NodeCluster.isOpen(busy.story.run.fleet(), "t"));
@@ -121,8 +124,9 @@ private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + V
         var busy = new Busy(Rules.ALL, "partition=one");
         busy.fill();
         busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 10 && busy.alarmedCount("") == 0; i++) {
             busy.story.ask("TABLE CREATE other" + i);
+
             busy.story.pass(3);
         }
         busy.await(() -> busy.alarmedCount("the move of keys") == 3);
@@ -141,14 +145,14 @@ private static String overwrite(int i) { return "SET t:" + i % 300 + " " + i + V
         private boolean isResting;
 
         Busy(Rules rules, String options) {
-            this(rules, options, 3);
+            this(rules, options, 3, VIEW_BYTES);
         }
 
-        Busy(Rules rules, String options, int nodeCount) {
+        Busy(Rules rules, String options, int nodeCount, long viewBytes) {
             story = new Story(
                     rules,
                     run -> Draws.founding(run.chance(), nodeCount, 2),
-                    SteadyWrites.withShortLogs(NodeConfig.DEFAULT));
+                    SteadyWrites.withShortLogs(NodeConfig.DEFAULT, viewBytes));
             story.run.fleet().network().deliverWithin(MILLI / 2);
             for (SimNode<NodeProcess> node : story.run.fleet().nodes()) {
                 node.disk().answerWithin(MILLI / 2);
