@@ -127,7 +127,7 @@ public final class ClusterLoads implements Distribution {
                     .mapToLong(LoadReport.Led::bytes)
                     .sum();
             transfers.add(new LoadReport.Transfer(
-                    "replica", copy.partition(), copy.bytes(), bytes, env.monotonicNanos() - copy.beganNanos()));
+                    "replica", copy.partition(), copy.bytes(), bytes, copy.nanos(env.monotonicNanos())));
         }
         return new LoadReport(led, transfers, shard.hotKeys().report(table), freeBytes.getAsLong());
     }

@@ -1,8 +1,8 @@
 package io.quorate.core.log;
 
 import io.quorate.core.commitlog.DiskState;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.Distances;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 
 /// Sends messages to the replicas on other nodes. The messages of one turn leave together; each may be lost.
@@ -18,9 +18,11 @@ public interface Peers {
     }
 
     /// The feature level of the program on a node.
-default int level(NodeId node) { return FeatureLevel.FIRST; }
+    default int level(NodeId node) {
+        return FeatureLevel.FIRST;
+    }
 
-/// False if the failure detector suspects a node.
+    /// False if the failure detector suspects a node.
     default boolean isReachable(NodeId node) {
         return true;
     }

@@ -11,7 +11,9 @@ import io.quorate.core.wire.ByteSource;
 /// @param redone offset of the last entry whose writes the receiver has
 /// @param newest last entry of the newest state from which rows were read; the three numbers are those of that state
 /// @param row key of the next row; empty once all rows were read
-public record RollingMark(long redone, Position newest, long keyCount, long expiringCount, long time, byte[] row) {
+/// @param pageBytes bytes of all pages so far, for the report of progress
+public record RollingMark(
+        long redone, Position newest, long keyCount, long expiringCount, long time, byte[] row, long pageBytes) {
     /// True if the receiver has the whole state at `newest`.
     public boolean isComplete() {
         return row.length == 0 && redone == newest.offset();
@@ -30,6 +32,7 @@ public record RollingMark(long redone, Position newest, long keyCount, long expi
         sink.putLong(expiringCount);
         sink.putLong(time);
         sink.putSized(row);
+        sink.putVarint(pageBytes);
         return sink.toByteArray();
     }
 
@@ -41,6 +44,7 @@ public record RollingMark(long redone, Position newest, long keyCount, long expi
                 source.getLong(),
                 source.getLong(),
                 source.getLong(),
-                source.getSized());
+                source.getSized(),
+                source.getVarint());
     }
 }

@@ -48,6 +48,8 @@ final class RollingSource {
     }
 
     void fetch(NodeId from, Message.Fetch fetch) {
+        // A node without room gives its turn to others.
+        if (peers.supplyOf(from) != Supply.ALL) return;
         int ticks = peers.ticksTo(from);
         Receiver receiver = receivers.computeIfAbsent(
                 from, _ -> new Receiver(opener.get(), new ChunkWindow(ticks > 0 ? ChunkWindow.SIZE_MAX : 1), fetch));

@@ -112,6 +112,8 @@ final class RollingRows implements Snapshots.Chunks {
         /// Bytes of the writes to later rows.
         private long sparedBytes;
 
+        private long pageBytes;
+
         Read(byte[] after, int bytesMax, Consumer<SnapshotChunk> then) {
             this.after = after;
             this.bytesMax = bytesMax;
@@ -152,7 +154,8 @@ final class RollingRows implements Snapshots.Chunks {
                     state.keyCount(),
                     state.expiringCount(),
                     state.time(),
-                    RowPieces.from(NONE).bytes());
+                    RowPieces.from(NONE).bytes(),
+                    0);
             RollingMark from = from().orElse(fresh);
             boolean hasRows = from.row().length > 0;
             RollingMark goal = hasRows ? fresh : from;
@@ -169,7 +172,14 @@ final class RollingRows implements Snapshots.Chunks {
             Coverage coverage = log.coverage(goal.newest().offset(), goal.time());
             Consumer<byte[]> end = row -> send(
                     isFirst,
-                    new RollingMark(redone, goal.newest(), goal.keyCount(), goal.expiringCount(), goal.time(), row),
+                    new RollingMark(
+                            redone,
+                            goal.newest(),
+                            goal.keyCount(),
+                            goal.expiringCount(),
+                            goal.time(),
+                            row,
+                            from.pageBytes() + pageBytes),
                     coverage);
             if (hasRows && allowedBytes + sparedBytes > 0) {
                 readPage(view, new RowKey(from.row()), allowedBytes, end);
@@ -216,12 +226,14 @@ final class RollingRows implements Snapshots.Chunks {
                                 .<WriteSet.Change>map(row -> new WriteSet.Change.Put(row.key(), row.value()))
                                 .toList());
                 writes.add(rows);
-                turns.sent(transfer, rows.bytes(), sparedBytes);
+                pageBytes = rows.bytes();
+                turns.sent(transfer, pageBytes, sparedBytes);
                 end.accept(page.next().map(RowKey::bytes).orElse(NONE));
             });
         }
 
         private void send(boolean isFirst, RollingMark mark, Coverage coverage) {
+            if (transfer != null) transfer.reached(mark.pageBytes());
             boolean isLast = mark.isComplete();
             long busyBytes = (long) BUSY_CHUNKS * bytesMax;
             boolean isUrgent = isLast && log.bytesBetween(log.base().offset(), log.committed(), busyBytes) >= busyBytes;

@@ -27,6 +27,9 @@ public final class SnapshotTurns {
         private long bytes;
         private long readNanos;
 
+        /// Bytes that the receiver had before this transfer began.
+        private long earlierBytes;
+
         private Transfer(int partition, long beganNanos) {
             this.partition = partition;
             this.beganNanos = beganNanos;
@@ -36,13 +39,19 @@ public final class SnapshotTurns {
             return partition;
         }
 
-        public long beganNanos() {
-            return beganNanos;
+        /// The time that [#bytes()] have taken, or would have at the pace of this transfer.
+        public long nanos(long nowNanos) {
+            return (long)
+                    ((double) (nowNanos - beganNanos) * (1 + (double) earlierBytes / (double) Math.max(1, bytes)));
         }
 
-        /// Bytes so far.
+        /// Bytes so far, from any sender.
         public long bytes() {
-            return bytes;
+            return earlierBytes + bytes;
+        }
+
+        void reached(long allBytes) {
+            earlierBytes = allBytes - bytes;
         }
     }
 
