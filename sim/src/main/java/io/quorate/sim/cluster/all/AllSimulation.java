@@ -1,7 +1,9 @@
 package io.quorate.sim.cluster.all;
 
 import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.admin.Console;
@@ -13,6 +15,12 @@ import io.quorate.sim.cluster.admin.StrayInput;
 import io.quorate.sim.cluster.admin.TableChanges;
 import io.quorate.sim.cluster.admin.UserLimits;
 import io.quorate.sim.cluster.admin.UserWorkload;
+import io.quorate.sim.cluster.aimed.CacheWorkload;
+import io.quorate.sim.cluster.aimed.FollowerReadProbes;
+import io.quorate.sim.cluster.aimed.QuotaWorkload;
+import io.quorate.sim.cluster.aimed.RepairAftershocks;
+import io.quorate.sim.cluster.aimed.ShardProbes;
+import io.quorate.sim.cluster.aimed.StampWorkload;
 import io.quorate.sim.cluster.commands.CommandWorkload;
 import io.quorate.sim.cluster.commands.Deliveries;
 import io.quorate.sim.cluster.commands.LeavingWorkers;
@@ -43,7 +51,6 @@ import io.quorate.sim.cluster.watermark.WatermarkClients;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -52,8 +59,16 @@ import java.util.stream.Stream;
 /// Runs seeds of whole nodes with the real control plane, under all workloads and faults.
 ///
 /// One seed in eight has every workload. The others draw a part of them, which is cheaper, and leaves room for states
-/// that a busy cluster never reaches. A fifth of the seeds each have regions, floods, new addresses and a grave
-/// ailment. Four in seven have 2 to 4 shards. A new workload needs one line in [#cluster].
+/// that a busy cluster never reaches. Four in seven have 2 to 4 shards. A new workload needs one line in [#cluster].
+///
+/// The number of a seed chooses its aimed faults, so that it tests the same rules whatever else changes. Every third
+/// seed has `commit-wait`, and the remainder by five gives:
+///
+/// - 0: a cache and a quota
+/// - 1: a grave ailment, and then nodes that die (1, 11, ...) or are unfit (6, 16, ...)
+/// - 2: reads on followers, and new addresses
+/// - 3: regions, with a distant voter (3, 23, ...) or a local quorum that moves (13, 33, ...)
+/// - 4: floods, and shards that are late or stuck
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -67,10 +82,12 @@ public final class AllSimulation {
             Ailments.CONDITION + "SLOW",
             Ailments.DISMISSED,
             Ailments.REBORN,
+            CacheWorkload.WATCHED,
             ClockFaults.AHEAD,
             ExportWorkload.BACKED_UP,
             ExportWorkload.READ,
             FloodWorkload.SHED,
+            FollowerReadProbes.READ,
             LeaderlessWorkload.READ + "CRDT",
             LeaderlessWorkload.READ + "LWW",
             LeaderlessWorkload.READ + "SIBLINGS",
@@ -78,12 +95,16 @@ public final class AllSimulation {
             MembershipChanges.REMOVED,
             MoreShards.RAISED,
             NewAddresses.MOVED,
+            QuotaWorkload.REFUSED,
             RegionWorkload.CUT,
             RegionWorkload.FOLLOWED,
             RegionWorkload.LOCAL_READ,
             Reshaping.MERGED,
             Reshaping.RELOCATED,
             Reshaping.SPLIT,
+            ShardProbes.STUCK,
+            StampWorkload.REFUSED,
+            StampWorkload.WAITED,
             UserWorkload.CHANGED,
             UserWorkload.DENIED,
             "a former holder is fenced",
@@ -103,12 +124,19 @@ public final class AllSimulation {
 
     /// The rules that this simulation tests.
     public static final List<Rule> RULES = Stream.concat(
-                    Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN), unitTested().keySet().stream())
+                    Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN, Rule.REPLY_AWAITS_STAMP, Rule.CONTRADICTED_BOUND_REFUSES),
+                    Stream.of(
+                                    Rule.Part.REPAIR,
+                                    Rule.Part.REGION,
+                                    Rule.Part.OVERLOAD,
+                                    Rule.Part.CAPACITY,
+                                    Rule.Part.SHARD,
+                                    Rule.Part.FOLLOWER_READ)
+                            .flatMap(part -> Rule.of(part).stream()))
             .toList();
 
-    /// The rules of repair, regions, overload and shards, each with the test that fails without it. Most need a fault
-    /// that lasts longer than a storm, or are about time.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
+    /// The rules that only a story tests.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.emptyMap();
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
 
@@ -122,17 +150,6 @@ public final class AllSimulation {
     private static final long ROUND_TRIP_NANOS_MAX = 80_000_000;
 
     private AllSimulation() {}
-
-    private static Map<Rule, String> unitTested() {
-        Map<Rule, String> tests = new EnumMap<>(Rule.class);
-        for (Rule rule : Rule.of(Rule.Part.REPAIR)) tests.put(rule, "RepairStoryTest.aStoryFailsWithoutItsRule");
-        for (Rule rule : Rule.of(Rule.Part.REGION)) tests.put(rule, "RegionStoryTest.aStoryFailsWithoutItsRule");
-        for (Rule rule : Rule.of(Rule.Part.OVERLOAD)) tests.put(rule, "OverloadStoryTest.aStoryFailsWithoutItsRule");
-        for (Rule rule : Rule.of(Rule.Part.SHARD)) tests.put(rule, "ShardStoryTest.aStoryFailsWithoutItsRule");
-        for (Rule rule : Rule.of(Rule.Part.FOLLOWER_READ))
-            tests.put(rule, "FollowerReadStoryTest.aStoryFailsWithoutItsRule");
-        return tests;
-    }
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
     public static SeedResult run(long seed) {
@@ -162,37 +179,51 @@ public final class AllSimulation {
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
         boolean hasEverything = seed % 8 == 0;
         boolean hasRegions = Math.floorMod(seed, 5) == 3;
+        // Local quorums promise nothing about the writes of a node that is replaced.
+        boolean keepsNodes = Math.floorMod(seed, 10) == 3;
+        boolean hasRepairs = Math.floorMod(seed, 5) == 1;
+        boolean hasDeaths = Math.floorMod(seed, 10) == 1;
+        boolean hasDistantVoter = Math.floorMod(seed, 20) == 3;
         Chance chance = run.chance().split();
         if (hasEverything) run.count(EVERYTHING);
         BooleanSupplier draw = () -> hasEverything || chance.happens(0.4);
-        boolean areClocksRight = chance.oneIn(2);
+        boolean areClocksRight = seed % 3 == 0 ? Math.floorMod(seed, 4) < 2 : chance.oneIn(2);
         var leases = new LeaseTerms(chance.between(50_000_000, 300_000_000), Draws.DRIFT_PPM_MAX);
         var partitioning = new Partitioning(2);
-        boolean gainsShards = MoreShards.isDrawn(run, rules, seed);
+        // A seed has its shards also without a rule, because some rules are about shards.
+        boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, seed);
         var cluster = new NodeCluster(
                 run,
                 rules,
                 hasRegions
                         ? RegionWorkload.founding(
                                 run,
-                                chance.oneOf(List.of(5, 5, 7)),
+                                hasDistantVoter ? 5 : keepsNodes ? 7 : chance.oneOf(List.of(5, 5, 7)),
                                 partitioning.count(),
-                                chance.between(1_000_000, ROUND_TRIP_NANOS_MAX),
+                                chance.between(
+                                        hasDistantVoter ? RegionProbes.ROUND_TRIP_NANOS_MIN : 1_000_000,
+                                        ROUND_TRIP_NANOS_MAX),
                                 RegionWorkload.tables())
                         : Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()),
-                new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases));
+                new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases),
+                RouteConfig.DEFAULT,
+                its -> {
+                    NodeConfig drawn = Draws.node(its, leases);
+                    if (hasRepairs) return RepairAftershocks.tuned(drawn, hasDeaths);
+                    return hasDistantVoter ? RegionProbes.tuned(drawn) : drawn;
+                });
         // The other checks need the last answer to an operator, and a cluster at rest.
         var console = new Console(run);
         cluster.with(console);
-        boolean hasRepairs = Math.floorMod(seed, 5) == 1;
+
         boolean hasTables = draw.getAsBoolean() && (hasEverything || !hasRepairs);
         boolean hasWatermarks = draw.getAsBoolean() && (hasEverything || !hasRepairs);
         // A lost folder would end the tables with one or two copies, and the writes that one replica acknowledges.
         boolean losesFolders = !hasTables && !hasWatermarks;
-        // Local quorums promise nothing about the writes of a node that is replaced.
-        boolean keepsNodes = Math.floorMod(seed, 10) == 3;
+
         boolean hasAilments = chance.oneIn(3) && !keepsNodes || hasRepairs;
-        if (hasAilments) cluster.with(new Ailments(run, cluster, losesFolders, hasRepairs));
+        Ailments ailments = hasAilments ? new Ailments(run, cluster, losesFolders, hasRepairs) : null;
+        if (ailments != null) cluster.with(ailments);
         boolean hasMoves = draw.getAsBoolean() || gainsShards;
         if (gainsShards) cluster.with(new MoreShards(run));
         if (hasMoves) cluster.with(new Reshaping(run));
@@ -238,7 +269,15 @@ public final class AllSimulation {
         if (chance.oneIn(3)) cluster.with(new StoreFaults(run));
         if (chance.oneIn(4)) cluster.with(new CommitFaults(run));
         if (!areClocksRight && chance.oneIn(2)) cluster.with(new ClockFaults(run));
+        if (seed % 3 == 0 || hasEverything) cluster.with(new StampWorkload(run, areClocksRight));
+        if (Math.floorMod(seed, 5) == 0 || hasEverything)
+            cluster.with(new QuotaWorkload(run)).with(new CacheWorkload(run, seed / 5));
+        if (Math.floorMod(seed, 5) == 2 || hasEverything) cluster.with(new FollowerReadProbes(run));
         if (!chance.oneIn(4)) cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+        if (Math.floorMod(seed, 5) == 4 && (gainsShards || run.shardCount() > 1)) cluster.with(new ShardProbes(run));
+        // These leave nodes damaged or removed, and so come last.
+        if (keepsNodes) cluster.with(new RegionProbes(run));
+        if (hasRepairs && ailments != null) cluster.with(new RepairAftershocks(run, cluster, ailments, hasDeaths));
         if (Math.floorMod(seed, 5) == 2) cluster.with(new NewAddresses(run));
         return cluster;
     }

@@ -21,6 +21,8 @@ public final class FloodClient implements Client {
     private final AdmissionQueue.Place place;
     private final Consumer<Reply> then;
     private final ArrayDeque<String> input = new ArrayDeque<>();
+    private Consumer<Boolean> onTurn = _ -> {};
+    private boolean isRefused;
 
     /// On the thread of the process.
     ///
@@ -34,6 +36,11 @@ public final class FloodClient implements Client {
                 user,
                 this::readOn,
                 () -> input.stream().mapToLong(String::length).sum());
+    }
+
+    /// Sets the receiver of each turn of a request: true if the queue refuses it.
+    void onTurn(Consumer<Boolean> receiver) {
+        onTurn = receiver;
     }
 
     /// Sends a pipeline, on the thread of the process.
@@ -52,6 +59,7 @@ public final class FloodClient implements Client {
                                     .map(word -> word.getBytes(StandardCharsets.UTF_8))
                                     .toArray(byte[][]::new));
             place.took(connection.busyCount());
+            onTurn.accept(isRefused);
         }
     }
 
@@ -74,7 +82,9 @@ public final class FloodClient implements Client {
 
     @Override
     public @Nullable Reply refusal(Command command) {
-        return place.refusal(command);
+        Reply refusal = place.refusal(command);
+        isRefused = refusal != null;
+        return refusal;
     }
 
     @Override

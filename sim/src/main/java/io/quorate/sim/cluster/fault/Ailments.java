@@ -4,6 +4,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Outage;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.sim.cluster.control.ControlPlaneView;
@@ -22,7 +23,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Nodes that die for a while, limp, find damaged files or are in maintenance, in a cluster that repairs soon. Nobody
-/// types a repair. Checked: each slow or damaged node raises an alarm.
+/// types a repair. Checked: each slow or damaged node raises an alarm, no node in maintenance is taken for dead, and
+/// none may give up a folder without which a partition has no majority.
 public final class Ailments implements ClusterWorkload {
     /// Counted for each look that finds a member in a condition, with its name behind.
     public static final String CONDITION = "a member is ";
@@ -43,6 +45,7 @@ public final class Ailments implements ClusterWorkload {
     private final boolean losesFolders;
     private final boolean isGrave;
     private final long repairAfterMillis;
+    private boolean hasEnded;
 
     /// Nodes that do not start, for a while or for good.
     private final Set<NodeId> down = new TreeSet<>();
@@ -62,6 +65,7 @@ public final class Ailments implements ClusterWorkload {
         repairAfterMillis = chance.between(500, 4_000);
         cluster.goneIf(node -> down.contains(node.id()));
         run.onStart(this::introduce);
+        run.onMetadata(this::audit);
     }
 
     @Override
@@ -88,7 +92,27 @@ public final class Ailments implements ClusterWorkload {
         run.onStart(pace);
     }
 
+    /// Leaves the members' conditions to another workload. The audit goes on.
+    public void end() {
+        hasEnded = true;
+    }
+
+    private void audit(Metadata before, Metadata after) {
+        for (Member member : after.members().takingPart()) {
+            Condition former = before.members().conditionOf(member.id());
+            if (former == Condition.MAINTENANCE && member.isDead())
+                run.violate(member.id() + " is taken for dead in maintenance");
+            if (former == Condition.DAMAGED || member.condition() != Condition.DAMAGED) continue;
+            var outage = new Outage(after, node -> !node.equals(member.id()));
+            after.placements().forEach((id, _) -> {
+                if (outage.has(id) && !outage.tablesOf(id).isEmpty())
+                    run.violate(member.id() + " is to give up its folder, which partition " + id + " needs");
+            });
+        }
+    }
+
     private void look() {
+        if (hasEnded) return;
         run.after(LOOK_NANOS, this::look);
         Metadata now = view.newest();
         if (now.members().repairAfterMillis().isEmpty()) propose(new Change.RepairTimeSet(repairAfterMillis));
@@ -146,6 +170,10 @@ public final class Ailments implements ClusterWorkload {
                             left * SECOND,
                             () -> ask(new Rearrangement.Maintain(node.id().toString(), isOn)));
                 }
+                if (down.isEmpty() && chance.oneIn(2))
+                    run.after(2 * SECOND, () -> {
+                        if (run.isOpen()) kill(node, nanos);
+                    });
             }
             default -> {
                 if (losesFolders) damage(node);

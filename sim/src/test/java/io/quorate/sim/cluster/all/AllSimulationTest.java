@@ -7,8 +7,11 @@ import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.cluster.admin.LibraryWorkload;
 import io.quorate.sim.cluster.admin.UserWorkload;
 import io.quorate.sim.run.SeedResult;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class AllSimulationTest {
     @Test
@@ -37,6 +40,18 @@ class AllSimulationTest {
     @Test
     void aChangeOfOutdatedLibrariesIsCaught() {
         KnownSeeds.assertCaught("all", Rule.LIBRARIES_CHANGE_IN_TURN, AllSimulation::runWithout);
+    }
+
+    static Stream<Rule> aimedRules() {
+        return AllSimulation.RULES.stream().filter(rule -> rule != Rule.LIBRARIES_CHANGE_IN_TURN);
+    }
+
+    @ParameterizedTest
+    @MethodSource("aimedRules")
+    @Tag("slow")
+    @Tag("rules")
+    void aMissingRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("all", rule, AllSimulation::runWithout);
     }
 
     /// A move copies a lock in the millisecond in which its partition gives it out again.

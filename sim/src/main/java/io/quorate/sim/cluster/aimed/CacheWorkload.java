@@ -1,0 +1,176 @@
+package io.quorate.sim.cluster.aimed;
+
+import static io.quorate.sim.cluster.aimed.BoundedTable.KEYS_MAX;
+import static io.quorate.sim.cluster.aimed.Probes.MILLI;
+import static io.quorate.sim.cluster.aimed.Probes.SECOND;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.table.Eviction;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
+import io.quorate.sim.cluster.node.Callers;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.OpenConnection;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.Replies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// More writes than a table with eviction holds. Checked:
+///
+/// - No key of another table is evicted, none that is watched or held, and under a volatile policy none without a TTL.
+/// - In the calm, the table is full, and within its bound.
+public final class CacheWorkload implements ClusterWorkload {
+    public static final String WATCHED = "a watched key outlasts evictions";
+
+    private static final List<Eviction> POLICIES = List.of(
+            Eviction.RANDOM,
+            Eviction.TTL,
+            Eviction.VOLATILE_LRU,
+            Eviction.LRU,
+            Eviction.VOLATILE_RANDOM,
+            Eviction.LFU,
+            Eviction.VOLATILE_LFU);
+    private static final int KEPT_COUNT = 4;
+
+    private final ClusterRun<NodeProcess> run;
+    private final Chance chance;
+    private final Callers callers;
+    private final Probes probes;
+    private final BoundedTable table;
+    private final Eviction eviction;
+
+    /// Acknowledged keys that must not be evicted.
+    private final List<String> kept = new ArrayList<>();
+
+    private final List<String> hashes = new ArrayList<>();
+
+    /// @param turn chooses the policy
+    public CacheWorkload(ClusterRun<NodeProcess> run, long turn) {
+        this.run = run;
+        chance = run.chance().split();
+        callers = new Callers(run);
+        probes = new Probes(run);
+        run.onCommit(new IntentAudit(run)::committed);
+        table = new BoundedTable(run, callers, "pages");
+        eviction = POLICIES.get(Math.floorMod(turn, POLICIES.size()));
+    }
+
+    @Override
+    public void begin() {
+        callers.create("pages evict=" + eviction.word() + " max-bytes=" + BoundedTable.BOUND, () -> {
+            for (int i = 0; i < KEPT_COUNT; i++) {
+                keep("beside-pages" + i, BoundedTable::setExpiring);
+                if (eviction.isVolatile()) keep(table.newKey(), BoundedTable::set);
+            }
+            callers.repeat(400 * MILLI, _ -> write(1));
+            callers.repeat(SECOND, _ -> {
+                if (!kept.isEmpty()) checkKept(chance.oneOf(kept));
+            });
+            callers.repeat(15 * SECOND, _ -> press());
+        });
+    }
+
+    private void keep(String key, UnaryOperator<String> write) {
+        probes.askAny(
+                reply -> {
+                    if (reply.equals(Reply.OK)) kept.add(key);
+                },
+                write.apply(key));
+    }
+
+    /// `EXISTS` is no use of a key, which so stays cold.
+    private void checkKept(String key) {
+        probes.askAny(
+                reply -> {
+                    if (reply.equals(Reply.integer(0))) run.violate(key + " is gone under evict=" + eviction.word());
+                },
+                "EXISTS " + key);
+    }
+
+    private void write(int count) {
+        for (int i = 0; i < count; i++) probes.askAny(_ -> {}, BoundedTable.setExpiring(table.newKey()));
+    }
+
+    /// Writes more than the whole table holds, while one key is watched and two are held.
+    private void press() {
+        String key = table.newKey();
+        probes.homeOf(key).ifPresent(home -> watch(key, home));
+        String hash = key + "-hash";
+        probes.homeOf(hash)
+                .flatMap(home -> probes.keyApart("pages:", home))
+                .ifPresent(mate -> hold(List.of(hash, mate)));
+        run.after(200 * MILLI, () -> write(3 * KEYS_MAX / 2));
+    }
+
+    /// The client is at the leader's shard, so that no broken link ends its watch.
+    private void watch(String key, Probes.Home home) {
+        var connection = new OpenConnection(home.leader(), probes.shardOf(home.leader(), home), 0);
+        List<Reply> replies = new ArrayList<>();
+        for (String line :
+                List.of(BoundedTable.set(key) + " EX " + BoundedTable.TTL_SECONDS / 2, "WATCH " + key, "EXISTS " + key))
+            connection.send(line, replies::add);
+        run.after(
+                SECOND,
+                () -> connection.send("EXISTS " + key, reply -> {
+                    connection.close();
+                    if (!replies.equals(List.of(Reply.OK, Reply.OK, Reply.ONE)) || !probes.isStillAt(key, home)) return;
+                    run.count(WATCHED);
+                    if (reply.equals(Reply.integer(0))) run.violate(key + " is evicted while it is watched");
+                }));
+    }
+
+    /// Keeps a transaction on two hashes prepared for a second.
+    private void hold(List<String> both) {
+        hashes.addAll(both);
+        probes.askAny(
+                _ -> {
+                    probes.holdDecisions(SECOND);
+                    // The decision can only be held back on its way to another node.
+                    probes.any(its -> both.stream()
+                                    .flatMap(key -> probes.homeOf(key).stream())
+                                    .noneMatch(home -> home.leader().equals(its)))
+                            .ifPresent(process ->
+                                    probes.ask(process, _ -> both.forEach(this::checkWhole), setField(both, "b")));
+                },
+                setField(both, "a"));
+    }
+
+    private static String[] setField(List<String> keys, String field) {
+        List<String> lines = new ArrayList<>(List.of("MULTI"));
+        for (String key : keys)
+            lines.addAll(
+                    List.of("HSET " + key + " " + field + " v", "EXPIRE " + key + " " + BoundedTable.TTL_SECONDS / 2));
+        lines.add("EXEC");
+        return lines.toArray(String[]::new);
+    }
+
+    private void checkWhole(String hash) {
+        probes.askAny(
+                reply -> {
+                    if (reply instanceof Reply.Array(List<Reply> both)
+                            && Replies.number(both.getFirst())
+                                    != Replies.elements(both.getLast()).size())
+                        run.violate("the length and the fields of " + hash + " are " + Replies.toString(reply));
+                },
+                "MULTI",
+                "HLEN " + hash,
+                "HKEYS " + hash,
+                "EXEC");
+    }
+
+    @Override
+    public void check() {
+        callers.awaitIdle();
+        press();
+        probes.pass(2 * SECOND);
+        kept.forEach(this::checkKept);
+        hashes.forEach(this::checkWhole);
+        probes.pass(SECOND / 2);
+        for (String hash : hashes) callers.insist("DEL", hash);
+        table.checkKnownSize();
+        int count = table.present().size();
+        if (count > KEYS_MAX + 2 || count < KEYS_MAX / 3) run.violate("a cache for " + KEYS_MAX + " keys has " + count);
+    }
+}
