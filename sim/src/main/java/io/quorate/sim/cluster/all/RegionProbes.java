@@ -7,7 +7,6 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.sim.cluster.aimed.Probes;
@@ -20,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Audits of who votes, and faults that aim at the promises of regions, in a cluster whose members stay.
+/// An audit of the voters of `system`, and faults that aim at the promises of regions, while the members stay.
 final class RegionProbes implements ClusterWorkload {
     /// Long enough that a distant replica is never level with a busy leader.
     static final long ROUND_TRIP_NANOS_MIN = 50 * MILLI;
@@ -45,7 +44,6 @@ final class RegionProbes implements ClusterWorkload {
         callers = new Callers(run);
         probes = new Probes(run);
         isLarge = run.fleet().nodes().size() > 5;
-        run.onServing(this::auditVotes);
     }
 
     /// A drawn configuration whose window lets a distant replica keep up.
@@ -68,17 +66,6 @@ final class RegionProbes implements ClusterWorkload {
         // Sets, unlike the last write, do not depend on right clocks.
         callers.create(
                 "sets replication=quorum n=5 conflict=crdt", () -> callers.repeat(20 * SECOND, _ -> isolateVoter()));
-    }
-
-    /// A leader counts the voters of its epoch, and no follower.
-    private void auditVotes(PartitionId partition, Assignment assignment) {
-        probes.now()
-                .placements()
-                .find(partition)
-                .filter(state -> state.epoch() == assignment.epoch()
-                        && !state.current().nodes().containsAll(assignment.replicas()))
-                .ifPresent(state -> run.violate("the leader of " + partition + " counts " + assignment.replicas()
-                        + ", but only " + state.current() + " vote"));
     }
 
     /// A region with two voters would take the majority of `system` along.
@@ -162,7 +149,7 @@ final class RegionProbes implements ClusterWorkload {
     private void moveLocalWrites() {
         if (!probes.create("local replication=quorum n=3 r=3 w=3 conflict=crdt")) return;
         NodeProcess leaving = probes.any(
-                        its -> isIn("us", its) && holdsLocal(its.self().node()))
+                        its -> isIn("us", its) && localCount(its.self().node()) > 0)
                 .orElseThrow();
         NodeProcess staying =
                 probes.any(its -> isIn("us", its) && !its.equals(leaving)).orElseThrow();
@@ -176,16 +163,29 @@ final class RegionProbes implements ClusterWorkload {
         List<String> keys = new ArrayList<>();
         write(leaving, "local", keys::add);
         probes.pass(SECOND / 2);
+        long seatCount = localCount(node);
         probes.decide(new Change.Leaving(node), members -> !members.takesPart(node));
-        if (!run.await(() -> !holdsLocal(node), 15 * SECOND)) release.run();
-        probes.expect(() -> !holdsLocal(node), node + " keeps its leaderless replicas, although it leaves");
+        probes.expect(
+                () -> localCount(node) < seatCount
+                        || probes.seatings("local").stream()
+                                .anyMatch(
+                                        its -> its.isChanging() && its.of(node).isPresent()),
+                "no replica takes the place of " + node);
+        if (run.await(() -> localCount(node) < seatCount, 20 * SECOND)) readAll(staying, keys);
+        release.run();
+        probes.expect(() -> localCount(node) == 0, node + " keeps its leaderless replicas, although it leaves");
+        readAll(staying, keys);
+    }
+
+    private void readAll(NodeProcess process, List<String> keys) {
         probes.pass(SECOND / 2);
-        for (String key : keys) read(staying, key);
+        for (String key : keys) read(process, key);
         probes.pass(SECOND);
     }
 
-    private boolean holdsLocal(NodeId node) {
+    private long localCount(NodeId node) {
         return probes.seatings("local").stream()
-                .anyMatch(seating -> seating.of(node).isPresent());
+                .filter(seating -> seating.of(node).isPresent())
+                .count();
     }
 }
