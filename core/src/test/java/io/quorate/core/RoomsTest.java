@@ -8,10 +8,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Who may use whom, in the four modules of the core. Single calls are banned in `base/src/forbidden/signatures.txt`.
+@Tag("slow")
 class RoomsTest {
     private static final JavaClasses CORE = Walls.classes("core");
 

@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each wall can fail: with another sign, today's classes break it.
+@Tag("slow")
 class WallsTest {
     private static final SortedMap<String, SortedMap<String, String>> USES = Walls.uses("core");
 

@@ -12,10 +12,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.quorate.core.Walls;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the dependencies of `server`.
+@Tag("slow")
 class RoomsTest {
     private static final JavaClasses SERVER = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -9,10 +9,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.quorate.core.Walls;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the dependencies of `sim`.
+@Tag("slow")
 class RoomsTest {
     private static final JavaClasses SIM = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeyOrderTest {
@@ -34,6 +35,7 @@ class KeyOrderTest {
     }
 
     @Test
+    @Tag("slow")
     void longKeysThatEachBeginWithTheNextNeedNoDeepStack() {
         byte[][] keys = new byte[3_000][];
         int[] expected = new int[keys.length];

@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
-import io.quorate.core.FreshSeed;
+import io.quorate.core.Soak;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DiskFaultsTest {
     private static final int NODES = 3;
-    private static final int CUTS = 4;
+    private static final int CUTS = Soak.count(1, 4);
     private static final int ANSWERS = 300;
     private static final int DISK_MEGABYTES = 256;
     private static final int MEGABYTE = 1 << 20;
@@ -51,8 +51,9 @@ class DiskFaultsTest {
 
     /// Cuts the power of one node, then of another, and every other time of all nodes.
     @Test
+    @Tag("faults")
     void nothingThatWasAcknowledgedIsLostWithThePower() throws Exception {
-        long seed = FreshSeed.draw();
+        long seed = Soak.seed();
         var random = new SplittableRandom(seed);
         try (var cluster = start()) {
             var workload = ClusterWorkload.start(cluster, random.split());

@@ -16,6 +16,7 @@ import io.quorate.core.time.HybridTime;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The cost of a new member of a large set, in bytes.
@@ -37,6 +38,7 @@ class LargeSetTest {
     }
 
     @Test
+    @Tag("slow")
     void aNewMemberOfAMillionMovesOneElement() {
         Story story = Story.of(Conflict.CRDT, 1, 1, members());
         add(story, "user:a"); // finds out the type of the key, and is sampled

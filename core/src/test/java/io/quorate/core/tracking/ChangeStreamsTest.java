@@ -2,6 +2,7 @@ package io.quorate.core.tracking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -23,15 +24,18 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Clients that cache what they read through nodes whose messages are lost, repeated and late, while leaders change.
+@Tag("fast")
+@Tag("seeds")
 class ChangeStreamsTest {
     private static final int NODES = 3;
     private static final int KEYS = 6;
-    private static final int SEEDS = 300;
+    private static final int SEEDS = Soak.count(60, 300);
     private static final long STORM_NANOS = 20_000_000_000L;
     private static final long CALM_NANOS = 8_000_000_000L;
     /// Longest time for which a cache may keep an old value: until a lost connection is noticed, and until a client
@@ -332,7 +336,7 @@ class ChangeStreamsTest {
             run(seed, Rules.ALL);
             assertThat(violation).as("seed %d", seed).isNull();
         }
-        assertThat(hitCount).as("reads from caches").isGreaterThan(100 * SEEDS);
+        assertThat(hitCount).as("reads from caches").isGreaterThan(100L * SEEDS);
     }
 
     static List<Rule> rules() {

@@ -140,6 +140,7 @@ class ControllerTest {
 
     /// At first, the node stays up for long enough to be trusted again.
     @Test
+    @Tag("slow")
     void aNodeThatFailsOnceAMinuteIsGivenLeadershipsLessAndLessOften() {
         var world = ControllerWorld.of(3, 16);
         world.run(Duration.ofMinutes(12));

@@ -2,12 +2,14 @@ package io.quorate.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Formation.Step;
 import io.quorate.core.control.Introduction.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FormationTest {
@@ -146,8 +148,10 @@ class FormationTest {
     }
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void nodesThatHearEachOtherBadlyNeverFormTwoClustersAndOneOnceTheyHearWell() {
-        for (long seed = 1; seed <= 2_000; seed++) {
+        for (long seed = 1; seed <= Soak.count(300, 2_000); seed++) {
             assertThat(FormationStorm.run(seed)).as("seed %d", seed).isEmpty();
         }
     }

@@ -3,22 +3,26 @@ package io.quorate.core.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class MetadataStormTest {
-    private static final int SEEDS_MAX = 500;
+    private static final int SEEDS_MAX = Soak.count(50, 500);
     /// Number of seeds within which a planted bug must be caught.
     private static final int MUTANT_SEEDS_MAX = 10;
 
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSequenceOfChangesBreaksARule() {
         for (long seed = 1; seed <= SEEDS_MAX; seed++) {
             assertThat(MetadataStorm.run(seed, Rules.ALL)).as("seed %d", seed).isEmpty();

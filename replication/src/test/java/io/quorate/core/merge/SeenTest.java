@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeenTest {
@@ -18,6 +19,7 @@ class SeenTest {
 
     /// The bound must not make replicas differ.
     @Test
+    @Tag("slow")
     void mergingKeepsItsLawsWithManyWriters() {
         var random = new SplittableRandom(1);
         for (int i = 0; i < 50_000; i++) {

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -175,6 +176,7 @@ class LibrariesStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void throughCrashesAndCutsEachChangeIsMadeAsItsReplySays() {
         int doneCount = 0;
         for (long seed = 1; seed <= 4; seed++) doneCount += storm(seed);

@@ -25,6 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class QuorumReplicaTest {
@@ -301,6 +302,7 @@ class QuorumReplicaTest {
 
     /// Ten different rows among a million move about ten rows.
     @Test
+    @Tag("slow")
     void aComparisonMovesAboutWhatDiffers() {
         int rowCount = 1_000_000;
         var stamp = new Stamp(HybridTime.of(1_700_000_000_000L, 0), new ProcessId(new NodeId(1), 1));

@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /// No request of a client ends a node, or triggers a bug.
+@Tag("slow")
 class GeneratedRequestsTest {
     private static final int REQUESTS_PER_COMMAND = 120;
     private static final int ARGUMENTS_MAX = 7;
