@@ -37,9 +37,11 @@ import io.quorate.sim.cluster.moves.MoreShards;
 import io.quorate.sim.cluster.moves.RangeWorkload;
 import io.quorate.sim.cluster.moves.Reshaping;
 import io.quorate.sim.cluster.moves.SaltWorkload;
+import io.quorate.sim.cluster.moves.ScriptWorkload;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Waiters;
 import io.quorate.sim.cluster.once.OnceClients;
 import io.quorate.sim.cluster.session.SessionWorkload;
 import io.quorate.sim.cluster.tables.TableWorkload;
@@ -107,6 +109,7 @@ public final class AllSimulation {
             StampWorkload.WAITED,
             UserWorkload.CHANGED,
             UserWorkload.DENIED,
+            Waiters.SERVED,
             "a former holder is fenced",
             "a node that runs is replaced",
             "a slow script moves an amount",
@@ -227,6 +230,7 @@ public final class AllSimulation {
         boolean hasMoves = draw.getAsBoolean() || gainsShards;
         if (gainsShards) cluster.with(new MoreShards(run));
         if (hasMoves) cluster.with(new Reshaping(run));
+        if (hasMoves || draw.getAsBoolean()) cluster.with(new Waiters(run, RangeWorkload.TABLE));
         cluster.with(new Convergence(run));
         if (hasMoves && draw.getAsBoolean()) cluster.with(new RangeWorkload(run));
         if (hasMoves && draw.getAsBoolean()) cluster.with(new SaltWorkload(run));
@@ -249,6 +253,7 @@ public final class AllSimulation {
         if (draw.getAsBoolean()) cluster.with(new AppendWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new BankWorkload(run, !hasExports));
         if (draw.getAsBoolean()) cluster.with(new MoveWorkload(run));
+        if (draw.getAsBoolean()) cluster.with(new ScriptWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new PublishWorkload(run));
         if (hasWatermarks) cluster.with(new WatermarkClients(run));
         if (hasTables) cluster.with(new TableWorkload(run));

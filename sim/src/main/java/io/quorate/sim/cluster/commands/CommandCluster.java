@@ -19,6 +19,7 @@ import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.OneTable;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Waiters;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.run.Chance;
 import java.util.List;
@@ -51,6 +52,7 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
     private final NearCaches caches;
     private final Deliveries deliveries;
     private final QueueWorkers workers;
+    private final Waiters waiters;
     private final LeavingWorkers leavers;
     private final List<NodeId> members;
 
@@ -70,6 +72,7 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
         caches = new NearCaches(run, partitioning);
         deliveries = new Deliveries(run, partitioning);
         workers = new QueueWorkers(run, partitioning);
+        waiters = new Waiters(run);
         leavers = new LeavingWorkers(run, partitioning);
         run.onEnd(process -> {
             if (process.isReceiving()) run.count("snapshot interrupted by a crash of the receiver");
@@ -98,6 +101,7 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
         caches.begin();
         deliveries.begin();
         workers.begin();
+        waiters.begin();
         leavers.begin();
         new StoreFaults(run).begin();
     }
@@ -130,6 +134,7 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
         clients.readAll(partition -> authority.current(partition).leader().node(), RECOVERY_NANOS_MAX);
         run.runUntil(run.nowNanos() + SETTLE_NANOS);
         workers.check();
+        waiters.check();
         // A key that expires just now may still exist on some nodes, and its elements are deleted after it.
         boolean _ = run.await(() -> difference().isEmpty(), CATCH_UP_NANOS_MAX, COMPARE_NANOS);
         difference().ifPresent(run::violate);

@@ -9,6 +9,7 @@ import io.quorate.sim.cluster.lock.LockClients;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Waiters;
 import io.quorate.sim.cluster.once.OnceClients;
 import io.quorate.sim.cluster.session.SessionWorkload;
 import io.quorate.sim.cluster.transactions.AppendWorkload;
@@ -33,6 +34,7 @@ public final class MoveSimulation {
             RangeWorkload.LISTED,
             RangeWorkload.FLUSHED,
             SaltWorkload.SUMMED,
+            Waiters.SERVED,
             "a snapshot is switched in",
             "the power of all nodes goes");
 
@@ -77,6 +79,7 @@ public final class MoveSimulation {
         Chance chance = run.chance().split();
         var cluster = (Math.floorMod(seed, 4) == 0 ? underSteadyWrites(run, rules) : new NodeCluster(run, rules))
                 .with(new Reshaping(run))
+                .with(new Waiters(run, RangeWorkload.TABLE))
                 .with(new Convergence(run))
                 .with(new RangeWorkload(run));
         if (chance.oneIn(3)) cluster.with(new SaltWorkload(run));
@@ -86,6 +89,7 @@ public final class MoveSimulation {
         if (chance.oneIn(3)) cluster.with(new OnceClients(run));
         if (chance.oneIn(3)) cluster.with(new SessionWorkload(run, false));
         if (chance.oneIn(3)) cluster.with(new LockClients(run, false, false));
+        if (chance.oneIn(2)) cluster.with(new ScriptWorkload(run));
         return cluster.with(() -> run.runUntil(HEAD_START_NANOS));
     }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// - The requests of one connection take effect in their order, and a read shows every acknowledged write.
 /// - No key outlives `FLUSHDB`, and none that has expired returns.
 public final class RangeWorkload implements ClusterWorkload {
-    static final String TABLE = "ordered";
+    public static final String TABLE = "ordered";
     public static final String LISTED = "RANGE has listed a table in pages";
     static final String FLUSHED = "a database of a range table is flushed";
 

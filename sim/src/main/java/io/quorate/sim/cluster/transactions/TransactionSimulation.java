@@ -6,6 +6,7 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Waiters;
 import io.quorate.sim.run.SeedResult;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -64,6 +65,7 @@ public final class TransactionSimulation {
                         run -> new NodeCluster(run, run.faults().in(rules))
                                 .with(new AppendWorkload(run))
                                 .with(() -> run.runUntil(HEAD_START_NANOS))
+                                .with(new Waiters(run))
                                 .with(new Convergence(run))
                                 .with(new BankWorkload(run, true))
                                 .with(new MoveWorkload(run))
