@@ -52,9 +52,7 @@ import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.cluster.watermark.WatermarkClients;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -137,9 +135,6 @@ public final class AllSimulation {
                                     Rule.Part.FOLLOWER_READ)
                             .flatMap(part -> Rule.of(part).stream()))
             .toList();
-
-    /// The rules that only a story tests.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.emptyMap();
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
 
