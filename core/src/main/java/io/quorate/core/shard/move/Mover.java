@@ -20,7 +20,7 @@ final class Mover {
     /// Longest freeze of a first attempt. It doubles after each that was too slow, up to the second value.
     private static final long FREEZE_NANOS = 500_000_000;
 
-    private static final long FREEZE_NANOS_MAX = 4_000_000_000L;
+    static final long FREEZE_NANOS_MAX = 4_000_000_000L;
 
     /// Delays before the next attempt.
     private static final long BUSY_NANOS = 150_000_000;

@@ -56,6 +56,9 @@ final class Outgoing {
     /// Below one of so many parts of a range, keys are looked up one by one.
     private static final int SMALL_PARTS = 4;
 
+    /// A freeze has time for so many pieces: two or three with rows, and the commit before the proposal.
+    private static final int FREEZE_PIECES = 5;
+
     private static final long PROPOSE_NANOS = 100_000_000;
     private static final long LOOK_NANOS = 50_000_000;
 
@@ -73,7 +76,7 @@ final class Outgoing {
     private final Consumer<Outcome> then;
     private final SpanCopy copy;
     private final int usualPieceBytes;
-    private final long freezeNanosMax;
+    private long freezeNanosMax;
     private long sequence;
     private long sentBytes;
 
@@ -105,7 +108,7 @@ final class Outgoing {
     /// When the last freeze began or ended, or the move was last proposed.
     private long sinceNanos;
 
-    /// @param freezeNanosMax longest freeze before the proposal
+    /// @param freezeNanosMax longest freeze before the proposal, unless pieces are slow
     Outgoing(Lead lead, Move move, long bytes, long freezeNanosMax, Sender sender, Consumer<Outcome> then) {
         this.lead = lead;
         this.move = move;
@@ -149,7 +152,7 @@ final class Outgoing {
     }
 
     private void setBrake() {
-        boolean isSilent = lead.nowNanos() - stepNanos > freezeNanosMax;
+        boolean isSilent = lead.nowNanos() - stepNanos > Math.max(freezeNanosMax, SILENCE_NANOS_MAX);
         long most = isSilent ? (long) SILENT_BACKLOG_PIECES * usualPieceBytes : backlogMax;
         lead.partition.brake().set(WriteBrake.Cause.MOVE, !isOver && backlog() > most);
     }
@@ -192,7 +195,8 @@ final class Outgoing {
     private int pageBytes(boolean isFirst, boolean isAllowed) {
         // Pages and writes each get a share of the pieces, or one could keep the other from ever ending.
         boolean hasShare = pageWeight < shareOfPages(usualPieceBytes);
-        boolean isDue = isAllowed && (copy.queuedWeight() < pieceBytes() || isFirst && hasShare);
+        boolean isDue = isAllowed
+                && (copy.queuedWeight() < pieceBytes() || hasShare && (isFirst || pageWeight < pieceBytes() / 2));
         return Math.max(
                 isDue ? Math.max(1, pieceBytes() / 4) : 0,
                 hasShare ? (int) Math.min(aheadWeight, usualPieceBytes / 4) : 0);
@@ -271,6 +275,10 @@ final class Outgoing {
     private void taken(MoveMessage.@Nullable Taken answer) {
         isBusy = false;
         lead.node.bandwidth().worked(stepNanos);
+        // On slow links and busy nodes, the usual freeze would end before the last piece, again and again.
+        if (copy.isRead())
+            freezeNanosMax =
+                    Math.clamp(FREEZE_PIECES * (lead.nowNanos() - stepNanos), freezeNanosMax, Mover.FREEZE_NANOS_MAX);
         // The first piece has no rows. Keys that are added before the first page would all have to be read.
         restedNanos =
                 lead.nowNanos() + (sequence == 1 ? 0 : lead.node.bandwidth().restNanos());

@@ -96,7 +96,7 @@ public final class SteadyWrites implements ClusterWorkload {
         require(() -> count > 0, "the table is not created");
         boolean wasBehind = !isEachCopyClose();
         require(this::isEachCopyClose, "a copy does not catch up");
-        if (wasBehind) run.count(CAUGHT_UP);
+        if (wasBehind && run.isClean()) run.count(CAUGHT_UP);
         order(
                 () -> owners().anyMatch(id -> view.newest()
                         .placements()
