@@ -1,7 +1,7 @@
 package io.quorate.core.route;
 
-import io.quorate.core.shard.request.ScriptSource;
 import io.quorate.core.identity.User;
+import io.quorate.core.shard.request.ScriptSource;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -17,7 +17,15 @@ import java.util.List;
 /// @param user of the client. [User#DEFAULT] is not encoded: programs of the first feature level know no other
 /// @param spanVersion that of the partition by which the requests were routed; 0 is not encoded
 /// @param scripts the sources of the scripts that the requests name by their hashes; older programs skip them
-record Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user, long spanVersion, List<ScriptSource> scripts) {
+record Ask(
+        long session,
+        long number,
+        int partition,
+        long epoch,
+        List<byte[][]> requests,
+        User user,
+        long spanVersion,
+        List<ScriptSource> scripts) {
     /// Bytes that a request takes at least: its number of arguments, and one of them.
     private static final int REQUEST_BYTES_MIN = 2;
 
@@ -42,9 +50,11 @@ record Ask(long session, long number, int partition, long epoch, List<byte[][]> 
     }
 
     /// As the first message of a link, or as one without scripts.
-byte[] encoded() { return encoded(new LinkScripts.Encoder()); }
+    byte[] encoded() {
+        return encoded(new LinkScripts.Encoder());
+    }
 
-byte[] encoded(LinkScripts.Encoder link) {
+    byte[] encoded(LinkScripts.Encoder link) {
         var sink = new ByteSink(64);
         sink.putVarint(session);
         sink.putVarint(number);
@@ -56,18 +66,20 @@ byte[] encoded(LinkScripts.Encoder link) {
             for (byte[] argument : request) sink.putSized(argument);
         }
         boolean hasSpan = spanVersion != 0 || !scripts.isEmpty();
-if (!user.equals(User.DEFAULT) || hasSpan) sink.putText(user.name());
-if (hasSpan) sink.putVarint(spanVersion);
-if (!scripts.isEmpty()) sink.putVarint(scripts.size());
-for (int i = 0; i < scripts.size(); i++) link.put(scripts.get(i), sink);
+        if (!user.equals(User.DEFAULT) || hasSpan) sink.putText(user.name());
+        if (hasSpan) sink.putVarint(spanVersion);
+        if (!scripts.isEmpty()) sink.putVarint(scripts.size());
+        for (int i = 0; i < scripts.size(); i++) link.put(scripts.get(i), sink);
         return sink.toByteArray();
     }
 
     /// The reverse of [#encoded()].
-static Ask decode(byte[] bytes) { return decode(bytes, new LinkScripts.Decoder()); }
+    static Ask decode(byte[] bytes) {
+        return decode(bytes, new LinkScripts.Decoder());
+    }
 
-/// @throws MalformedException if the bytes are no request
-static Ask decode(byte[] bytes, LinkScripts.Decoder link) {
+    /// @throws MalformedException if the bytes are no request
+    static Ask decode(byte[] bytes, LinkScripts.Decoder link) {
         var source = new ByteSource(bytes);
         long session = source.getVarint();
         long number = source.getVarint();
@@ -85,9 +97,9 @@ static Ask decode(byte[] bytes, LinkScripts.Decoder link) {
         if (partition < 0 || partition > Integer.MAX_VALUE) throw new MalformedException("partition " + partition);
         User user = source.remaining() > 0 ? new User(source.getText()) : User.DEFAULT;
         long spanVersion = source.remaining() > 0 ? source.getVarint() : 0;
-int scriptCount = source.remaining() > 0 ? source.getCount(1) : 0;
-List<ScriptSource> scripts = scriptCount == 0 ? List.of() : new ArrayList<>(scriptCount);
-for (int i = 0; i < scriptCount; i++) scripts.add(link.get(source));
-return new Ask(session, number, (int) partition, epoch, requests, user, spanVersion, scripts);
+        int scriptCount = source.remaining() > 0 ? source.getCount(1) : 0;
+        List<ScriptSource> scripts = scriptCount == 0 ? List.of() : new ArrayList<>(scriptCount);
+        for (int i = 0; i < scriptCount; i++) scripts.add(link.get(source));
+        return new Ask(session, number, (int) partition, epoch, requests, user, spanVersion, scripts);
     }
 }

@@ -41,7 +41,8 @@ final class Inlet {
 
     private final SortedMap<Long, RemoteSession> sessions = new TreeMap<>();
     private final PresenceQuestions questions = new PresenceQuestions(this::askForPresence);
-    private final LinkScripts.Decoder scripts = new LinkScripts.Decoder(); private long keptBytes;
+    private final LinkScripts.Decoder scripts = new LinkScripts.Decoder();
+    private long keptBytes;
     private boolean isSaying;
     private long heardNanos;
     private boolean isClosed;

@@ -70,8 +70,9 @@ final class Pending {
             sum += VARINT_BYTES_MAX;
             for (byte[] argument : request) sum += VARINT_BYTES_MAX + (long) argument.length;
         }
-        for (int i = 0; i < asked.scripts().size(); i++) sum += asked.scripts().get(i).memoryBytes();
-return sum;
+        for (int i = 0; i < asked.scripts().size(); i++)
+            sum += asked.scripts().get(i).memoryBytes();
+        return sum;
     }
 
     boolean isUnwatching() {

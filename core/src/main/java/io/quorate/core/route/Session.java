@@ -87,7 +87,8 @@ public final class Session {
                         epoch,
                         asked.requests(),
                         asked.user(),
-                        pending.spanVersion, asked.scripts()),
+                        pending.spanVersion,
+                        asked.scripts()),
                 pending.bytes);
     }
 }

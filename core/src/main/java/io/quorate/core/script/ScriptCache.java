@@ -1,17 +1,15 @@
 package io.quorate.core.script;
 
 import io.quorate.core.command.Refusal;
-import java.util.SequencedMap;
 import io.quorate.core.shard.request.ScriptSource;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The scripts that clients have sent. A client may name them by their hash from then on.
@@ -30,28 +28,31 @@ public final class ScriptCache {
     private final Map<Text, Script> loaded = new LinkedHashMap<>();
 
     /// Compiled scripts that requests have brought, by their hashes, the least recently used first. Other requests do
-/// not find them, or one that is under way would undo `SCRIPT FLUSH`.
-private final SequencedMap<String, Script> brought = new LinkedHashMap<>(16, 0.75f, true);
+    /// not find them, or one that is under way would undo `SCRIPT FLUSH`.
+    private final SequencedMap<String, Script> brought = new LinkedHashMap<>(16, 0.75f, true);
 
-private final SentScripts sent = new SentScripts(this);
+    private final SentScripts sent = new SentScripts(this);
 
-/// The scripts that open connections hold, whether they are cached or not.
-public SentScripts sent() { return sent; }
+    /// The scripts that open connections hold, whether they are cached or not.
+    public SentScripts sent() {
+        return sent;
+    }
 
-/// The script with a source that a request has brought.
-///
-/// @throws Refusal if the script is invalid
-Script compiled(ScriptSource source, Interpreter interpreter) {
-Script script = brought.get(source.hash());
-if (script != null) return script;
-script = Script.of(source.bytes());
-interpreter.compile(script);
-brought.put(script.hash(), script);
-if (brought.size() > EVALUATED_MAX) interpreter.forget(brought.sequencedValues().removeFirst());
-return script;
-}
+    /// The script with a source that a request has brought.
+    ///
+    /// @throws Refusal if the script is invalid
+    Script compiled(ScriptSource source, Interpreter interpreter) {
+        Script script = brought.get(source.hash());
+        if (script != null) return script;
+        script = Script.of(source.bytes());
+        interpreter.compile(script);
+        brought.put(script.hash(), script);
+        if (brought.size() > EVALUATED_MAX)
+            interpreter.forget(brought.sequencedValues().removeFirst());
+        return script;
+    }
 
-/// The script with a source; null if it is unknown.
+    /// The script with a source; null if it is unknown.
     @Nullable
     Script withSource(byte[] source) {
         Text text = new Text(source);
@@ -60,7 +61,9 @@ return script;
     }
 
     /// The script with a hash; null if it is unknown.
-@Nullable Script withHash(String hash) { Script script = byHash.get(hash);
+    @Nullable
+    Script withHash(String hash) {
+        Script script = byHash.get(hash);
         if (script != null) evaluated.get(new Text(script.source())); // counts as a use
         return script;
     }
@@ -69,8 +72,6 @@ return script;
     public int count() {
         return byHash.size();
     }
-
-    
 
     /// Keeps a script that `EVAL` has sent.
     ///
@@ -97,8 +98,6 @@ return script;
         byHash.put(script.hash(), script);
     }
 
-    
-
     /// The scripts that stay until all are forgotten.
     Collection<Script> loaded() {
         return Collections.unmodifiableCollection(loaded.values());
@@ -108,7 +107,10 @@ return script;
     ///
     /// @return those that were known
     Collection<Script> clear() {
-        List<Script> all = new ArrayList<>(byHash.values()); all.addAll(brought.values()); brought.clear(); sent.clear();
+        List<Script> all = new ArrayList<>(byHash.values());
+        all.addAll(brought.values());
+        brought.clear();
+        sent.clear();
         byHash.clear();
         evaluated.clear();
         loaded.clear();

@@ -109,7 +109,8 @@ class OutageTest {
         var ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
         var choice = new LeaderChoice(metadata, new Trust(new ControllerConfig(0, 1, 100, 1, 1), 0));
 
-        assertThat(new LeaderlessCare(metadata, ring, choice).next(new StandIns(metadata.members(), ring, choice::isLiving), 1))
+        assertThat(new LeaderlessCare(metadata, ring, choice)
+                        .next(new StandIns(metadata.members(), ring, choice::isLiving), 1))
                 .containsExactly(new Change.SeatsChanged(
                         new PartitionId(PartitionId.LEADERLESS_MIN, 0), 1, replicas(1, 2, 3, 4)));
     }

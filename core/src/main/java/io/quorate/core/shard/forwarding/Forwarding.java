@@ -285,7 +285,8 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 refusal,
                 then,
                 shard.partitions().spanVersion(target.number()),
-                target.mayBeStale(), shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of()));
+                target.mayBeStale(),
+                shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of()));
         return new Verdict.Answer(held);
     }
 

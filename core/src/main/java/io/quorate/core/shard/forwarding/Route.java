@@ -1,9 +1,9 @@
 package io.quorate.core.shard.forwarding;
 
-import io.quorate.core.shard.request.ScriptSource;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Receipt;
+import io.quorate.core.shard.request.ScriptSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,7 +37,7 @@ public interface Route {
     /// @param spanVersion that of the partition by which the requests were routed, or [#ANY_SPAN]
     /// @param mayBeStale whether a nearer copy may answer in the leader's place
     /// @param scripts the sources of the scripts that the requests name by their hashes
-record Asked(
+    record Asked(
             User user,
             int partition,
             List<byte[][]> requests,
@@ -46,7 +46,8 @@ record Asked(
             Reply refusal,
             Consumer<Answered> then,
             long spanVersion,
-            boolean mayBeStale, List<ScriptSource> scripts) {
+            boolean mayBeStale,
+            List<ScriptSource> scripts) {
         /// Requests for the leader alone.
         public Asked(
                 User user,
