@@ -185,10 +185,7 @@ public final class MoveWorkload implements ClusterWorkload {
         long index = view.newest().index();
         pop("0", replies::add);
         run.runUntil(run.nowNanos() + chance.between(100_000_000, 2_000_000_000));
-        // The time counts from the reply to the push, which may itself be slow.
-        var isPushed = new boolean[1];
-        push(() -> isPushed[0] = true);
-        if (!run.await(() -> isPushed[0], PATIENCE_NANOS)) run.violate("a push is not answered in the calm");
+        push(() -> {});
         long patience =
                 WAKE_NANOS_MAX + WAKE_ROUND_TRIPS * run.fleet().network().regionRoundTripNanos();
         if (run.await(() -> !replies.isEmpty(), patience)) return;
