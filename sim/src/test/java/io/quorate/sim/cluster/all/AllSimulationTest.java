@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.KnownSeeds;
 import io.quorate.sim.cluster.admin.LibraryWorkload;
@@ -15,8 +16,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class AllSimulationTest {
     @Test
+    @Tag("fast")
+    @Tag("seeds")
     void noSeedFindsAnything() {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= Soak.count(1, 3); seed++) {
             assertThat(AllSimulation.run(seed).violation())
                     .as("./quorate sim --profile all --seed %d", seed)
                     .isEmpty();
@@ -24,6 +27,7 @@ class AllSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aSeedWithEveryWorkloadIsCleanAndGivesTheSameTraceTwice() {
         SeedResult result = AllSimulation.run(8);
         assertThat(result.violation()).isEmpty();
@@ -37,17 +41,12 @@ class AllSimulationTest {
         assertThat(AllSimulation.run(8).traceHash()).isEqualTo(result.traceHash());
     }
 
-    @Test
-    void aChangeOfOutdatedLibrariesIsCaught() {
-        KnownSeeds.assertCaught("all", Rule.LIBRARIES_CHANGE_IN_TURN, AllSimulation::runWithout);
-    }
-
-    static Stream<Rule> aimedRules() {
-        return AllSimulation.RULES.stream().filter(rule -> rule != Rule.LIBRARIES_CHANGE_IN_TURN);
+    static Stream<Rule> simulated() {
+        return AllSimulation.RULES.stream();
     }
 
     @ParameterizedTest
-    @MethodSource("aimedRules")
+    @MethodSource("simulated")
     @Tag("slow")
     @Tag("rules")
     void aMissingRuleIsCaught(Rule rule) {
