@@ -1,5 +1,6 @@
 package io.quorate.sim.machine;
 
+import io.quorate.core.log.SnapshotId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.DatabaseCounts;
@@ -9,6 +10,7 @@ import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Trace;
 import java.util.ArrayList;
@@ -128,6 +130,10 @@ public final class SimStore implements OrderedStore {
     }
 
     private Optional<String> miscount(int partition, Applied mark) {
+        // A part of a rolling snapshot has the counts of the whole. They are checked once it is installed.
+        if (partition < 0
+                && mark.outline().length > 0
+                && SnapshotId.decode(new ByteSource(mark.outline())).isRolling()) return Optional.empty();
         NavigableMap<RowKey, byte[]> rows = rows(partition);
         byte[] row = rows.get(DatabaseCounts.ROW);
         DatabaseCounts counted = row == null ? DatabaseCounts.NONE : DatabaseCounts.decode(row);
