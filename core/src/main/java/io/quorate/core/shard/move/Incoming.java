@@ -49,6 +49,7 @@ final class Incoming {
     /// The sequence number of the last piece that is committed; -1 before the first.
     private long sequence = -1;
 
+    private List<NodeId> lastHolders = List.of();
     private long heardNanos;
     private boolean isBusy;
     private boolean isOver;
@@ -67,6 +68,10 @@ final class Incoming {
 
     boolean isOver() {
         return isOver;
+    }
+
+    List<NodeId> holders() {
+        return lastHolders;
     }
 
     void receive(MoveMessage.Piece piece, BiConsumer<MoveMessage.Status, SpanRow.Counts> answer) {
@@ -121,6 +126,7 @@ final class Incoming {
         } else {
             isBusy = false;
             sequence++;
+            if (piece.isLast()) lastHolders = holders;
             answer.accept(MoveMessage.Status.COMMITTED, counts);
         }
     }

@@ -5,10 +5,12 @@ import io.quorate.core.control.Move;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.gc.SweepPlan;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.table.LoadReport;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,15 +140,24 @@ final class Mover {
             moves.send(target, new MoveMessage.Cancel(ended.move));
         if (outcome == Outgoing.Outcome.TARGET_BUSY)
             empty.isBusy(ended.move.target().partition());
-        if (ended.isProposed()) moves.restarts.succeeded(lead.partition.number());
-        else if (ended.sentBytes() > 0) moves.restarts.failed(lead.partition.number(), lead.nowNanos());
+        boolean isMade = lead.metadata()
+                .placements()
+                .shareOf(lead.id)
+                .filter(share -> share.move() == ended.move.id())
+                .isPresent();
+        boolean isMerge = its.reason() == Planner.Reason.MERGE;
+        // A target may be busy, or decline a merge, without any fault.
+        boolean isRestart =
+                ended.isProposed() || ended.sentBytes() > 0 || outcome == Outgoing.Outcome.FAILED && !isMerge;
+        if (isMade) moves.restarts.succeeded(lead.partition.number());
+        else if (isRestart) moves.restarts.failed(lead.partition.number(), lead.nowNanos());
         if (outcome == Outgoing.Outcome.TOO_SLOW) freezeNanos = Math.min(2 * freezeNanos, FREEZE_NANOS_MAX);
         nextNanos = lead.nowNanos()
                 + switch (outcome) {
-                    case DECIDED -> 0;
+                    case DECIDED -> ended.isProposed() && !isMade ? FAILED_NANOS : 0;
                     // At random: two partitions that send to each other would meet again and again.
                     case TARGET_BUSY -> Math.floorMod(lead.env().random(), BUSY_NANOS);
-                    case TOO_SLOW, FAILED -> its.reason() == Planner.Reason.MERGE ? MERGE_NANOS : FAILED_NANOS;
+                    case TOO_SLOW, FAILED -> isMerge ? MERGE_NANOS : FAILED_NANOS;
                 };
     }
 
@@ -194,6 +205,11 @@ final class Mover {
         else
             answer.accept(
                     piece.sequence() == 0 ? MoveMessage.Status.BUSY : MoveMessage.Status.REFUSED, SpanRow.Counts.NONE);
+    }
+
+    /// See [MoveMessage.Taken#holders].
+    List<NodeId> holders() {
+        return incoming == null ? List.of() : incoming.holders();
     }
 
     void cancel(Move move) {
