@@ -13,7 +13,7 @@ import java.util.TreeSet;
 ///
 /// @param epoch epoch in which the sender leads; only reports of the newest epoch count
 /// @param isServing whether the epoch's opening entry is committed
-/// @param caughtUp replicas, and the learner, that have everything committed
+/// @param caughtUp replicas, and the learner, that have what was committed a moment ago
 /// @param successor the node that is prepared to take over, perhaps the leader itself with another replica set; empty
 ///     if the leader stays
 public record PartitionReport(long epoch, boolean isServing, SortedSet<NodeId> caughtUp, Optional<NodeId> successor) {

@@ -208,10 +208,10 @@ public final class Reign {
         return hasCommitted(node, peers.ticksTo(node) > 0 && rules.hold(Rule.DISTANT_LEARNER_MAY_LAG));
     }
 
-    /// True if a near learner has what was committed a few ticks ago. One with a slower disk than the majority is never
+    /// True if a near node has what was committed a few ticks ago. One with a slower disk than the majority is never
     /// level with a busy leader either.
-    public boolean keepsUp(NodeId learner) {
-        return hasCommitted(learner, peers.ticksTo(learner) == 0);
+    public boolean keepsUp(NodeId node) {
+        return hasCommitted(node, peers.ticksTo(node) == 0);
     }
 
     private boolean hasCommitted(NodeId node, boolean allowsLag) {

@@ -42,6 +42,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -169,21 +170,20 @@ public final class HandNode implements NodeEnv {
         return this;
     }
 
-    /// Delivers the messages between two nodes until none are left.
-    public static void settle(HandNode one, HandNode two) {
+    /// Delivers the messages between some nodes until none are left.
+    public static void settle(HandNode... nodes) {
         do {
-            one.deliverTo(two);
-            two.deliverTo(one);
-            one.advance(Duration.ZERO);
-            two.advance(Duration.ZERO);
-        } while (!one.frames.isEmpty() || !two.frames.isEmpty());
+            for (HandNode node : nodes) node.deliverTo(nodes);
+            for (HandNode node : nodes) node.advance(Duration.ZERO);
+        } while (Arrays.stream(nodes).anyMatch(node -> !node.frames.isEmpty()));
     }
 
-    private void deliverTo(HandNode other) {
+    private void deliverTo(HandNode... others) {
         List<Frame> now = List.copyOf(frames);
         frames.clear();
         for (Frame frame : now) {
-            if (frame.to().equals(other.self.node())) other.replicas.receive(self.node(), frame.bytes());
+            for (HandNode other : others)
+                if (frame.to().equals(other.self.node())) other.replicas.receive(self.node(), frame.bytes());
         }
     }
 

@@ -70,8 +70,7 @@ public final class Reporter {
         List<NodeId> all = new ArrayList<>(replicas);
         all.addAll(reign.assignment().learners());
         SortedSet<NodeId> caughtUp = new TreeSet<>();
-        for (NodeId node : all) if (reign.isCaughtUp(node)) caughtUp.add(node);
-        for (NodeId node : reign.assignment().learners()) if (reign.keepsUp(node)) caughtUp.add(node);
+        for (NodeId node : all) if (reign.isCaughtUp(node) || reign.keepsUp(node)) caughtUp.add(node);
         return caughtUp;
     }
 }

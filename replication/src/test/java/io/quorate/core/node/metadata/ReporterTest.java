@@ -64,6 +64,19 @@ class ReporterTest {
     }
 
     @Test
+    void aVoterThatIsJustBehindTheMajorityCountsAsCaughtUp() {
+        var slower = new HandNode(HandNode.process(3), metadata);
+        var assignment = new Assignment(1, ONE, List.of(ONE.node(), TWO.node(), THREE), List.of());
+        for (HandNode node : List.of(leader, follower, slower)) node.replicas.assign(partition.code(), assignment);
+        HandNode.settle(leader, follower, slower);
+        append();
+        HandNode.settle(leader, follower);
+        assertThat(Objects.requireNonNull(leader.replica(partition).reign()).isCaughtUp(THREE))
+                .isFalse();
+        assertThat(report().caughtUp()).contains(THREE);
+    }
+
+    @Test
     void aLeaderWhoseEntriesWaitForThreeSecondsDoesNotServe() {
         lead(1);
         leader.advance(Duration.ofSeconds(10));
