@@ -145,8 +145,7 @@ final class Decisions {
         List<WriteSet.Change> deletions =
                 stale.stream().<WriteSet.Change>map(WriteSet.Change.Delete::new).toList();
         var record = new WriteSet(leader.partition.latestTime(), 0, 0, deletions);
-        if (leader.shard.backpressure().room(record) != Room.READY
-                || leader.partition.brake().isOn()) return;
+        if (leader.shard.backpressure().room(record) != Room.READY) return;
         leader.append(record);
         stale.clear();
     }

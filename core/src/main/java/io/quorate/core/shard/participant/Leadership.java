@@ -96,7 +96,7 @@ final class Leadership {
     /// @throws Refusing if the disk is full
     long append(WriteSet record) {
         Room room = shard.backpressure().room(record);
-        if (room == Room.COMING || partition.brake().isOn()) throw new NoRoom();
+        if (room == Room.COMING) throw new NoRoom();
         if (room == Room.FULL) throw new Refusing(TxnMessage.Why.FINAL, DISK_FULL);
         return partition.append(record, COMMITTED);
     }
