@@ -6,11 +6,12 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// The last bytes of a disk, which are kept for deletions: those need room in the log, for a flush and for a
 /// compaction.
 ///
-/// Other programs may take all free space. So a file of zeros holds two thirds of the reserve while the disk is
+/// Other programs may take all free space. So a file holds two thirds of the reserve while the disk is
 /// nearly full, and gives them up once it is full. A small rest of the file is given up only to start a node.
 ///
 /// One thread calls [#look()] ten times a second; any thread may read the results.
@@ -101,9 +102,11 @@ public final class DiskReserve {
         if (state.isFull() && calmLooks < CALM_LOOKS && held >= START_BYTES) return;
         boolean isHeld = !state.isFull() && (room < NEAR_TIMES * reserve || held > START_BYTES);
         long wanted = START_BYTES + (isHeld ? reserve - reserve / 3 : 0);
+        // Other nodes may share the disk, and cannot count this file as room.
+        long affordable = free - (state.isFull() ? START_BYTES : (long) (RECOVERY_TIMES * (double) reserve));
         try {
             if (held > wanted) shrinkTo(wanted);
-            else growBy(Math.min(Math.min(wanted - held, LOOK_BYTES_MAX), free - START_BYTES));
+            else growBy(Math.min(Math.min(wanted - held, LOOK_BYTES_MAX), affordable));
         } catch (IOException _) {
             // Another writer has taken the room. The next look tries again; the commit log reports a broken disk.
         }
@@ -128,10 +131,12 @@ public final class DiskReserve {
 
     private void growBy(long bytes) throws IOException {
         if (bytes <= 0) return;
-        var zeros = new byte[PIECE_BYTES];
+        var piece = new byte[PIECE_BYTES];
         try (var out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (long left = bytes; left > 0; left -= PIECE_BYTES)
-                out.write(zeros, 0, (int) Math.min(left, PIECE_BYTES));
+            for (long left = bytes; left > 0; left -= PIECE_BYTES) {
+                ThreadLocalRandom.current().nextBytes(piece); // a file system may compress, or share equal blocks
+                out.write(piece, 0, (int) Math.min(left, PIECE_BYTES));
+            }
         }
     }
 }

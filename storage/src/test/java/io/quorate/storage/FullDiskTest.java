@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.store.OrderedStore;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +50,25 @@ class FullDiskTest {
     @AfterEach
     void unmount() throws IOException, InterruptedException {
         disk.unmount();
+    }
+
+    @Test
+    void nodesThatShareADiskDoNotFillItWithTheirReserves() throws IOException {
+        disk.fillUpTo(10 << 20);
+        List<DiskReserve> reserves = new ArrayList<>();
+        for (String name : List.of("a", "b", "c"))
+            reserves.add(new DiskReserve(Files.createDirectory(folder.resolve(name)), 4 << 20));
+        for (int i = 0; i < 150; i++) {
+            DiskReserve reserve = reserves.get(i % 3);
+            reserve.look();
+            assertThat(reserve.state()).isEqualTo(DiskState.ROOMY);
+        }
+
+        var compressed = new ByteArrayOutputStream();
+        try (var out = new DeflaterOutputStream(compressed)) {
+            Files.copy(folder.resolve("a/RESERVE"), out);
+        }
+        assertThat(compressed.size()).isGreaterThan(3 << 20);
     }
 
     @Test
