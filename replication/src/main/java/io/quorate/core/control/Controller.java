@@ -191,7 +191,12 @@ public final class Controller {
             if (state.isChanging()) changingCount++;
             if (state.isChanging() && !lacksCopies(partition)) movingCount++;
             if (failover.isNeeded(partition, state) || rules.strikes(Fault.NEEDLESS_FAILOVER)) {
-                failover.next(partition, placement(partition), state, preference(partition))
+                failover.next(
+                                partition,
+                                placement(partition),
+                                state,
+                                preference(partition),
+                                seen.of(partition, state.epoch()))
                         .ifPresent(changes::add);
                 return;
             }

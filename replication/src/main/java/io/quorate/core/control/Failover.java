@@ -3,6 +3,7 @@ package io.quorate.core.control;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +31,11 @@ final class Failover {
 
     /// The next epoch; empty while no set in force has a living majority, since no leader could serve.
     Optional<Change.EpochGiven> next(
-            PartitionId partition, Placement placement, PartitionState state, List<NodeId> preference) {
+            PartitionId partition,
+            Placement placement,
+            PartitionState state,
+            List<NodeId> preference,
+            Optional<PartitionReport> report) {
         boolean isStalled = !isWithoutLeader(state);
         for (ReplicaSet set : setsInForce(state)) {
             if (!choice.hasLivingMajority(set)) continue;
@@ -38,6 +43,9 @@ final class Failover {
             // The leader has had its chance with this very set.
             if (isStalled && set.equals(state.current()))
                 candidates.remove(state.leader().orElseThrow().node());
+            candidates.removeIf(node -> !choice.isLiving(node));
+            if (candidates.stream().allMatch(node -> trust.diskOf(node).isSpent()))
+                candidates = amongSpent(candidates, state, report);
             Optional<ProcessId> chosen = choice.choose(placement, candidates, preference);
             if (chosen.isEmpty()) continue;
             if (isStalled) trust.stalled(state.leader().orElseThrow().node());
@@ -45,6 +53,24 @@ final class Failover {
             return Optional.of(new Change.EpochGiven(partition, state.epoch() + 1, chosen.get(), set));
         }
         return Optional.empty();
+    }
+
+    /// A spent replica gets no snapshot, so it may be unable to take over. Those that were caught up come first.
+    /// After a stall they take turns, so that each gets its chance.
+    private List<NodeId> amongSpent(List<NodeId> spent, PartitionState state, Optional<PartitionReport> report) {
+        if (isWithoutLeader(state)) {
+            List<NodeId> caughtUp = report.stream()
+                    .flatMap(its -> its.caughtUp().stream())
+                    .filter(spent::contains)
+                    .toList();
+            return caughtUp.isEmpty() ? spent : caughtUp;
+        }
+        NodeId stalled = state.leader().orElseThrow().node();
+        return spent.stream()
+                .sorted(Comparator.comparing((NodeId node) -> node.compareTo(stalled) <= 0)
+                        .thenComparing(Comparator.naturalOrder()))
+                .limit(1)
+                .toList();
     }
 
     /// The rebuild of a partition that has lost its majority for good; empty while a survivor does not answer, since

@@ -6,9 +6,12 @@ import static io.quorate.core.control.Samples.process;
 import static io.quorate.core.control.Samples.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -61,6 +64,28 @@ class FailoverTest {
         metadata = apply(metadata, new Change.EpochGiven(PARTITION, 3, process(1), replicas(1, 2, 3)));
         metadata = apply(metadata, new Change.EpochGiven(PARTITION, 4, process(4), replicas(1, 2, 3, 4)));
         assertThat(givenWhileDown(node(3), node(4))).isEqualTo(replicas(1, 2, 3));
+    }
+
+    @Test
+    void amongSpentReplicasOneThatWasCaughtUpIsFirstAndThenEachGetsItsTurn() {
+        metadata = apply(metadata, new Change.Established(PARTITION, 2));
+        var disks = new TreeMap<NodeId, DiskState>();
+        disks.put(node(2), DiskState.SPENT);
+        disks.put(node(3), DiskState.SPENT);
+        disks.put(node(4), DiskState.EXHAUSTED);
+        var reports = new TreeMap<PartitionId, PartitionReport>();
+        reports.put(PARTITION, new PartitionReport(2, true, new TreeSet<>(List.of(node(4))), Optional.empty()));
+        var seen = new Observations(new TreeSet<>(List.of(node(1))), new TreeSet<>(), new TreeSet<>(), reports, disks);
+
+        List<NodeId> leaders = new ArrayList<>();
+        for (long now = 1; now < 100_000; now += 500) {
+            for (Change change : controller.decide(now, metadata, seen).changes()) {
+                if (!(change instanceof Change.EpochGiven given)) continue;
+                metadata = apply(metadata, given);
+                leaders.add(given.leader().node());
+            }
+        }
+        assertThat(leaders).startsWith(node(4), node(2), node(3), node(4));
     }
 
     @Test
