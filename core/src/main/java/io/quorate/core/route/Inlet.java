@@ -93,7 +93,7 @@ final class Inlet {
         sayWhatMay();
         if (message.number() > 0 && !inflow.arrived(message.number(), message.body())) {
             router.happened(RouteEvent.DOUBLE_DROPPED);
-            if (!rules.hold(Rule.FORWARDED_ONCE)) take(Ask.decode(message.body(), scripts));
+            if (!rules.hold(Rule.FORWARDED_ONCE)) take(message.body());
         }
         takeWhatMay();
     }
@@ -104,12 +104,13 @@ final class Inlet {
             byte[] next = inflow.take();
             if (next == null) return;
             long began = router.nowNanos();
-            take(Ask.decode(next, scripts));
+            take(next);
             router.spent(router.nowNanos() - began);
         }
     }
 
-    private void take(Ask ask) {
+    private void take(byte[] body) {
+        Ask ask = Ask.decode(body, scripts);
         if (ask.session() == PresenceQuestions.SESSION) {
             questions.answered(router.nowNanos());
             return;
@@ -126,7 +127,7 @@ final class Inlet {
             session = new RemoteSession(ask.session(), this, shard, rules);
             sessions.put(ask.session(), session);
         }
-        session.ask(ask);
+        session.ask(ask, ask.scripts().isEmpty() ? ask.bytes() : body.length);
     }
 
     /// Counts bytes that are kept for a session: waiting requests and unsent answers.

@@ -64,16 +64,18 @@ final class Link {
         outflow.say(Ask.endOf(session.id()).encoded(), router.nowNanos());
     }
 
-    void send(Ask ask, long bytes) {
+    void send(Ask ask, Pending pending) {
         if (unansweredCount == 0) heardNanos = Math.max(heardNanos, router.nowNanos());
         unansweredCount++;
-        unansweredBytes += bytes;
-        outflow.say(ask.encoded(scripts), router.nowNanos());
+        byte[] body = ask.encoded(scripts);
+        pending.sentBytes = ask.scripts().isEmpty() ? pending.bytes : Math.max(pending.bytes, body.length);
+        unansweredBytes += pending.sentBytes;
+        outflow.say(body, router.nowNanos());
     }
 
     private void answered(Pending pending) {
         unansweredCount--;
-        unansweredBytes -= pending.bytes;
+        unansweredBytes -= pending.sentBytes;
     }
 
     void receive(RouteMessage.Answering message) {

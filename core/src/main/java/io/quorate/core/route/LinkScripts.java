@@ -14,16 +14,21 @@ import java.util.Map;
 /// Both ends number the scripts alike, because a link delivers each request once and in order.
 ///
 /// ```
-/// new script:  | 0, or 1 if the earlier scripts are forgotten | hash | source |
-/// known one:   | 2 + its number |
+/// new script:  | 0; 1 if the earlier scripts are forgotten; 2 if this one is not kept | hash | source |
+/// known one:   | 3 + its number |
 /// ```
 final class LinkScripts {
-    /// Bytes above which a link forgets its scripts. All scripts of a library for job queues take about half as much.
+    /// Bytes above which a link keeps no more scripts. All scripts of a library for job queues take about half as much.
     static final int BYTES_MAX = 1 << 20;
+
+    /// Bytes of scripts that pass a full link before it begins anew. If it did so at once, a few scripts too many that
+    /// are used in turn would make every request carry its source.
+    static final int UNKEPT_BYTES_MAX = 8 * BYTES_MAX;
 
     private static final int NEXT = 0;
     private static final int FIRST = 1;
-    private static final int KNOWN = 2;
+    private static final int UNKEPT = 2;
+    private static final int KNOWN = 3;
 
     private LinkScripts() {}
 
@@ -38,14 +43,16 @@ final class LinkScripts {
                 sink.putVarint((long) KNOWN + number);
                 return;
             }
-            if (bytes > BYTES_MAX) {
+            if (bytes > BYTES_MAX + UNKEPT_BYTES_MAX) {
                 numbers.clear();
                 bytes = 0;
             }
-            sink.putVarint(numbers.isEmpty() ? FIRST : NEXT);
+            boolean isKept = bytes <= BYTES_MAX;
+            if (isKept) sink.putVarint(numbers.isEmpty() ? FIRST : NEXT);
+            else sink.putVarint(UNKEPT);
             sink.putText(script.hash());
             sink.putSized(script.bytes());
-            numbers.put(script.hash(), numbers.size());
+            if (isKept) numbers.put(script.hash(), numbers.size());
             bytes += script.memoryBytes();
         }
     }
@@ -60,8 +67,9 @@ final class LinkScripts {
             if (code < 0 || code - KNOWN >= known.size()) throw new MalformedException("script " + code);
             if (code >= KNOWN) return known.get((int) code - KNOWN);
             if (code == FIRST) known.clear();
-            known.add(new ScriptSource(source.getText(), source.getSized()));
-            return known.getLast();
+            var script = new ScriptSource(source.getText(), source.getSized());
+            if (code != UNKEPT) known.add(script);
+            return script;
         }
     }
 }

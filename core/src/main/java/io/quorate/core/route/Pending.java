@@ -43,6 +43,8 @@ final class Pending {
     /// Number of the request in its session.
     long number;
     long sentNanos;
+    /// Bytes that the link counts: also the sources of scripts that the message has carried.
+    long sentBytes;
     /// Since when that epoch is known to be over; 0 if it is not.
     long overNanos;
 

@@ -32,12 +32,15 @@ final class RemoteSession implements Client {
     /// An answer that waits to be sent.
     private record Unsaid(Answer answer, long bytes) {}
 
+    /// Requests that wait to be carried out.
+    private record Waiting(Ask ask, long bytes) {}
+
     private final long id;
     private final Inlet inlet;
     private final Shard shard;
     private final Connection connection;
     /// Requests that wait until others are answered.
-    private final ArrayDeque<Ask> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// For each expected reply the number of its request.
     private final ArrayDeque<Long> awaited = new ArrayDeque<>();
     private final ArrayDeque<Unsaid> unsaid = new ArrayDeque<>();
@@ -61,18 +64,21 @@ final class RemoteSession implements Client {
     }
 
     /// Takes requests of the client, or the message that it has left.
-    void ask(Ask ask) {
-        waiting.add(ask);
-        inlet.keeps(ask.bytes());
+    ///
+    /// @param bytes their memory, with the sources of scripts that came with them
+    void ask(Ask ask, long bytes) {
+        waiting.add(new Waiting(ask, bytes));
+        inlet.keeps(bytes);
         goOn();
     }
 
     /// Carries out waiting requests, as far as there is room for the answers.
     void goOn() {
-        for (Ask next; (next = waiting.peek()) != null && mayBegin(next); ) {
+        for (Waiting next; (next = waiting.peek()) != null && mayBegin(next.ask()); ) {
             waiting.remove();
-            if (next.isEnd()) inlet.forget(this);
-            else carryOut(next);
+            inlet.keeps(-next.bytes());
+            if (next.ask().isEnd()) inlet.forget(this);
+            else carryOut(next.ask());
         }
     }
 
@@ -87,7 +93,6 @@ final class RemoteSession implements Client {
 
     private void carryOut(Ask ask) {
         user = ask.user();
-        inlet.keeps(-ask.bytes());
         int count = ask.requests().size();
         for (int i = 0; i < count; i++) {
             awaited.add(i < count - 1 ? PART : ask.number());
@@ -128,7 +133,7 @@ final class RemoteSession implements Client {
 
     /// True if the end of the session waits behind answers.
     private boolean hasLeft() {
-        return !waiting.isEmpty() && waiting.getLast().isEnd();
+        return !waiting.isEmpty() && waiting.getLast().ask().isEnd();
     }
 
     private void answer(Reply reply, boolean isNotDone) {
@@ -177,7 +182,7 @@ final class RemoteSession implements Client {
     /// Ends the session: the client or its node has gone, and answers are dropped.
     void end() {
         shard.disconnect(connection);
-        for (Ask ask : waiting) inlet.keeps(-ask.bytes());
+        for (Waiting each : waiting) inlet.keeps(-each.bytes());
         for (Unsaid each : unsaid) inlet.keeps(-each.bytes());
         waiting.clear();
         unsaid.clear();

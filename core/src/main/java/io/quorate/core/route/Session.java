@@ -89,6 +89,6 @@ public final class Session {
                         asked.user(),
                         pending.spanVersion,
                         asked.scripts()),
-                pending.bytes);
+                pending);
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.forwarding.Route;
 import io.quorate.core.shard.forwarding.Route.Watch;
+import io.quorate.core.shard.request.ScriptSource;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,20 @@ class ClientRouteTest {
         narrow.answer(0, Reply.OK);
         assertThat(narrow.news()).hasSize(1);
         narrow.answer(1, Reply.OK);
+        assertThat(narrow.news()).hasSize(1);
+    }
+
+    @Test
+    void theSourcesOfScriptsCountTowardsTheBytesOfALink() {
+        var narrow = new HandRoute(withMemory(1 << 20, 60_000), Rules.ALL).lead(A, 1, 2);
+        List<byte[][]> requests = List.<byte[][]>of(new byte[][] {{'x'}});
+        for (int i = 0; i < 10; i++) {
+            var scripts = List.of(new ScriptSource("s" + i, new byte[30_000]));
+            narrow.route.ask(new Route.Asked(
+                    User.DEFAULT, A, requests, true, Watch.NONE, NOT_READY, _ -> {}, Route.ANY_SPAN, false, scripts));
+        }
+        assertThat(narrow.news()).hasSize(2);
+        narrow.answer(0, Reply.OK);
         assertThat(narrow.news()).hasSize(1);
     }
 

@@ -28,9 +28,18 @@ class LinkScriptsTest {
     }
 
     @Test
+    void aFewScriptsTooManyDoNotMakeEveryRequestCarryItsSource() {
+        int carriedCount = 0;
+        for (int i = 0; i < 4_000; i++)
+            if (pass(new ScriptSource("s" + i % 40, new byte[30_000])).length > 30_000) carriedCount++;
+        assertThat(carriedCount).isLessThan(700);
+    }
+
+    @Test
     void aSourcePassesOnceUntilTheLinkIsFull() {
         pass(SMALL, LARGE);
         assertThat(pass(LARGE, SMALL)).hasSizeLessThan(30);
+        pass(new ScriptSource("unkept", new byte[LinkScripts.UNKEPT_BYTES_MAX]));
         pass(SMALL, OTHER);
         assertThat(pass(SMALL)).hasSizeGreaterThan(1_000);
         assertThat(pass(SMALL, OTHER)).hasSizeLessThan(30);
