@@ -8,6 +8,7 @@ import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.backup.S3Restore;
+import io.quorate.server.log.NodeLog;
 import io.quorate.server.script.LibraryFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -62,6 +63,8 @@ final class SeedFetch implements S3Restore.Founder {
             S3Restore.toFounder(seed, self, voters, this);
             return Optional.empty();
         } catch (IOException | RuntimeException failure) {
+            if (!(failure instanceof IOException || failure instanceof RejectedExecutionException))
+                NodeLog.bug("bug", failure);
             return Optional.of("this node's share of " + seed.source() + " was not restored: " + failure.getMessage()
                     + ". The next start goes on from here; for another backup, empty the folders of all nodes");
         }

@@ -206,6 +206,10 @@ public final class FileDisk implements Disk, AutoCloseable {
             String message = folder + ": " + e;
             return isForWantOfSpace(message) ? new Outcome.NoSpace(message) : new Outcome.Failed(message);
         } catch (RuntimeException | OutOfMemoryError e) {
+            // The node's handler logs a bug with its stack trace. The shard must still get an outcome.
+            Thread thread = Thread.currentThread();
+            if (e instanceof RuntimeException)
+                thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
             return new Outcome.Failed(folder + ": " + e);
         }
     }

@@ -78,6 +78,20 @@ class FileDiskTest {
     }
 
     @Test
+    void aBugFailsTheOperationAndReachesTheHandlerOfItsThread() throws InterruptedException {
+        List<Throwable> bugs = new ArrayList<>();
+        List<Disk.Outcome> outcomes = new ArrayList<>();
+        FileDisk disk = FileDisk.open(folder, Runnable::run, () -> true);
+        opened.add(disk);
+        Thread.ofPlatform()
+                .uncaughtExceptionHandler((_, thrown) -> bugs.add(thrown))
+                .start(() -> disk.write("no\0name", 0, new byte[1], 0, 1, true, outcomes::add))
+                .join();
+        assertThat(outcomes).singleElement().isInstanceOf(Disk.Outcome.Failed.class);
+        assertThat(bugs).hasSize(1);
+    }
+
+    @Test
     void openingLeavesNothingBehind() throws IOException {
         open();
         assertThat(folder).isEmptyDirectory();

@@ -275,6 +275,8 @@ final class ConfigCommands {
         try {
             configuration.rewrite(keys, users.map(accounts -> UserFile.settings(accounts, configuration)));
         } catch (IOException | RuntimeException failure) {
+            if (!(failure instanceof IOException || failure instanceof ConfigurationException))
+                NodeLog.bug("bug", failure);
             NodeLog.warn("config.rewrite-failed", "why", failure);
             return Reply.error("ERR Rewriting config file: " + failure.getMessage());
         }
