@@ -73,7 +73,7 @@ public final class ClusterLoads implements Distribution {
                         map,
                         node::metadata,
                         node::propose,
-                        node::isAlive,
+                        other -> node.isAlive(other) && !node.replicas().disks().isSpent(other),
                         survey::hasRoom,
                         snapshots.bandwidth()),
                 node.replicas()::carry);

@@ -64,7 +64,8 @@ record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<
                     && isAwaited(state.current())
                     && !hasAllUntil(id, recentNanos)) behind.add(id);
         });
-        if (!behind.isEmpty()) return Optional.of("partitions behind: " + behind.size());
+        String cause = replicas.disks().isSpent(self.node()) ? ", because this node's disk is full" : "";
+        if (!behind.isEmpty()) return Optional.of("partitions behind: " + behind.size() + cause);
         long shortCount = shortCount(metadata);
         return shortCount == 0 ? Optional.empty() : Optional.of("partitions short of copies: " + shortCount);
     }

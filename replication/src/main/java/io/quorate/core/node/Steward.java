@@ -350,8 +350,11 @@ final class Steward implements ClusterSight {
     /// frozen. The log is settled, so the change is applied to these very metadata, also by older releases.
     private Change keepingCopies(Change change) {
         if (!(change instanceof Change.SpanMoved(Move move)) || !rules.hold(Rule.MOVE_KEEPS_COPIES)) return change;
-        var copies =
-                new MoveCopies(metadata(), Ring.of(metadata()), move.source().partition(), this::isAlive);
+        var copies = new MoveCopies(
+                metadata(),
+                Ring.of(metadata()),
+                move.source().partition(),
+                node -> isAlive(node) && !replicas.disks().isSpent(node));
         return copies.canBeKeptBy(move.target().partition())
                 ? change
                 : new Change.MoveGivenUp(

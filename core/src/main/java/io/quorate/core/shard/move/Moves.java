@@ -50,6 +50,7 @@ public final class Moves implements PartitionObserver, PeerService {
     /// The services of the node.
     ///
     /// @param proposer proposes a change to the leader of `system`
+    /// @param isAlive false also for a node whose replicas fall behind, because its disk is full
     /// @param hasRoom false if so many more bytes would fill the disk of a node
     public record Surroundings(
             PartitionContext storage,

@@ -12,6 +12,7 @@ import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.table.Ack;
+import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 /// The full disks of the cluster, and their consequences for the partitions of this shard.
 ///
 /// ```
-/// message:  | state u8 |
+/// message:  | state u8 | for each replica of a spent shard: partition, keys (varints) |
 /// ```
 ///
 /// A shard whose disk is full tells all shards so, again and again. That needs neither a disk nor the metadata log. A
@@ -53,7 +54,7 @@ public final class FullDisks implements PeerService {
     /// The worst state among the shards of each node that is full.
     private final Map<NodeId, DiskState> full = new TreeMap<>();
 
-    /// For each partition with a spent replica, its keys when that began: about as many as that replica has.
+    /// For each partition with a spent replica, the keys of that replica. Until it tells them, those of this one.
     private final Map<Integer, Long> keysWhenSpent = new TreeMap<>();
 
     private final Map<Integer, Long> shrunkSinceNanos = new TreeMap<>();
@@ -93,8 +94,20 @@ public final class FullDisks implements PeerService {
         said = news;
         told.put(replicas.shard(), news);
         for (ShardId to : metadata.get().shards().of(metadata.get().members().present())) {
-            if (!to.equals(replicas.shard())) channel.send(to, sink -> sink.putByte(STATES.indexOf(news.state())));
+            if (to.equals(replicas.shard())) continue;
+            channel.send(to, sink -> {
+                sink.putByte(STATES.indexOf(news.state()));
+                if (news.state().isSpent() && to.number() == replicas.shard().number()) putKeyCounts(sink);
+            });
         }
+    }
+
+    private void putKeyCounts(ByteSink sink) {
+        replicas.forEachReplica((_, partition) -> {
+            if (partition <= PartitionId.SYSTEM.code()) return;
+            sink.putVarint(partition);
+            sink.putVarint(keyCounts.applyAsLong(partition));
+        });
     }
 
     private void watchSize(int partition, long now) {
@@ -114,6 +127,11 @@ public final class FullDisks implements PeerService {
     @Override
     public void receive(ShardId from, ByteSource message) {
         told.put(from, new Told(STATES.get(Math.min(message.getByte(), STATES.size() - 1)), env.monotonicNanos()));
+        while (message.remaining() > 0) {
+            int partition = (int) message.getVarint();
+            long keys = message.getVarint();
+            if (replicas.replica(partition) != null) keysWhenSpent.merge(partition, keys, Math::max);
+        }
     }
 
     public DiskState of(NodeId node) {
@@ -138,9 +156,12 @@ public final class FullDisks implements PeerService {
         return full.isEmpty() || haveRoom(replicasOf(partition), count);
     }
 
+    /// A full replica that still follows stands in for one that is away.
     private boolean haveRoom(List<NodeId> nodes, int count) {
-        return nodes.stream().noneMatch(full::containsKey)
-                || livingCount(nodes, DiskState.ROOMY) >= Math.clamp(count, 1, nodes.size());
+        long fullCount = nodes.stream().filter(full::containsKey).count();
+        if (fullCount == 0) return true;
+        int needed = Math.clamp(count, 1, nodes.size());
+        return nodes.size() - fullCount >= needed && livingCount(nodes, DiskState.FULL) >= needed;
     }
 
     /// True if this node takes no more data, and enough other replicas of a partition do.

@@ -42,7 +42,8 @@ final class KeptCopies {
 
     /// The last piece of a move, committed by its target.
     ///
-    /// @param suspected the nodes that the target's leader has suspected since then, whose copies need not count
+    /// @param suspected the nodes that the target's leader has suspected or found spent since then, whose
+    ///     copies need not count
     private record LastPiece(long move, Position position, Set<NodeId> suspected) {}
 
     private final ClusterRun<NodeProcess> run;
@@ -144,7 +145,9 @@ final class KeptCopies {
                 .flatMap(leader -> run.fleet().process(leader.node()))
                 .ifPresent(leader -> {
                     for (NodeId node : now.members().byId().keySet())
-                        if (!leader.nodes().stream().allMatch(shard -> shard.isAlive(node)))
+                        if (!leader.nodes().stream()
+                                .allMatch(shard -> shard.isAlive(node)
+                                        && !shard.replicas().disks().isSpent(node)))
                             last.suspected().add(node);
                     run.after(LOOK_NANOS, () -> noteSuspected(id, last));
                 });

@@ -8,6 +8,8 @@ import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +91,93 @@ class FullDiskStoryTest {
         story.ask("FLUSHALL");
         story.pass(5);
         assertThat(keysOf(story, 1)).isZero();
+    }
+
+    @Test
+    void aFullDiskStillMakesAMajorityWhileANodeIsAway() {
+        Story story = story(1);
+        become(story, 1, DiskState.FULL);
+        story.node(3).kill();
+        story.pass(8);
+        servesAllKeys(story, 1, 2);
+
+        become(story, 1, DiskState.SPENT);
+        assertThat(story.askAt(story.node(2), "SET 0 v").toString()).contains("MISCONF");
+        assertThat(story.askAt(story.node(2), "DEL 0")).isEqualTo(Reply.integer(1));
+    }
+
+    @Test
+    void aSpentReplicaLearnsOfDeletionsAcrossRestartsOfItsLeaders() {
+        Story story = story(1);
+        story.ask("MSET" + words(" {a}# v", 0, 320));
+        story.pass(1);
+        become(story, 1, DiskState.SPENT);
+        long before = keysOf(story, 1);
+        story.ask("DEL" + words(" {a}#", 0, 280));
+        restart(story, 2);
+        restart(story, 3);
+        story.ask("DEL" + words(" {a}#", 280, 315));
+        story.pass(10);
+        assertThat(keysOf(story, 1)).isEqualTo(before - 315);
+    }
+
+    @Test
+    void aSpentNodeNamesItsDiskAsTheReasonForBeingBehind() {
+        Story story = story(1);
+        become(story, 1, DiskState.SPENT);
+        story.ask("MSET" + words(" # new", 0, KEYS));
+        story.pass(5);
+        assertThat(story.node(1).running().node().whyNotCaughtUp().orElseThrow())
+                .contains("disk is full");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"FULL", "SPENT", "EXHAUSTED"})
+    void transactionsAndSplitsWorkThroughTheOneFullNode(DiskState state) {
+        Story story = story(1);
+        story.ask("TABLE CREATE r partition=range");
+        story.ask("MSET" + words(" r:# v", 0, 8));
+        become(story, 1, state);
+        StoryClient client = StoryClient.atEachShard(story).getFirst();
+
+        assertThat(client.ask("MULTI", "INCR a", "INCR b", "INCR r:a", "EXEC")).isEqualTo("[:1, :1, :1]");
+        assertThat(client.ask("EVAL INCR~K1\nINCR~K2 2 a r:a")).doesNotContain("-");
+        assertThat(client.ask("TABLE SPLIT r r:4")).doesNotStartWith("-");
+        story.pass(10);
+        assertThat(story.partitions("r")).hasSize(2);
+        assertThat(client.ask("MULTI", "INCR a", "INCR r:a", "INCR r:00", "EXEC"))
+                .isEqualTo("[:3, :3, :1]");
+        assertThat(client.ask("EXISTS" + words(" r:#", 0, 8))).isEqualTo(":8");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"FULL", "SPENT", "EXHAUSTED"})
+    void transactionsDeleteWhileAllDisksAreFull(DiskState state) {
+        Story story = story(1);
+        for (int node = 1; node <= 3; node++) become(story, node, state);
+        StoryClient client = StoryClient.atEachShard(story).getFirst();
+
+        assertThat(client.ask("MULTI", "DEL 0", "SET 1 v", "EXEC")).contains("MISCONF");
+        assertThat(client.ask("MULTI", "DEL 0", "EXEC")).isEqualTo("[:1]");
+        assertThat(client.ask("MULTI", "DEL 1", "UNLINK 2 3", "DEL t:0", "EXEC"))
+                .isEqualTo("[:1, :2, :1]");
+        assertThat(client.ask("DEL" + words(" #", 0, KEYS))).isEqualTo(":" + (KEYS - 4));
+        assertThat(client.ask("EXISTS" + words(" #", 0, KEYS))).isEqualTo(":0");
+    }
+
+    /// Repeats a pattern with each number of a range in place of `#`.
+    private static String words(String pattern, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> pattern.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining());
+    }
+
+    private static void restart(Story story, int node) {
+        story.node(node).kill();
+        story.run.start(story.node(node));
+        story.pass(8);
     }
 
     private static long keysOf(Story story, int node) {

@@ -150,6 +150,8 @@ final class Story {
     }
 
     void await(BooleanSupplier isSo) {
-        assertThat(run.await(isSo, PATIENCE)).as(() -> now().toString()).isTrue();
+        assertThat(run.await(isSo, PATIENCE))
+                .as(() -> run.violation().orElseGet(() -> now().toString()))
+                .isTrue();
     }
 }
