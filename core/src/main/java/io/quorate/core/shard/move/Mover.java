@@ -4,6 +4,7 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Move;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
@@ -91,6 +92,14 @@ final class Mover {
 
     // ---- As the source ----
 
+    /// A split by hand needs a majority with room, as a write does. Other moves can wait until all replicas have some.
+    private boolean haveRoom(ReplicaSet set, Planner.Plan next) {
+        long count = set.nodes().stream()
+                .filter(node -> lead.node.hasRoom().test(node, next.bytes()))
+                .count();
+        return count >= (next.reason() == Planner.Reason.SPLIT_BY_HAND ? set.majority() : set.size());
+    }
+
     private void plan() {
         Planner.Plan next = moves.hasPlace() ? planner.next(moves.rate()).orElse(null) : null;
         plan = null;
@@ -105,8 +114,7 @@ final class Mover {
         lacksCopies = true;
         if (to == null || state == null || state.leader().isEmpty() || !lead.canKeepCopies(lead.id, to)) return;
         lacksCopies = false;
-        if (!state.current().nodes().stream()
-                .allMatch(node -> lead.node.hasRoom().test(node, next.bytes()))) {
+        if (!haveRoom(state.current(), next)) {
             nextNanos = lead.nowNanos() + FAILED_NANOS;
             return;
         }
@@ -207,7 +215,7 @@ final class Mover {
                     piece.sequence() == 0 ? MoveMessage.Status.BUSY : MoveMessage.Status.REFUSED, SpanRow.Counts.NONE);
     }
 
-    /// See [MoveMessage.Taken#holders].
+    /// The `holders` of a [MoveMessage.Taken].
     List<NodeId> holders() {
         return incoming == null ? List.of() : incoming.holders();
     }

@@ -186,6 +186,7 @@ class FullDiskStoryTest {
 
     private static void become(Story story, int node, DiskState state) {
         story.node(node).running().shard().storage().backpressure().measureWith(() -> state);
+        story.node(node).running().runtime().loads().follow(() -> 0, () -> state.isFull() ? 0 : Long.MAX_VALUE);
         story.pass(8);
     }
 
