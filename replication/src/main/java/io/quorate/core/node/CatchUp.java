@@ -24,12 +24,27 @@ import java.util.function.Predicate;
 /// 1. This process and each running node hear each other directly.
 /// 2. The controller is among them, and the metadata is recent and names this process. So a majority runs.
 /// 3. Each replica on this shard is recent.
-/// 4. No partition of this shard that should have a replica here waits for its second or third.
+/// 4. No partition of this shard that should have a replica here waits for its second or third. This wait has
+///    a bound, since a partition may be unable to grow.
 ///
 /// Nodes that are down are not waited for, nor are partitions that have no majority without them.
 ///
 /// @param isInTouch whether another node and this one say that they hear each other
-record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<NodeId> isInTouch) {
+record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<NodeId> isInTouch, Patience patience) {
+    /// The bound of condition 4. It counts from the first wait, and anew while this node receives a missing copy.
+    static final class Patience {
+        private static final long NANOS = 30_000_000_000L;
+
+        private boolean hasBegun;
+        private long sinceNanos;
+
+        private boolean lasts(long nowNanos, boolean isReceiving) {
+            if (!hasBegun || isReceiving) sinceNanos = nowNanos;
+            hasBegun = true;
+            return nowNanos - sinceNanos < NANOS;
+        }
+    }
+
     /// Greatest age of a recent state. Under load no replica is ever level with its leader, and [Marks] overstate the
     /// age by up to a second.
     private static final long AGE_NANOS_MAX = 2_000_000_000L;
@@ -67,7 +82,17 @@ record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<
         String cause = replicas.disks().isSpent(self.node()) ? ", because this node's disk is full" : "";
         if (!behind.isEmpty()) return Optional.of("partitions behind: " + behind.size() + cause);
         long shortCount = shortCount(metadata);
-        return shortCount == 0 ? Optional.empty() : Optional.of("partitions short of copies: " + shortCount);
+        return shortCount == 0 || !patience.lasts(nowNanos, isReceiving(metadata))
+                ? Optional.empty()
+                : Optional.of("partitions short of copies: " + shortCount);
+    }
+
+    /// True if a short partition of any shard has its learner here. Others may wait for their turn behind it.
+    private boolean isReceiving(Metadata metadata) {
+        return metadata.placements().byId().values().stream()
+                .flatMap(placement -> placement.partitions().stream())
+                .anyMatch(state -> state.established().size() < SAFE_COUNT
+                        && state.learner().equals(Optional.of(self.node())));
     }
 
     private long shortCount(Metadata metadata) {

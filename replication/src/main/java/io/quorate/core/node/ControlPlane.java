@@ -62,6 +62,7 @@ final class ControlPlane {
     private final LocalShards shards;
     private final ReportSender sender;
     private final Reporter reporter;
+    private final CatchUp.Patience patience = new CatchUp.Patience();
     private final TableRequests tables;
     private final MemberRequests members;
     private final UserRequests users;
@@ -188,7 +189,7 @@ final class ControlPlane {
 
     /// See [Node#whyNotCaughtUp].
     Optional<String> whyNotCaughtUp(Predicate<NodeId> isReached) {
-        Optional<String> why = new CatchUp(self, replicas, sight.get(), isReached).lack(env.monotonicNanos());
+        Optional<String> why = new CatchUp(self, replicas, sight.get(), isReached, patience).lack(env.monotonicNanos());
         if (why.isPresent()) marks.hurry();
         return why;
     }
