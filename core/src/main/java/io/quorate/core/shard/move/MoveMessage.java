@@ -3,6 +3,7 @@ package io.quorate.core.shard.move;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
 import io.quorate.core.control.Move;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.SpanRow;
@@ -45,7 +46,9 @@ public sealed interface MoveMessage {
     }
 
     /// @param counts the numbers of keys in all pieces so far
-    record Taken(RequestId request, Status status, SpanRow.Counts counts) implements MoveMessage {}
+    /// @param holders the replicas that have synced the last piece; empty before that, and from older releases
+    record Taken(RequestId request, Status status, SpanRow.Counts counts, List<NodeId> holders)
+            implements MoveMessage {}
 
     /// The names of the values are part of the encoding.
     enum Status {
@@ -99,6 +102,8 @@ public sealed interface MoveMessage {
                 taken.request().encode(sink);
                 sink.putText(taken.status().name());
                 taken.counts().encode(sink);
+                sink.putVarint(taken.holders().size());
+                for (NodeId holder : taken.holders()) holder.encode(sink);
             }
             case Cancel cancel -> {
                 sink.putByte(CANCEL);
@@ -125,11 +130,22 @@ public sealed interface MoveMessage {
                         source.getLong(),
                         rows(source));
             case TAKEN ->
-                new Taken(RequestId.decode(source), source.getOneOf(Status.values()), SpanRow.Counts.decode(source));
+                new Taken(
+                        RequestId.decode(source),
+                        source.getOneOf(Status.values()),
+                        SpanRow.Counts.decode(source),
+                        holders(source));
             case CANCEL -> new Cancel(Move.decode(source));
             case SPLIT -> new Split(source.getInt(), source.getSized());
             default -> throw new MalformedException("a message of moves of the unknown kind " + kind);
         };
+    }
+
+    private static List<NodeId> holders(ByteSource source) {
+        List<NodeId> holders = new ArrayList<>();
+        for (int left = source.remaining() == 0 ? 0 : source.getCount(NodeId.BYTES); left > 0; left--)
+            holders.add(NodeId.decode(source));
+        return holders;
     }
 
     private static List<Row> rows(ByteSource source) {

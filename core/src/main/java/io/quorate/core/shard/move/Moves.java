@@ -214,9 +214,11 @@ public final class Moves implements PartitionObserver, PeerService {
         if (!node.storage().lifecycle().isServing()) return;
         switch (message) {
             case MoveMessage.Piece piece -> {
-                BiConsumer<MoveMessage.Status, SpanRow.Counts> answer =
-                        (status, counts) -> send(from, new MoveMessage.Taken(piece.request(), status, counts));
                 Mover target = led.get(piece.move().target().partition().code());
+                BiConsumer<MoveMessage.Status, SpanRow.Counts> answer = (status, counts) -> send(
+                        from,
+                        new MoveMessage.Taken(
+                                piece.request(), status, counts, target == null ? List.of() : target.holders()));
                 if (target != null) target.receive(piece, answer);
                 else answer.accept(MoveMessage.Status.BUSY, SpanRow.Counts.NONE);
             }

@@ -2,6 +2,7 @@ package io.quorate.core.shard.move;
 
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Move;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -50,8 +51,11 @@ final class Outgoing {
     /// As above, while the target is silent: it may have failed.
     private static final int SILENT_BACKLOG_PIECES = 64;
 
-    /// Most pages that are read for one piece: the target must hear of a source that finds few rows.
+    /// A piece leaves after so many pages and so much time: the target must hear of a source that finds few rows. The
+    /// number alone would make tiny pieces of small collections, which take two pages each.
     private static final int PAGES_MAX = 64;
+
+    private static final long READ_NANOS = 50_000_000;
 
     /// Below one of so many parts of a range, keys are looked up one by one.
     private static final int SMALL_PARTS = 4;
@@ -117,7 +121,7 @@ final class Outgoing {
         this.sender = sender;
         this.then = then;
         boolean isSmallRange = lead.id.isRanged() && move.table().isEmpty() && bytes < lead.gauge.bytes() / SMALL_PARTS;
-        copy = new SpanCopy(MovedRows.of(move, lead.metadata()), isSmallRange, lead.rules);
+        copy = new SpanCopy(MovedRows.of(move, lead.metadata()), isSmallRange, lead.partition.latestTime(), lead.rules);
         usualPieceBytes = lead.rules.limit(PIECE_BYTES, 256);
         backlogMax = (long) BACKLOG_PIECES * usualPieceBytes;
         beganNanos = lead.nowNanos();
@@ -154,7 +158,9 @@ final class Outgoing {
     private void setBrake() {
         boolean isSilent = lead.nowNanos() - stepNanos > Math.max(freezeNanosMax, SILENCE_NANOS_MAX);
         long most = isSilent ? (long) SILENT_BACKLOG_PIECES * usualPieceBytes : backlogMax;
-        lead.partition.brake().set(WriteBrake.Cause.MOVE, !isOver && backlog() > most);
+        lead.partition
+                .brake()
+                .set(WriteBrake.Cause.MOVE, !isOver && (backlog() > most || copy.isOutrun() && !isSilent));
     }
 
     /// The part of the queue's weight that writes have caused.
@@ -174,7 +180,7 @@ final class Outgoing {
         long nanos = isFrozen() ? 0 : lead.node.bandwidth().waitNanos();
         boolean isAllowed = nanos == 0;
         if (isAllowed && !isFrozen() && !copy.isRead()) nanos = Math.min(restedNanos - lead.nowNanos(), LOOK_NANOS);
-        boolean hasWritesDue = copy.queuedWeight() + aheadWeight >= usualPieceBytes;
+        boolean hasWritesDue = copy.queuedWeight() + aheadWeight >= usualPieceBytes || copy.isOutrun();
         if (nanos <= 0 || hasWritesDue) {
             stepNanos = lead.nowNanos();
             read(PAGES_MAX, isAllowed);
@@ -195,6 +201,7 @@ final class Outgoing {
     private int pageBytes(boolean isFirst, boolean isAllowed) {
         // Pages and writes each get a share of the pieces, or one could keep the other from ever ending.
         boolean hasShare = pageWeight < shareOfPages(usualPieceBytes);
+        if (hasShare && copy.isOutrun()) return usualPieceBytes / 4;
         boolean isDue = isAllowed
                 && (copy.queuedWeight() < pieceBytes() || hasShare && (isFirst || pageWeight < pieceBytes() / 2));
         return Math.max(
@@ -208,7 +215,8 @@ final class Outgoing {
 
     private void read(int pagesLeft, boolean isAllowed) {
         int pageBytes = pageBytes(pagesLeft == PAGES_MAX, isAllowed);
-        if (copy.isRead() || pagesLeft == 0 || pageBytes == 0) {
+        boolean isLate = pagesLeft <= 0 && lead.nowNanos() - stepNanos >= READ_NANOS;
+        if (copy.isRead() || isLate || pageBytes == 0) {
             sendNext(isAllowed ? pieceBytes() : 0);
             return;
         }
@@ -220,7 +228,8 @@ final class Outgoing {
                     copy.readPage(transaction, pageBytes, this::mayHaveKeys);
                     long weight = copy.queuedWeight() - before;
                     pageWeight += weight;
-                    aheadWeight -= weight;
+                    // Pages for which writers wait do not count against the limit.
+                    aheadWeight -= copy.isOutrun() ? Math.clamp(aheadWeight, 0, weight) : weight;
                     lead.env().schedule(0, () -> read(pagesLeft - 1, isAllowed));
                 },
                 () -> end(Outcome.FAILED));
@@ -284,6 +293,7 @@ final class Outgoing {
                 lead.nowNanos() + (sequence == 1 ? 0 : lead.node.bandwidth().restNanos());
         if (answer == null || answer.status() == MoveMessage.Status.REFUSED) end(Outcome.FAILED);
         else if (answer.status() == MoveMessage.Status.BUSY) end(Outcome.TARGET_BUSY);
+        else if (!areEnough(answer.holders())) end(Outcome.FAILED);
         else if (hasSentLast) prepare(answer.counts());
         else goOn();
     }
@@ -336,6 +346,14 @@ final class Outgoing {
                     lead.partition.missedWrites();
                     propose();
                 }));
+    }
+
+    /// Checks M9 again, since the target's leader does not wait for a node that it alone suspects.
+    private boolean areEnough(List<NodeId> holders) {
+        return holders.isEmpty()
+                || lead.copiesOf(lead.id).areKeptBy(move.target().partition(), holders::contains)
+                || !lead.rules.hold(Rule.MOVE_KEEPS_COPIES)
+                || !lead.rules.hold(Rule.MOVE_AWAITS_COPIES);
     }
 
     private void propose() {

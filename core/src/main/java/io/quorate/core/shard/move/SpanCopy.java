@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class SpanCopy {
     private static final int PAGE_ROWS_MAX = 4_096;
 
+    /// Most collections that writes may bring before the other pages get a turn.
+    private static final int BROUGHT_MAX = 256;
+
     /// A collection that the target has, or is being sent.
     private static final class Copied {
         final long number;
@@ -65,6 +68,17 @@ final class SpanCopy {
     /// The collections with pages to be read, oldest first.
     private final Set<Copied> unread = new LinkedHashSet<>();
 
+    /// As above, for those that writes have brought behind the cursor, as `RENAME` does. They are read first.
+    private final Set<Copied> brought = new LinkedHashSet<>();
+
+    /// Their number since the last piece with another page, and whether the next piece has one.
+    private int broughtCount;
+
+    private boolean hasAdvanced;
+
+    /// No record so far has a row of a generation above this time.
+    private long coveredTime;
+
     private long collectionCount;
     private long queuedWeight;
 
@@ -78,7 +92,9 @@ final class SpanCopy {
     private @Nullable IndexedHeads indexed;
 
     /// @param isSmallRange whether the span is a small part of a range
-    SpanCopy(MovedRows moved, boolean isSmallRange, Rules rules) {
+    /// @param latestTime the highest hybrid time of the source
+    SpanCopy(MovedRows moved, boolean isSmallRange, long latestTime, Rules rules) {
+        coveredTime = latestTime;
         if (isSmallRange) indexed = new IndexedHeads(0, moved.span());
         this.moved = moved;
         this.rules = rules;
@@ -87,7 +103,12 @@ final class SpanCopy {
 
     /// True while no page is left to be read.
     boolean isRead() {
-        return next == null && unread.isEmpty();
+        return next == null && unread.isEmpty() && brought.isEmpty();
+    }
+
+    /// True if writes bring collections faster than these are read, so that the cursor stands still.
+    boolean isOutrun() {
+        return broughtCount > BROUGHT_MAX;
     }
 
     /// See [MoveMessage.Row#weight]; 0 for an empty queue.
@@ -97,6 +118,8 @@ final class SpanCopy {
 
     /// Removes the first rows: one at least, if there is one.
     List<MoveMessage.Row> take(long weightMax) {
+        if (hasAdvanced || isRead()) broughtCount = brought.size();
+        hasAdvanced = false;
         List<MoveMessage.Row> rows = new ArrayList<>();
         for (long end = queuedWeight - weightMax; !queue.isEmpty() && queuedWeight > end; ) {
             rows.add(queue.remove());
@@ -112,7 +135,13 @@ final class SpanCopy {
     /// @param hasKeys false for a database above 0 that is known to be empty
     /// @throws NotResidentException before it has changed anything
     void readPage(Transaction transaction, int bytesMax, IntPredicate hasKeys) {
-        Copied collection = unread.isEmpty() ? null : unread.iterator().next();
+        boolean advances = brought.isEmpty();
+        readPage(advances ? unread : brought, transaction, bytesMax, hasKeys);
+        hasAdvanced |= advances;
+    }
+
+    private void readPage(Set<Copied> due, Transaction transaction, int bytesMax, IntPredicate hasKeys) {
+        Copied collection = due.isEmpty() ? null : due.iterator().next();
         RowKey from = collection == null ? next : collection.next;
         if (from == null) return;
         if (collection == null && indexed != null) {
@@ -133,7 +162,7 @@ final class SpanCopy {
         boolean hasRanges = !collection.hasAllElements();
         collection.next =
                 page.next().orElse(hasRanges ? collection.key.buried(collection.generation, new byte[1]) : null);
-        if (collection.next == null) unread.remove(collection);
+        if (collection.next == null) due.remove(collection);
     }
 
     private void readIndexed(IndexedHeads heads, Transaction transaction, int bytesMax, IntPredicate hasKeys) {
@@ -183,6 +212,7 @@ final class SpanCopy {
         heads.forEach(this::forgetReplaced);
         for (WriteSet.Change.OfRow head : heads) addHead(head, false);
         others.forEach(this::wroteOther);
+        coveredTime = Math.max(coveredTime, writeSet.time());
         return ahead;
     }
 
@@ -211,6 +241,7 @@ final class SpanCopy {
         byHead.remove(head.key());
         byFirstRow.remove(former.first());
         unread.remove(former);
+        brought.remove(former);
     }
 
     private void wroteOther(WriteSet.Change.OfRow row) {
@@ -237,7 +268,14 @@ final class SpanCopy {
         Copied collection = byHead.computeIfAbsent(head.key(), row -> {
             var found = new Copied(++collectionCount, Key.ofHead(row), generation);
             byFirstRow.put(found.first(), found);
-            unread.add(found);
+            if (isNew) {
+                unread.add(found);
+            } else if (generation > coveredTime) {
+                found.next = null; // the record that creates it has all its rows
+            } else {
+                brought.add(found);
+                broughtCount++;
+            }
             return found;
         });
         add(Generations.map(head, _ -> collection.number), isNew);

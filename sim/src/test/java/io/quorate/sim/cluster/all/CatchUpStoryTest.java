@@ -22,6 +22,7 @@ import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCall;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.workload.Replies;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -117,6 +118,41 @@ class CatchUpStoryTest {
         busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
         busy.await(() -> busy.id().isRanged() && NodeCluster.isOpen(busy.story.run.fleet(), "t"));
         busy.rest();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMoveEndsWhileClientsCreateCollections(boolean isRenamed) {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        for (int i = 0; i < 10; i++) busy.story.ask(overwrite(i));
+        busy.story.run.fleet().network().distance(busy.follower.id(), 40 * MILLI);
+        PartitionId source = busy.id();
+        // The slot of this tag is among the first, so the keys are behind the cursor.
+        busy.story.run.after(
+                Story.SECOND,
+                () -> busy.write(
+                        0,
+                        i -> isRenamed && i % 2 == 1
+                                ? "RENAME t:{3560}" + (i - 1) + " t:{3560}" + i
+                                : "XADD t:{3560}" + i + " 1-1 f v"));
+        busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
+        assertThat(busy.story.run.await(
+                        () -> busy.story
+                                        .now()
+                                        .placements()
+                                        .shareOf(source)
+                                        .orElseThrow()
+                                        .move()
+                                != 0,
+                        5 * Story.SECOND))
+                .as(() -> busy.writeCount + " writes: " + Replies.toString(busy.story.ask("TABLE MOVES")))
+                .isTrue();
+        busy.story.run.fleet().network().distance(busy.follower.id(), 0);
+        busy.rest();
+        assertThat(busy.writeCount).isGreaterThan(500);
+        for (int i = 1; i < busy.writeCount; i += 98)
+            assertThat(Replies.toString(busy.story.ask("XRANGE t:{3560}" + i + " - +")))
+                    .isEqualTo("[[1-1, [f, v]]]");
     }
 
     @Test

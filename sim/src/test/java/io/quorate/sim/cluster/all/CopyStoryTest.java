@@ -14,15 +14,21 @@ import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.workload.Replies;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -107,6 +113,101 @@ class CopyStoryTest {
         assertServes(story);
         release.run();
         story.await(() -> ranges(story).size() == 2);
+    }
+
+    @Test
+    void aMoveWhoseFirstPieceIsAlwaysRefusedRaisesAnAlarm() {
+        Story story = story(Rules.ALL, 3, 1);
+        int target = new PartitionId(placement(story).id(), 1).code();
+        var _ = story.run
+                .fleet()
+                .network()
+                .hold(message -> message.to().value() == message.from().value() % 3 + 1
+                        && message.inLog(target) instanceof Message.Append);
+        addPartition(story, 1, 2, 3);
+        assertSplitAlarms(story);
+    }
+
+    @Test
+    void aMoveThatIsAlwaysGivenUpAfterItsProposalRaisesAnAlarm() {
+        Story story = story(Rules.ALL, 3, 1);
+        var _ = story.run.fleet().network().hold(message -> {
+            if (!(message.inControlPlane() instanceof ControlMessage.Proposed proposed
+                    && proposed.change() instanceof Change.SpanMoved(Move move))) return false;
+            var givenUp = new Change.MoveGivenUp(
+                    move.target().partition(), move.target().version());
+            story.run.after(0, () -> story.node(1).running().propose(givenUp));
+            return true;
+        });
+        assertSplitAlarms(story);
+    }
+
+    private static void assertSplitAlarms(Story story) {
+        for (int i = 0; i < 6 && story.alarms().isEmpty(); i++)
+            assertThat(story.tryAt(story.node(1), "TABLE SPLIT t t:m")).isNotEqualTo(Optional.of(Reply.OK));
+        assertThat(story.alarms()).anyMatch(alarm -> alarm.contains("the move of keys"));
+    }
+
+    @Test
+    @Tag("slow")
+    void aSplitWaitsForAReplicaThatOnlyTheTargetSuspects() {
+        Story story = story(Rules.ALL, 3, 1);
+        PartitionId id = addPartition(story, 1, 2, 3);
+        int source = leaderOf(story, 0);
+        int target = source % 3 + 1;
+        var late = new NodeId(6 - source - target);
+        propose(story, new Change.Pinned(id, nodes(target, source, late.value())), () -> leaderOf(story, 1) == target);
+        Runnable release = story.run
+                .fleet()
+                .network()
+                .hold(message -> message.to().value() == target
+                        && (message.from().equals(late)
+                                || message.protocol() == WireMessage.Protocol.DETOUR
+                                || message.protocol() == WireMessage.Protocol.OTHER
+                                        && message.kind() != MessageKind.MOVES.code()));
+        story.pass(3);
+        assertThat(story.node(target).running().node().isAlive(late)).isFalse();
+        story.tryAt(story.node(source), "TABLE SPLIT t t:m");
+        assertThat(ranges(story)).hasSize(1);
+        release.run();
+        story.ask("TABLE SPLIT t t:m");
+        assertThat(ranges(story)).hasSize(2);
+    }
+
+    private static int leaderOf(Story story, int number) {
+        return (int)
+                story.partitions("t").get(number).leader().orElseThrow().node().value();
+    }
+
+    @Test
+    @Tag("slow")
+    void aNodeIsReadyInTheEndIfAShortPartitionCannotGrow() {
+        Story story = story(Rules.ALL, 3, 1);
+        addPartition(story, 1, 2);
+        var node = story.node(1).running().node();
+        story.await(() -> node.whyNotCaughtUp().equals(Optional.of("partitions short of copies: 1")));
+        assertThat(story.run.await(() -> node.whyNotCaughtUp().isEmpty(), 25 * Story.SECOND))
+                .isFalse();
+        assertThat(story.run.await(() -> node.whyNotCaughtUp().isEmpty(), 10 * Story.SECOND))
+                .isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    void theWriteBrakeStopsOnlyTransactionsThatHoldNothingYet() {
+        Story story = story(Rules.ALL, 3, 1);
+        story.ask("TABLE SPLIT t t:m");
+        story.pass(2);
+        List<WriteBrake> brakes = new ArrayList<>();
+        for (SimNode<NodeProcess> node : story.run.fleet().nodes())
+            node.running().shard().partitions().all().forEach(partition -> brakes.add(partition.brake()));
+        // From the first record on, which is the intent.
+        story.run.onCommit((id, _) -> {
+            if (id.isRanged()) brakes.forEach(brake -> brake.set(WriteBrake.Cause.MOVE, true));
+        });
+        assertThat(story.askAt(story.node(1), "MSET t:a 3 t:z 4")).isEqualTo(Reply.OK);
+        assertThat(story.tryAt(story.node(1), "MSET t:a 5 t:z 6")).isNotEqualTo(Optional.of(Reply.OK));
+        assertThat(Replies.toString(story.askAt(story.node(1), "MGET t:a t:z"))).isEqualTo("[3, 4]");
     }
 
     @ParameterizedTest
