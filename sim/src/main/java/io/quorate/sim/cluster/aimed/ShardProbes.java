@@ -9,6 +9,7 @@ import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OpenConnection;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,9 @@ public final class ShardProbes implements ClusterWorkload {
         BooleanSupplier isDue =
                 () -> !process.life().hasEnded() && process.life().ranNanos() > silentNanos;
         run.fleet().network().watch(message -> {
+            // A detour does not name its shard, and the shards that are not stuck go on sending.
             if (run.nowNanos() < untilNanos
+                    && message.protocol() != WireMessage.Protocol.DETOUR
                     && isDue.getAsBoolean()
                     && message.sender().equals(process.node().shard()))
                 run.violate(process.self() + " is still heard, although one of its shards is stuck");

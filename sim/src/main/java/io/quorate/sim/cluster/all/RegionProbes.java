@@ -17,6 +17,7 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.fault.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// An audit of the voters of `system`, and faults that aim at the promises of regions, while the members stay.
@@ -128,8 +129,17 @@ final class RegionProbes implements ClusterWorkload {
         callers.awaitIdle();
         isolateVoter();
         probes.pass(CUT_NANOS);
+        auditDistances();
         if (isLarge) moveLocalWrites();
         else addDistantVoter();
+    }
+
+    /// The time-outs of each node allow for the round trip to other regions.
+    private void auditDistances() {
+        long nanosMin = run.fleet().network().regionRoundTripNanos() / 2;
+        BooleanSupplier areKnown = () ->
+                run.fleet().processes().allMatch(its -> its.node().distances().farthestNanos() >= nanosMin);
+        if (!run.await(areKnown, BUSY_NANOS_MAX)) run.violate("a node's time-outs take other regions for next door");
     }
 
     /// A distant node gets its vote while the leader is never idle.
