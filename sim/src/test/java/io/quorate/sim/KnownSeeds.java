@@ -10,9 +10,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /// Checks that a simulation notices a rule that is switched off. Tests that use this class have the tag `rules`.
@@ -27,10 +30,37 @@ public final class KnownSeeds {
     private static final Path FILE =
             Path.of(System.getProperty("quorate.root", ".."), "sim/src/test/resources/known-seeds.properties");
 
+    /// Rules that few seeds catch, so that almost any change would start a long search. Each has a story in CI that
+    /// fails without it.
+    private static final Set<Rule> RARE = EnumSet.of(
+            Rule.BUILT_FROM_ONE_STATE,
+            Rule.CAUGHT_UP_BEFORE_COUNTING,
+            Rule.CUT_SET_GIVES_WAY,
+            Rule.EPOCH_CANCELS_MOVE,
+            Rule.FREEZE_STOPS_READS,
+            Rule.GRANT_IS_SAT_OUT,
+            Rule.LOSS_SPARES_LATER_REQUESTS,
+            Rule.NIL_WAITS_FOR_WHAT_IT_SAW,
+            Rule.RETURNED_LEARNER_ANSWERS_ANEW,
+            Rule.SESSION_KNOWS_TABLES,
+            Rule.SKIPPED_METADATA_DOUBTS_LEARNER,
+            Rule.SYNCED_DAMAGE_IS_REFUSED,
+            Rule.TARGET_TAKES_TIME,
+            Rule.UNFINISHED_IS_NOT_SWEPT,
+            Rule.WATERMARK_BINDS_ALL_REPLICAS,
+            Rule.WRITE_WAKES_WAITS);
+
     private KnownSeeds() {}
 
+    /// False for a rule whose seed only a [Soak] looks for.
+    public static boolean isSought(Rule rule) {
+        return Soak.isOn() || !RARE.contains(rule);
+    }
+
+    /// @param with runs a seed of the profile with all rules
     /// @param without runs a seed of the profile without a rule
-    public static void assertCaught(String profile, Rule rule, BiFunction<Rule, Long, SeedResult> without) {
+    public static void assertCaught(
+            String profile, Rule rule, LongFunction<SeedResult> with, BiFunction<Rule, Long, SeedResult> without) {
         String prefix = profile + "." + rule + "=";
         long known = lines().stream()
                 .filter(line -> line.startsWith(prefix))
@@ -40,9 +70,9 @@ public final class KnownSeeds {
         assertThat(known).isBetween(1L, (long) SEEDS_MAX);
         OptionalLong catching = LongStream.concat(
                         LongStream.of(known),
-                        LongStream.rangeClosed(1, SEEDS_MAX).filter(seed -> seed != known))
+                        LongStream.rangeClosed(1, SEEDS_MAX).filter(each -> each != known))
                 .limit(TRIES)
-                .filter(seed -> without.apply(rule, seed).violation().isPresent())
+                .filter(each -> without.apply(rule, each).violation().isPresent())
                 .findFirst();
         String wayOut = Soak.isOn()
                 ? "The simulator needs a likelier fault, or a sharper check"
@@ -50,7 +80,12 @@ public final class KnownSeeds {
         assertThat(catching)
                 .as("%s escaped in %d seeds of %s: %s. %s", rule, TRIES, profile, rule.mutation(), wayOut)
                 .isPresent();
-        if (Soak.isOn() && catching.getAsLong() != known) renew(prefix, catching.getAsLong());
+        long seed = catching.getAsLong();
+        if (seed == known) return;
+        assertThat(with.apply(seed).violation())
+                .as("./quorate sim --profile %s --seed %d fails with all rules, too", profile, seed)
+                .isEmpty();
+        if (Soak.isOn()) renew(prefix, seed);
     }
 
     private static synchronized List<String> lines() {

@@ -15,14 +15,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutationTest {
 
     static Stream<Rule> simulated() {
-        return Rule.of(Rule.Part.NODE).stream().filter(rule -> !Simulation.UNIT_TESTED.containsKey(rule));
+        return Rule.of(Rule.Part.NODE).stream()
+                .filter(rule -> !Simulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
     }
 
     @ParameterizedTest
     @MethodSource("simulated")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("node", rule, Simulation::runWithout);
+        KnownSeeds.assertCaught("node", rule, Simulation::run, Simulation::runWithout);
     }
 
     @Test

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs random commands on a table without leaders, through changing replicas, and on one with a leader. Where both
 /// carry a command out, the replies are the same.
+@Tag("slow")
 class SameRepliesTest {
     private static final int SEQUENCES = 1_500;
     /// Commands whose replies depend on time or chance. With a leader, `DBSIZE` counts expired keys for a while.

@@ -102,6 +102,7 @@ class ControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatStaysSteadyGetsItsLeadershipsBackAFewAtATime() {
         var world = ControllerWorld.of(3, 64);
         world.run(Duration.ofMinutes(11));
@@ -242,6 +243,7 @@ class ControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void newPartitionsBeginWhereNodesLiveAndGrowWhenTheOthersReturn() {
         var world = ControllerWorld.of(3, 16);
         world.run(Duration.ofSeconds(1));

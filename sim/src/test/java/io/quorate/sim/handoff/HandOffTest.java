@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ class HandOffTest {
     }
 
     @Test
+    @Tag("seeds")
     void noOrderOfEventsDoesHarm() {
         Found found = search(Set.of());
         assertThat(found.harm()).isEmpty();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.membership.MembershipConfig;
 import io.quorate.sim.membership.DetectorTrial.Figures;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DetectorTrialTest {
     private static Figures measured(int nodes, double threshold) {
         var config = new MembershipConfig(Duration.ofMillis(100), threshold, 256, 3);

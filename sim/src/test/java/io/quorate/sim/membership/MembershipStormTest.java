@@ -2,15 +2,19 @@ package io.quorate.sim.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.run.SeedResult;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The storm with all rules in force; `MutationTest` switches the rules off.
+@Tag("fast")
+@Tag("seeds")
 class MembershipStormTest {
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Soak.count(20, 100);
 
     @Test
     void nodesThinkOfEachOtherWhatIsTheCase() {

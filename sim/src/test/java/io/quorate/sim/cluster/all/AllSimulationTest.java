@@ -50,7 +50,7 @@ class AllSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aMissingRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("all", rule, AllSimulation::runWithout);
+        KnownSeeds.assertCaught("all", rule, AllSimulation::run, AllSimulation::runWithout);
     }
 
     /// A move copies a lock in the millisecond in which its partition gives it out again.

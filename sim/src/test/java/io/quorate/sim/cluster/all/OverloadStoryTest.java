@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,7 @@ class OverloadStoryTest {
 
     @ParameterizedTest
     @MethodSource("rules")
+    @Tag("slow")
     void aStoryFailsWithoutItsRule(Rule rule) {
         storyOf(rule).accept(Rules.ALL);
         assertThatThrownBy(() -> storyOf(rule).accept(Rules.without(rule))).isInstanceOf(AssertionError.class);

@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -278,6 +279,7 @@ class UploadStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aTableThatComesOrGoesDuringTheCutIsWholeOrAbsent() {
         Story story = story(1);
         for (int round = 0; round < 24; round++) {

@@ -51,6 +51,6 @@ class CommandSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aPlantedBugIsFound(Rule rule) {
-        KnownSeeds.assertCaught("commands", rule, CommandSimulation::runWithout);
+        KnownSeeds.assertCaught("commands", rule, CommandSimulation::run, CommandSimulation::runWithout);
     }
 }

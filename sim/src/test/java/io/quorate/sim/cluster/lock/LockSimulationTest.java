@@ -41,6 +41,6 @@ class LockSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("lock", rule, LockSimulation::runWithout);
+        KnownSeeds.assertCaught("lock", rule, LockSimulation::run, LockSimulation::runWithout);
     }
 }

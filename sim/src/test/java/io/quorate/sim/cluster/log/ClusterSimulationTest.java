@@ -68,7 +68,9 @@ class ClusterSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return ClusterSimulation.RULES.stream().filter(rule -> !ClusterSimulation.UNIT_TESTED.containsKey(rule));
+        return ClusterSimulation.RULES.stream()
+                .filter(rule -> !ClusterSimulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
     }
 
     /// A simulator that finds nothing proves nothing.
@@ -77,7 +79,7 @@ class ClusterSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("log", rule, ClusterSimulation::runWithout);
+        KnownSeeds.assertCaught("log", rule, ClusterSimulation::run, ClusterSimulation::runWithout);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Stories of planned changes, in clusters with the real control plane and without faults: requests wait, but none is
@@ -15,6 +16,7 @@ class HandOverStoryTest {
     private static final int PARTITIONS = 4;
 
     @Test
+    @Tag("slow")
     void nobodyIsRefusedWhileANodeComes() {
         for (long seed = 1; seed <= 10; seed++) {
             var cluster = atWork(seed, 4);
@@ -38,6 +40,7 @@ class HandOverStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void nobodyIsRefusedWhileANodeLeaves() {
         for (long seed = 1; seed <= 10; seed++) {
             var cluster = atWork(seed, 4);

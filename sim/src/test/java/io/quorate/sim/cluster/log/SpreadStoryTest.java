@@ -7,6 +7,7 @@ import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.sim.cluster.harness.SimNode;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The spread of leaders after a rolling restart of all nodes. All times are simulated.
@@ -17,6 +18,7 @@ class SpreadStoryTest {
     private final QuietCluster cluster = new QuietCluster(3, 3, PARTITIONS, NodeConfig.DEFAULT);
 
     @Test
+    @Tag("slow")
     void aMinuteAfterARollingRestartLeadersAreSpreadAsBefore() {
         cluster.run(5 * SECOND);
         Map<NodeId, Integer> before = leaders();

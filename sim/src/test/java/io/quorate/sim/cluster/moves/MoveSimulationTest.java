@@ -33,7 +33,9 @@ class MoveSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return MoveSimulation.RULES.stream().filter(rule -> !MoveSimulation.UNIT_TESTED.containsKey(rule));
+        return MoveSimulation.RULES.stream()
+                .filter(rule -> !MoveSimulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
     }
 
     @ParameterizedTest
@@ -41,6 +43,6 @@ class MoveSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("moves", rule, MoveSimulation::runWithout);
+        KnownSeeds.assertCaught("moves", rule, MoveSimulation::run, MoveSimulation::runWithout);
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Stories of single moves, without faults. All times are simulated.
@@ -122,6 +123,7 @@ class MoveStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aPartitionByHashSplitsUntilEachNodeCanHaveOne() {
         int nodeCount = run.fleet().nodes().size() + 2;
         for (int i = 0; i < 6_000; i++) callers.insist("SET", "k" + i, VALUE);

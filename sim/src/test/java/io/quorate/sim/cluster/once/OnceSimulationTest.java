@@ -41,6 +41,6 @@ class OnceSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("once", rule, OnceSimulation::runWithout);
+        KnownSeeds.assertCaught("once", rule, OnceSimulation::run, OnceSimulation::runWithout);
     }
 }

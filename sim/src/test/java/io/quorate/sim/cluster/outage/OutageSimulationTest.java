@@ -27,6 +27,7 @@ class OutageSimulationTest {
 
     /// A node that has dropped its copy is the only survivor, and begins the log anew.
     @Test
+    @Tag("slow")
     void aPartitionIsRebuiltOnAFormerReplica() {
         assertThat(OutageSimulation.run(6).violation()).isEmpty();
     }
@@ -40,6 +41,6 @@ class OutageSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("outage", rule, OutageSimulation::runWithout);
+        KnownSeeds.assertCaught("outage", rule, OutageSimulation::run, OutageSimulation::runWithout);
     }
 }

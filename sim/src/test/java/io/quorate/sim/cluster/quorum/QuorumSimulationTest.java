@@ -43,7 +43,7 @@ class QuorumSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::runWithout);
+        KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::run, QuorumSimulation::runWithout);
     }
 
     /// The last write of a row is not acknowledged, and follows an acknowledged one of the same process.

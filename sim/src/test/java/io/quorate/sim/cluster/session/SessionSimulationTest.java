@@ -33,7 +33,7 @@ class SessionSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return SessionSimulation.RULES.stream();
+        return SessionSimulation.RULES.stream().filter(KnownSeeds::isSought);
     }
 
     @ParameterizedTest
@@ -41,6 +41,6 @@ class SessionSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("session", rule, SessionSimulation::runWithout);
+        KnownSeeds.assertCaught("session", rule, SessionSimulation::run, SessionSimulation::runWithout);
     }
 }

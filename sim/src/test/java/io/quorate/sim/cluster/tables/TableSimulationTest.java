@@ -33,6 +33,7 @@ class TableSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aTableThatOpensBeforeEveryPartitionHasClosedIsFound() {
-        KnownSeeds.assertCaught("tables", Rule.TABLE_OPENS_AFTER_CLOSE, TableSimulation::runWithout);
+        KnownSeeds.assertCaught(
+                "tables", Rule.TABLE_OPENS_AFTER_CLOSE, TableSimulation::run, TableSimulation::runWithout);
     }
 }

@@ -42,6 +42,6 @@ class TransactionSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("transactions", rule, TransactionSimulation::runWithout);
+        KnownSeeds.assertCaught("transactions", rule, TransactionSimulation::run, TransactionSimulation::runWithout);
     }
 }

@@ -33,7 +33,9 @@ class WatermarkSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return WatermarkSimulation.RULES.stream().filter(rule -> !WatermarkSimulation.UNIT_TESTED.containsKey(rule));
+        return WatermarkSimulation.RULES.stream()
+                .filter(rule -> !WatermarkSimulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
     }
 
     @ParameterizedTest
@@ -41,6 +43,6 @@ class WatermarkSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation::runWithout);
+        KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation::run, WatermarkSimulation::runWithout);
     }
 }
