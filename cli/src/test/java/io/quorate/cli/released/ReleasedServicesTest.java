@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.Versioned;
 import io.quorate.core.rpc.MessageKind;
+import io.quorate.core.rpc.RequestId;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.moves.RangeWorkload;
 import io.quorate.sim.cluster.moves.Reshaping;
@@ -14,7 +16,6 @@ import io.quorate.sim.cluster.transactions.BankWorkload;
 import io.quorate.sim.fault.WireMessage;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,9 @@ class ReleasedServicesTest {
 
     /// Bytes of kind and length in front of each message.
     private static final int HEADER_BYTES = 5;
+
+    /// First byte of the messages in which a report of loads follows the id of a request.
+    private static final int LOAD_ANSWER = 2;
 
     private static final List<WireMessage> TRAFFIC = new ArrayList<>();
 
@@ -57,7 +61,12 @@ class ReleasedServicesTest {
         try (URLClassLoader old = Released.program(Released.NEWEST)) {
             for (WireMessage message : TRAFFIC) {
                 if (message.kind() != kind.code()) continue;
-                byte[] here = Arrays.copyOfRange(message.frame(), HEADER_BYTES, message.frame().length);
+                var body = new ByteSource(message.frame(), HEADER_BYTES, message.frame().length - HEADER_BYTES);
+                if (kind == MessageKind.LOADS) {
+                    if (body.getByte() != LOAD_ANSWER) continue;
+                    var _ = RequestId.decode(body);
+                }
+                byte[] here = body.getBytes(body.remaining());
                 Object sent = decode(today, codec, here);
                 if (sent instanceof Versioned versioned && versioned.levelNeeded() > Released.NEWEST) continue;
                 byte[] there = encode(old, codec, decode(old, codec, here));
