@@ -23,7 +23,8 @@ class ClockSimulationTest {
     @Test
     void wrongClocksBreakNoPromiseOfAnyKindOfTable() {
         Set<String> happened = new TreeSet<>();
-        for (long seed = 1; seed <= ClockSimulation.KINDS; seed++) {
+        // One seed of each kind, and three more of the last: not each of these starts a node with a wrong clock.
+        for (long seed : new long[] {1, 2, 3, 4, 5, 6, 7, 8, 16, 24, 32}) {
             SeedResult result = ClockSimulation.run(seed);
             assertThat(result.violation())
                     .as("./quorate sim --profile clocks --seed %d", seed)
