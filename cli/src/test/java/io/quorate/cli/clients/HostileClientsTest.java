@@ -148,7 +148,11 @@ class HostileClientsTest {
             for (int i = 0; i < count; i++) clients.add(client());
             for (RespClient each : clients) each.send(List.<String[]>of(new String[] {"INCR", key}));
             long sum = 0;
-            for (RespClient each : clients) sum += each.receive() instanceof Long value ? value : 0;
+            for (RespClient each : clients) {
+                Object reply = each.receive();
+                if (!(reply instanceof Long value)) throw new AssertionError(reply + "\n" + nodes.output());
+                sum += value;
+            }
             assertThat(sum).isEqualTo(count * (count + 1L) / 2);
             // Sends requests without waiting for replies.
             for (RespClient each : clients) each.send(List.<String[]>of(new String[] {"GET", key}));
