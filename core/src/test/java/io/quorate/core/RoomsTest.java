@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Who may use whom, in the four modules of the core. Single calls are banned in `base/src/forbidden/signatures.txt`.
+/// The allowed dependencies of the core's packages. Single calls are banned in `base/src/forbidden/signatures.txt`.
 @Tag("slow")
 class RoomsTest {
     private static final JavaClasses CORE = Walls.classes("core");

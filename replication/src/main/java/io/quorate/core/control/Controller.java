@@ -122,7 +122,7 @@ public final class Controller {
 
         private int changingCount;
 
-        /// Those of the changing partitions that had all their replicas when this decision began.
+        /// Number of changing partitions that had all their replicas when this decision began.
         private int movingCount;
 
         private int leavingCount;

@@ -41,7 +41,7 @@ public final class NodeLog {
         var trace = new StringWriter();
         cause.printStackTrace(new PrintWriter(trace));
         String entry = line(event, "pid", ProcessHandle.current().pid()) + "\n" + trace + "\f\n";
-        // One write, because processes share the file.
+        // The entry is written in a single call, because processes share the file.
         try (var out = new FileOutputStream(file, true)) {
             out.write(entry.getBytes(StandardCharsets.UTF_8));
         } catch (IOException failure) {

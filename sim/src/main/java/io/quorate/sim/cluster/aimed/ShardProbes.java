@@ -89,7 +89,7 @@ public final class ShardProbes implements ClusterWorkload {
         run.count(STUCK);
     }
 
-    /// One element reaches one waiter, also after a failover. The shards of a new process have counted alike so far.
+    /// An element reaches only one waiter, also after a failover. In a new process, all shards have equal counters.
     private void waitAtTwoShards(NodeProcess former) {
         restart(former);
         run.after(

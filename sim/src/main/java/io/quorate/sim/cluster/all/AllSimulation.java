@@ -275,7 +275,7 @@ public final class AllSimulation {
         if (Math.floorMod(seed, 5) == 2 || hasEverything) cluster.with(new FollowerReadProbes(run));
         if (!chance.oneIn(4)) cluster.with(() -> run.runUntil(HEAD_START_NANOS));
         if (Math.floorMod(seed, 5) == 4 && (gainsShards || run.shardCount() > 1)) cluster.with(new ShardProbes(run));
-        // These leave nodes damaged or removed, and so come last.
+        // The workloads below leave nodes damaged or removed, and so come last.
         if (keepsNodes) cluster.with(new RegionProbes(run));
         if (hasRepairs && ailments != null) cluster.with(new RepairAftershocks(run, cluster, ailments, hasDeaths));
         if (Math.floorMod(seed, 5) == 2) cluster.with(new NewAddresses(run));

@@ -26,7 +26,7 @@ public final class Holdings {
         return new ReplicaPorts(ports.self(), ports.partition(), ports.confirmations(), watched, ports.peers());
     }
 
-    /// Those of some nodes that have synced an entry, or at least written it.
+    /// The given nodes that have written an entry; with `isSynced`, those that have synced it.
     public List<NodeId> holders(List<NodeId> nodes, Position entry, boolean isSynced) {
         return nodes.stream()
                 .filter(node ->

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Writes that never pause, to a table that is larger than the memory of the logs, and faster than `move-rate`. They go
 /// on when the faults end. Checked under that load: each copy catches up, and a split and a relocation end.
 ///
-/// This has to be the first workload, because the checks of others need a cluster at rest.
+/// The workload has to come first, because the checks of other workloads need a cluster at rest.
 public final class SteadyWrites implements ClusterWorkload {
     public static final String CAUGHT_UP = "a copy catches up under steady writes";
 

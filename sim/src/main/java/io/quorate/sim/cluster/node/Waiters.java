@@ -103,7 +103,7 @@ public final class Waiters implements ClusterWorkload {
                 .toList();
     }
 
-    /// One wait.
+    /// The state of a single blocking request.
     private final class Round {
         private final NodeProcess process;
         private final OpenConnection waiter;
