@@ -270,7 +270,7 @@ class CollectionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 2_000})
-    @Tag("slow")
+    @Tag("seeds")
     void manyScoresAreChangedAtATime(int nameCount) {
         var random = new SplittableRandom(nameCount);
         var shelf = new Shelf();

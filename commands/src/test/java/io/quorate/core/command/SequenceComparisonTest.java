@@ -3,6 +3,7 @@ package io.quorate.core.command;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.core.Soak;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// - `SORT` in Redis is misled by an earlier number that was out of range.
 /// - Unordered replies are compared as sets, and random ones by their size.
 @Tag("slow")
+@Tag("seeds")
 class SequenceComparisonTest {
-    private static final int SEQUENCES = Integer.getInteger("sequences", 5_000);
+    private static final int SEQUENCES = Integer.getInteger("sequences", Soak.count(1_000, 5_000));
     private static final int LENGTH = 50;
     /// Commands for which a failure prints one sequence each.
     private static final int SHOWN = 10;

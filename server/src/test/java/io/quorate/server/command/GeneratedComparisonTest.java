@@ -3,6 +3,7 @@ package io.quorate.server.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.ComparableReply;
@@ -32,10 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Generated sequences get the same replies, of the same types, from a real Redis and from a node, in both versions of
 /// the protocol: sent by a client, and called by scripts and functions.
-@Tag("slow")
 @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
+@Tag("slow")
+@Tag("seeds")
 class GeneratedComparisonTest {
-    private static final int SEQUENCES = Integer.getInteger("sequences", 300);
+    private static final int SEQUENCES = Integer.getInteger("sequences", Soak.count(60, 300));
     private static final int LENGTH = 40;
     private static final CommandTable COMMANDS = new CommandTable(DataCommands.all(CommandLimits.of(1 << 20)));
 

@@ -2,6 +2,7 @@ package io.quorate.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Soak;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.RunningNode;
 import io.quorate.server.StartException;
@@ -20,8 +21,9 @@ import redis.clients.jedis.Jedis;
 
 /// No request of a client ends a node, or triggers a bug.
 @Tag("slow")
+@Tag("seeds")
 class GeneratedRequestsTest {
-    private static final int REQUESTS_PER_COMMAND = 120;
+    private static final int REQUESTS_PER_COMMAND = Soak.count(30, 120);
     private static final int ARGUMENTS_MAX = 7;
 
     /// Commands that would end the node, write elsewhere, or block their client or all others. They still appear as

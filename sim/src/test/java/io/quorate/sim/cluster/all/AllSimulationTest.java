@@ -55,14 +55,14 @@ class AllSimulationTest {
 
     /// A move copies a lock in the millisecond in which its partition gives it out again.
     @Test
-    @Tag("slow")
+    @Tag("seeds")
     void aCopyIsNotTakenForAWriteOfTheSameTime() {
         assertThat(AllSimulation.runWithOneShard(7354978285108227954L).violation())
                 .isEmpty();
     }
 
     @Test
-    @Tag("slow")
+    @Tag("seeds")
     void aMachineThatJoinsInTheCalmHasSoundDisks() {
         assertThat(AllSimulation.runWithOneShard(-408656969636108109L).violation())
                 .isEmpty();

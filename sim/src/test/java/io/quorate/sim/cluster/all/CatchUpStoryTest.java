@@ -32,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Snapshots and moves under writes that never pause, and that are faster than `move-rate`.
-@Tag("slow")
 class CatchUpStoryTest {
     private static final long MILLI = 1_000_000;
     private static final long VIEW_BYTES = 30_000;
@@ -44,6 +43,7 @@ class CatchUpStoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SET t:new# ", "RPUSH t:list ", "XADD t:stream * field "})
+    @Tag("slow")
     void aSnapshotEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
         var busy = new Busy(Rules.ALL, "partition=one");
         busy.returnUnder(30 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
@@ -52,6 +52,7 @@ class CatchUpStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aSnapshotOfOneMomentKeepsStartingAgainAndEachNodeSaysSo() {
         var busy = new Busy(Rules.without(Rule.SNAPSHOT_ROLLS), "partition=one");
         busy.returnUnder(30 * MILLI, CatchUpStoryTest::overwrite);
@@ -62,6 +63,7 @@ class CatchUpStoryTest {
     }
 
     @Test
+    @Tag("seeds")
     void aSnapshotGoesOnUnderAnotherLeader() {
         var busy = new Busy(Rules.ALL, "partition=one n=5", 5, VIEW_BYTES);
         busy.returnUnder(200 * MILLI, CatchUpStoryTest::overwrite);
@@ -75,6 +77,7 @@ class CatchUpStoryTest {
     }
 
     @Test
+    @Tag("seeds")
     void writesWaitForAReceiverThatIsSlowerThanThey() {
         var busy = new Busy(Rules.ALL, "partition=one", 3, 10 * VIEW_BYTES);
         busy.story.run.fleet().network().distance(busy.follower.id(), 40 * MILLI);
@@ -87,6 +90,7 @@ class CatchUpStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeOfAnOlderReleaseGetsASnapshotOfOneMoment() {
         var busy = new Busy(Rules.ALL, "partition=one");
         busy.story.run.install(busy.follower.id(), FeatureLevel.ROLLING_SNAPSHOTS - 1);
@@ -97,6 +101,7 @@ class CatchUpStoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"partition=one", "AS available"})
+    @Tag("seeds")
     void aNewNodeWithASlowerDiskTakesThePlaceOfAnother(String options) {
         var busy = new Busy(Rules.ALL, options);
         busy.fill();
@@ -110,6 +115,7 @@ class CatchUpStoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SET t:new# ", "RPUSH t:list "})
+    @Tag("slow")
     void aMoveEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
         var busy = new Busy(Rules.ALL, "partition=one");
         busy.fill();
@@ -122,6 +128,7 @@ class CatchUpStoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("seeds")
     void aMoveEndsWhileClientsCreateCollections(boolean isRenamed) {
         var busy = new Busy(Rules.ALL, "partition=one");
         for (int i = 0; i < 10; i++) busy.story.ask(overwrite(i));
@@ -156,6 +163,7 @@ class CatchUpStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aMoveThatIsCancelledAgainAndAgainRaisesAnAlarm() {
         var busy = new Busy(Rules.ALL, "partition=one");
         busy.fill();

@@ -61,7 +61,7 @@ class RegionStoryTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    @Tag("slow")
+    @Tag("seeds")
     void aStoryFailsWithoutItsRule(Rule rule) {
         storyOf(rule).accept(Rules.ALL);
         assertThatThrownBy(() -> storyOf(rule).accept(Rules.without(rule))).isInstanceOf(AssertionError.class);

@@ -56,7 +56,7 @@ class RepairStoryTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    @Tag("slow")
+    @Tag("seeds")
     void aStoryFailsWithoutItsRule(Rule rule) {
         storyOf(rule).accept(Rules.ALL);
         assertThatThrownBy(() -> storyOf(rule).accept(Rules.without(rule))).isInstanceOf(AssertionError.class);

@@ -19,8 +19,8 @@ class ClockSimulationTest {
         assertThat(ClockSimulation.run(2L * ClockSimulation.KINDS).violation()).isEmpty();
     }
 
-    @Tag("slow")
     @Test
+    @Tag("seeds")
     void wrongClocksBreakNoPromiseOfAnyKindOfTable() {
         Set<String> happened = new TreeSet<>();
         // One seed of each kind, and three more of the last: not each of these starts a node with a wrong clock.

@@ -16,7 +16,7 @@ class HandOverStoryTest {
     private static final int PARTITIONS = 4;
 
     @Test
-    @Tag("slow")
+    @Tag("seeds")
     void nobodyIsRefusedWhileANodeComes() {
         for (long seed = 1; seed <= 10; seed++) {
             var cluster = atWork(seed, 4);

@@ -18,7 +18,7 @@ class SpreadStoryTest {
     private final QuietCluster cluster = new QuietCluster(3, 3, PARTITIONS, NodeConfig.DEFAULT);
 
     @Test
-    @Tag("slow")
+    @Tag("seeds")
     void aMinuteAfterARollingRestartLeadersAreSpreadAsBefore() {
         cluster.run(5 * SECOND);
         Map<NodeId, Integer> before = leaders();
