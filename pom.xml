@@ -56,7 +56,7 @@
     <quorate.module.tags>${quorate.tags}</quorate.module.tags>
     <!-- The jars of earlier releases. -->
     <quorate.released>${maven.multiModuleProjectDirectory}/cli/src/test/resources/released</quorate.released>
-    <!-- The profile `lint` turns the check of the API on. -->
+    <!-- The second level of tests turns the check of the API on. -->
     <japicmp.skip>true</japicmp.skip>
     <!-- Where the profile `tarball` collects files for dist/package. -->
     <quorate.parts>${maven.multiModuleProjectDirectory}/target/parts</quorate.parts>
@@ -103,8 +103,8 @@
          libraries, and Netty allocates its memory through Unsafe. Without the flags, JDK 25 prints warnings, or
          Netty works without Unsafe. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quorate.jvm.flags>
-    <!-- Most tests run their code too briefly for the optimizing compiler to pay off. -->
-    <quorate.brief.flags>-Xmx768m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</quorate.brief.flags>
+    <!-- Most tests run their code too briefly for the optimizing compiler to pay off. Only Linux has huge pages. -->
+    <quorate.brief.flags>-Xmx768m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quorate.brief.flags>
     <quorate.test.flags>${quorate.brief.flags} -XX:+UseSerialGC</quorate.test.flags>
   </properties>
 
@@ -534,7 +534,7 @@
       </activation>
       <properties>
         <!-- LibrariesStoryTest holds three nodes, each with several copies of 34 MiB of libraries. -->
-        <quorate.test.flags>${quorate.brief.flags} -Xms512m -Xmx1500m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quorate.test.flags>
+        <quorate.test.flags>${quorate.brief.flags} -Xms512m -Xmx1500m -XX:+UseParallelGC</quorate.test.flags>
       </properties>
 
       <build>
@@ -621,18 +621,16 @@
       </build>
     </profile>
 
-    <!-- Wall: warnings of javac, Error Prone and NullAway are errors. -->
+    <!-- Wall: warnings of javac, Error Prone and NullAway are errors. Linting takes five times as long as compiling,
+         so it has folders of its own, and can run beside the tests. -->
     <profile>
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
       <properties>
-        <japicmp.skip>false</japicmp.skip>
+        <enforcer.skip>true</enforcer.skip>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
       </properties>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -666,8 +664,8 @@
       </build>
     </profile>
 
-    <!-- The build of ./quorate before it runs a command: no tests, no lint. It has folders of its own, or the next
-         full build would take its classes for checked. -->
+    <!-- The build of ./quorate before it runs a command: no tests and no checks. It has folders of its own, because
+         its jars of tests are empty. -->
     <profile>
       <id>quick</id>
       <activation>

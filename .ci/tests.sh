@@ -11,6 +11,7 @@ first_seed=1001
 soak_groups="seeds faults release batch"
 without_spark='!spark,!jobs,!examples/daily-report'
 storm_log=$root/target/storms.log
+lint_log=$root/target/lint.log
 
 # Starts the storms $1 in the background; $2... are options of `quorate sim`. Their priority is the lowest, so they use
 # the processor time that the tests leave. They have a copy of the jars, because Maven replaces these.
@@ -25,7 +26,6 @@ start_storms() {
     # shellcheck disable=SC2086
     nice -n 19 "$java_home/bin/java" $jvm -cp "$storm_lib/*" io.quorate.cli.Main sim --storms "$@" >"$storm_log" 2>&1 &
     storms_pid=$!
-    trap 'kill "$storms_pid" 2>/dev/null; exit 130' INT TERM
 }
 
 # Waits for the storms. Sets `storms_run` and `storms_failed`.
@@ -37,12 +37,36 @@ await_storms() {
     storms_failed=$((storms_run - $(grep -c '^storm passed' "$storm_log" || :)))
 }
 
+# Replaces this shell by the lint, with the niceness $1 and the Maven arguments $2...
+become_lint() {
+    become_maven "$@" -Plint -T 1C test-compile
+}
+
+# Starts the lint in the background. It goes before the storms, which can use all cores when the tests have ended.
+start_lint() {
+    become_lint 13 >"$lint_log" 2>&1 &
+    lint_pid=$!
+}
+
+# Waits for the lint. If that has found something, prints it and fails.
+await_lint() {
+    say "quorate: waiting for the lint; its output is in $lint_log ..."
+    if wait "$lint_pid"; then return; fi
+    grep -E '^\[(ERROR|WARNING)\]' "$lint_log" || cat "$lint_log"
+    return 1
+}
+
+stop_background() {
+    for pid in $storms_pid $lint_pid; do kill "$pid" 2>/dev/null || :; done
+}
+
 # Prints the twenty slowest test classes since the file $1 was made. Then prints the sum over all modules as the last
-# line, in surefire's format for one module. A storm counts as a test.
+# line, in surefire's format for one module. A storm counts as a test, and so does a lint that fails.
 summarize() {
     find "$root"/*/target/surefire-reports "$root"/examples/*/target/surefire-reports \
         "$root"/examples/*/*/target/surefire-reports -name '*.txt' -newer "$1" -exec cat {} + 2>/dev/null |
-        awk -F'[:,]' -v run="$storms_run" -v failed="$storms_failed" -v slowest='sort -rn | head -n 20' '
+        awk -F'[:,]' -v run=$((storms_run + lint_failed)) -v failed=$((storms_failed + lint_failed)) \
+            -v slowest='sort -rn | head -n 20' '
             BEGIN { print "The slowest test classes:"; fflush() }
             /^Tests run:/ {
                 run += $2; failed += $4; broken += $6; skipped += $8
@@ -65,21 +89,10 @@ only_changed() {
     if git -C "$root" show "$formatted:pom.xml" | grep -qxF "$version"; then echo "-Dquorate.formatted=$formatted"; fi
 }
 
-# Builds, and runs the tests with the tags $1; $2... are arguments of Maven. Lints if `lint` is set.
+# Builds, and runs the tests with the tags $1; $2... are arguments of Maven.
 verify() {
     tags=$1
     shift
-    unlinted=$root/target/unlinted
-    if [ -z "$lint" ]; then
-        : >"$unlinted"
-        set -- '-P!lint' "$@"
-    elif [ -e "$unlinted" ]; then
-        # Maven lints only what it compiles.
-        for module in "$root"/* "$root"/examples/* "$root"/examples/*/*; do
-            [ ! -d "$module/target" ] || rm -rf "$module/target/classes" "$module/target/test-classes"
-        done
-        rm "$unlinted"
-    fi
     # shellcheck disable=SC2046
     maven $(only_changed) "-Dquorate.tags=$tags" "$@" verify
 }
@@ -108,15 +121,16 @@ note_soaked() {
 }
 
 # Runs one level of the tests. Without a level, arguments that choose modules or tests get those of all levels. With
-# any Maven argument there are no storms, and the run counts neither as a build nor as a soak.
+# any Maven argument there are no storms and no lint, and the run counts neither as a build nor as a soak.
 run_tests() {
     need_maven
-    level=fast lint='' groups='' storms='' storms_run=0 storms_failed=0 status=0
-    if [ "${1:-}" = --lint ]; then
-        lint=1
-        shift
-    fi
+    level=fast groups='' storms_pid='' lint_pid='' storms_run=0 storms_failed=0 lint_failed=0 status=0
     case " $* " in
+    " --lint "*)
+        shift
+        (become_lint 0 "$@")
+        return
+        ;;
     " --slow "* | " --soak "* | " --renew-seeds "*)
         level=${1#--}
         shift
@@ -133,30 +147,35 @@ run_tests() {
     groups=${groups:-" $soak_groups"}
     tested_commit=$(clean_commit)
 
+    trap 'stop_background; exit 130' INT TERM
     case "$level $#$groups " in
-    "slow 0 "*) start_storms "$fixed_storms" --first-seed "$first_seed" ;;
+    "slow 0 "*)
+        start_storms "$fixed_storms" --first-seed "$first_seed"
+        start_lint
+        ;;
     "soak 0"*" seeds "*) start_storms "$fresh_storms" ;;
     esac
     began=$root/target/tested
     : >"$began"
     case $level in
     fast) verify 'none() | fast' -T 1C -pl "$without_spark" "$@" ;;
-    slow) lint=1 && verify slow -Dquorate.spark.tags=slow "$@" ;;
+    slow) verify slow -Djapicmp.skip=false -Dquorate.spark.tags=slow "$@" ;;
     soak) soak "$@" ;;
     renew-seeds) verify rules -Dquorate.soak=true -pl sim -am "$@" ;;
     chosen) verify '' "$@" ;;
     esac || status=$?
 
     if [ "$status" != 0 ]; then
-        [ -z "$storms" ] || kill "$storms_pid" 2>/dev/null || :
+        stop_background
     elif [ $# = 0 ] && [ "$level" != renew-seeds ]; then
         cp -p "$began" "$stamp"
         if [ "$level" = slow ]; then
             cp -p "$stamp" "$stamp-jobs"
             cp -p "$stamp" "$stamp-daily-report"
         fi
-        [ -z "$storms" ] || await_storms
-        [ "$storms_failed" = 0 ] || status=1
+        [ -z "$lint_pid" ] || await_lint || lint_failed=1
+        [ -z "$storms_pid" ] || await_storms
+        [ "$storms_failed$lint_failed" = 00 ] || status=1
         if [ "$level$status" = soak0 ] && [ -n "$tested_commit" ]; then note_soaked "$tested_commit"; fi
     fi
     summarize "$began"

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups in a real S3 server. The nodes run in this process, whose system properties name the server.
-@Tag("slow")
 class S3BackupTest {
     private static final int KEYS = 300;
     private static final List<String> TABLES = List.of("", "ranged:", "lax:", "whole:");
@@ -115,6 +114,7 @@ class S3BackupTest {
     }
 
     @Test
+    @Tag("faults")
     void aClusterComesBackAsOneNodeAndSpreadOverFour() throws Exception {
         try (var cluster = QuorateCluster.start(3, folder.resolve("old"), _ -> List.of("initial-partitions=8"));
                 var client = new RespClient(cluster.port(0))) {
@@ -164,6 +164,7 @@ class S3BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void aSingleNodeComesBackUnlessItsBackupIsDamagedOrIncomplete() throws Exception {
         Node node = single(folder.resolve("old"));
         try (var client = new RespClient(node.port())) {
@@ -209,6 +210,7 @@ class S3BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void aScheduleKeepsTheNewestBackupsAndRaisesAnAlarmWhenItFails() throws Exception {
         List<String> foreign = List.of("nightly/2001-01-01T00-00-00Z-5f3a/rows/1", "nightly/notes.txt");
         foreign.forEach(key -> s3.put(key, new byte[] {1}));

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients that overload a cluster, mostly through a node that has to forward their requests: other clients are still
 /// served, and the memory is freed afterwards. Overload of a single node is tested in `server`.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class HostileClientsTest {
     private static final int NODES = 3;
@@ -96,6 +95,7 @@ class HostileClientsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void cutRequestsAndAbsurdLengthsHarmOnlyTheirSender(boolean isDirect) throws Exception {
         int port = isDirect ? nodes.directPort(ASKED) : nodes.port(ASKED);
         String key = forwarded("half:");
@@ -116,6 +116,7 @@ class HostileClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void strangersAtThePeerPortAreSentAway() throws Exception {
         for (int i = 0; i < 200; i++) {
             String greeting = i % 2 == 0 ? "GET / HTTP/1.1\r\n\r\n" : "*1\r\n$4\r\nPING\r\n";
@@ -140,6 +141,7 @@ class HostileClientsTest {
     }
 
     @Test
+    @Tag("faults")
     void thousandsOfClientsAreServedAndForgotten() throws Exception {
         String key = forwarded("many:");
         int count = 3_000;

@@ -3,7 +3,6 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.core.Soak;
 import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.command.RandomSequence;
 import io.quorate.core.command.RedisServer;
@@ -30,13 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// continues after it, otherwise the command is sent again. Only commands that were refused as not applied
 /// (`-TRYAGAIN`, `-CLUSTERDOWN`) are sent again without a comparison. In the end all keys must have the same values
 /// as in Redis.
-@Tag("slow")
 @Tag("faults")
 class ClusterSequencesTest {
     private static final int NODES = 3;
     private static final int LENGTH = 50;
     /// Each kill takes some seconds, until the node is back.
-    private static final int KILLS = Soak.count(1, 3);
+    private static final int KILLS = 3;
 
     private static final int SEQUENCES_BETWEEN_KILLS = 60;
     /// Delay between a command and the death of its leader, so that the command has made different progress by then.

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Databases on the plain port of a cluster, past the death of a node, and in a backup that a single node continues.
-@Tag("slow")
+@Tag("faults")
 class ClusterDatabasesTest {
     private static final int NODES = 3;
     private static final List<String> DATABASES = List.of("0", "1", "15");

@@ -153,7 +153,7 @@ class ImportTest {
 
     /// These tables carry out no `RESTORE`, and each takes the types of its rule.
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void tablesWithoutLeadersTakeWhatTheyCan() throws Exception {
         try (var from = NodeProcess.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
@@ -248,7 +248,7 @@ class ImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void allDatabasesOfAClusterAreCopiedThroughAnyNode() throws Exception {
         try (var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
                 var source = new RespClient(cluster.port(0));
@@ -268,7 +268,7 @@ class ImportTest {
 
     /// An interrupted import leaves a file with its progress; here the test has written it.
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void anInterruptedCopyGoesOnAndFindsWhatIsMissing() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();

@@ -16,15 +16,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Loss of power under load, with a real file system that is cut off, and with a disk whose cache is lost with the
 /// process.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("faults")
 class PowerCutTest {
     private static final int CUTS = Soak.count(1, 10);
     /// Together with the kills of [KillTest] fifty, even where no file system can be mounted.
     private static final int CACHES_LOST = 20;
 
-    private static final int CUTS_BUFFERED = Soak.count(1, 4);
+    private static final int CUTS_BUFFERED = 4;
     private static final int ANSWERS_MAX = 6_000;
     /// Enough for several seconds of load, so that there are writes older than the loss window.
     private static final int ANSWERS_BUFFERED = 40_000;
@@ -37,6 +35,8 @@ class PowerCutTest {
     private static final String BUFFERED = "durability=buffered";
 
     @Test
+    @Tag("slow")
+    @Tag("faults")
     void cutFileSystemHasAllThatWasAcknowledgedAndNothingElse() throws Exception {
         long seed = Soak.seed();
         var random = new SplittableRandom(seed);
@@ -66,6 +66,7 @@ class PowerCutTest {
     }
 
     @Test
+    @Tag("faults")
     void bufferedWritesOlderThanTheLossWindowSurviveACutAndNothingIsThereWithoutWhatCameBefore() throws Exception {
         long seed = Soak.seed();
         var random = new SplittableRandom(seed);
@@ -94,6 +95,8 @@ class PowerCutTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("faults")
     void lostDiskCacheCostsNothingThatWasAcknowledged(@TempDir Path data) throws Exception {
         long seed = Soak.seed();
         assertThat(cutDiskCache(data, "honest", seed, Soak.count(2, CACHES_LOST)))
@@ -103,6 +106,7 @@ class PowerCutTest {
 
     /// Without this test the ones above would prove nothing.
     @Test
+    @Tag("faults")
     void nodeWhoseSyncsDoNothingIsCaught(@TempDir Path data) throws Exception {
         assertThat(cutDiskCache(data, "lying", Soak.seed(), CACHES_LOST)).isNotEmpty();
     }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.node.NodeProcess;
+import io.quorate.core.Soak;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
 import java.io.IOException;
@@ -45,6 +46,11 @@ class ReleasedDataTest {
         return List.of("format-3", "format-6", "format-9");
     }
 
+    /// The newest format in CI, and all in a soak.
+    static List<String> chosenFormats() {
+        return Soak.isOn() ? formats() : List.of(formats().getLast());
+    }
+
     @ParameterizedTest
     @MethodSource("formats")
     @Tag("slow")
@@ -62,8 +68,9 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @MethodSource("formats")
+    @MethodSource("chosenFormats")
     @Tag("slow")
+    @Tag("faults")
     void aBackupIsRestored(String format) throws Exception {
         Listing written = Released.unpack(format + "/backup", folder);
         try (var node = start(restored())) {
@@ -73,7 +80,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"format-6", "format-9"})
-    @Tag("slow")
+    @Tag("faults")
     void aClustersBackupIsRestoredAndFoundsACluster(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster-backup", folder);
         try (var node = found(restored(), List.of())) {
@@ -103,8 +110,9 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @MethodSource("formats")
+    @MethodSource("chosenFormats")
     @Tag("slow")
+    @Tag("faults")
     void aClustersFoldersAreOpenedUnderOtherAddresses(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster", folder);
         try (var cluster = startCluster()) {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class VerifyTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 20;
@@ -81,6 +80,7 @@ class VerifyTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterKeepsItsPromisesWithoutTheNamedNodeAndIsLeftClean() throws Exception {
         try (var cluster = QuorateCluster.start(3, folder)) {
             Verification.Result result = verify(new QuorateServers(at(cluster.port(0)), "checked"), verification -> {
@@ -103,6 +103,7 @@ class VerifyTest {
 
     @Test
     @SuppressWarnings("try") // the primary ends early
+    @Tag("faults")
     void theWritesThatRedisWithSentinelLosesInAFailoverAreFound() throws Exception {
         try (var primary = RedisServer.startFromPath(
                         Files.createDirectory(folder.resolve("a")), "--repl-diskless-sync-delay", "0");
@@ -158,6 +159,7 @@ class VerifyTest {
     }
 
     @Test
+    @Tag("slow")
     void twoPrimariesBreakLinearizabilityAndTransactions() throws Exception {
         try (var one = RedisServer.startFromPath(folder, "--repl-diskless-sync-delay", "0");
                 var other = RedisServer.startFromPath(folder, "--replicaof", "127.0.0.1", "" + one.port())) {
@@ -181,6 +183,7 @@ class VerifyTest {
     }
 
     @Test
+    @Tag("slow")
     void addressesOfTwoStoresAreRefusedBeforeAnyWrite() throws Exception {
         try (var one = QuorateCluster.start(1, folder.resolve("a"));
                 var other = QuorateCluster.start(1, folder.resolve("b"))) {
@@ -196,6 +199,7 @@ class VerifyTest {
     }
 
     @Test
+    @Tag("slow")
     void tooFewOperationsAreUndecided() throws Exception {
         try (var redis = RedisServer.startFromPath(folder)) {
             Path page = folder.resolve("report.html");
