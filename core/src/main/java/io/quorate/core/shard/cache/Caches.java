@@ -235,6 +235,7 @@ public final class Caches {
         for (Partition partition : shard.partitions().all()) {
             int number = partition.number();
             if (!isNeeded(number) || !partition.log().isServing()) continue;
+            if (partition.log().epoch() == 0) continue; // between two reigns, a follower takes requests, too
             Meter meter = meters.computeIfAbsent(
                     number,
                     _ -> new Meter(

@@ -53,6 +53,13 @@ class AllSimulationTest {
         KnownSeeds.assertCaught("all", rule, AllSimulation::run, AllSimulation::runWithout);
     }
 
+    /// The periodic work of a cache falls between two reigns, on a node that is a follower afterwards.
+    @Test
+    @Tag("slow")
+    void aFollowerDoesNotKeepItsOwnSizeOfACache() {
+        assertThat(AllSimulation.run(-7172200359721171340L).violation()).isEmpty();
+    }
+
     /// A move copies a lock in the millisecond in which its partition gives it out again.
     @Test
     @Tag("seeds")
