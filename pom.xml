@@ -644,7 +644,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- A single argument, so it has to be on one line. Generated sources (JMH's) are not checked. -->
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=${nullaway.filled.fields} -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup ${errorprone.checks}</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/lint/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=${nullaway.filled.fields} -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup ${errorprone.checks}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -128,7 +128,7 @@ class CatchUpStoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("seeds")
+    @Tag("slow")
     void aMoveEndsWhileClientsCreateCollections(boolean isRenamed) {
         var busy = new Busy(Rules.ALL, "partition=one");
         for (int i = 0; i < 10; i++) busy.story.ask(overwrite(i));

@@ -56,9 +56,15 @@ class RepairStoryTest {
 
     @ParameterizedTest
     @MethodSource("rules")
+    @Tag("slow")
+    void aStoryHoldsWithItsRule(Rule rule) {
+        storyOf(rule).accept(Rules.ALL);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rules")
     @Tag("seeds")
     void aStoryFailsWithoutItsRule(Rule rule) {
-        storyOf(rule).accept(Rules.ALL);
         assertThatThrownBy(() -> storyOf(rule).accept(Rules.without(rule))).isInstanceOf(AssertionError.class);
     }
 
