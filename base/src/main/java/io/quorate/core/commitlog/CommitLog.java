@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Group commit: records that are appended during a write form the next write. At most one write is under way, and
 /// beside it one sync of earlier writes without a sync. All methods are called on the shard's thread, and none blocks.
 /// The [Listener] is called from completions of the disk only, never from inside a call. After a failure of the disk,
-/// nothing more is accepted: only recovery can tell what the disk has kept.
+/// nothing more is written: only recovery can tell what the disk has kept.
 public final class CommitLog {
     /// Events for the owner of the log.
     public interface Listener {
@@ -23,7 +23,7 @@ public final class CommitLog {
         /// The result of [CommitLog#room(int)] may have changed.
         void roomChanged();
 
-        /// The disk has failed. Nothing more is accepted, and records that are not synced may be lost.
+        /// The disk has failed. Nothing more is written, and records that are not synced may be lost.
         void failed(String why);
 
         /// The file of a segment was renamed for reuse.
@@ -111,11 +111,10 @@ public final class CommitLog {
     /// logged. Without room, the record waits, and so do all later ones.
     ///
     /// @param sync whether a reply waits until [#syncedLsn()] reaches the record
-    /// @return LSN of the record
-    /// @throws IllegalStateException if the disk has failed
+    /// @return LSN of the record, which is never written if the disk has failed
     public long append(int partition, long epoch, long offset, Payload payload, boolean sync) {
-        if (isFailed) throw new IllegalStateException("append to a log that has failed");
-        gathering.add(partition, epoch, offset, payload, sync);
+        // Messages and timers still arrive while a failed node shuts down.
+        if (!isFailed) gathering.add(partition, epoch, offset, payload, sync);
         return ++appendedLsn;
     }
 

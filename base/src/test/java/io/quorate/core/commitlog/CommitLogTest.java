@@ -410,7 +410,16 @@ class CommitLogTest {
         assertThat(appender.failures).containsExactly("input/output error");
         assertThat(log.syncedLsn()).isEqualTo(1);
         assertThat(log.room(1)).isEqualTo(Room.FULL);
-        assertThatThrownBy(() -> appender.append("c", true)).isInstanceOf(IllegalStateException.class);
+
+        disk.failWhen(_ -> false);
+        appender.append("c", true);
+        log.endTurn();
+        log.sync();
+        log.poll();
+        disk.settle();
+        assertThat(log.writtenLsn()).isEqualTo(1);
+        assertThat(log.syncedLsn()).isEqualTo(1);
+        assertThat(Appender.replay(disk.afterPowerCut(), 0, Rules.ALL)).containsExactly("a");
     }
 
     @Test
