@@ -20,7 +20,8 @@ const worker = new Worker(
     console.log(`ran ${job.id}`);
     if (!drains) await pause(30);
   },
-  { connection, concurrency: drains ? 16 : 1 },
+  // The key `stalled-check` expires after this interval, which must not fall between two listings of the keys.
+  { connection, concurrency: drains ? 16 : 1, stalledInterval: 3_600_000 },
 );
 for (let number = 0; !isOver; number++) {
   const jobId = `${prefix}-${number}`;
