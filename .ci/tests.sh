@@ -42,7 +42,7 @@ become_lint() {
     become_maven "$@" -Plint -T 1C test-compile
 }
 
-# Starts the lint in the background. It goes before the storms, which can use all cores when the tests have ended.
+# Starts the lint in the background. Its priority is above that of the storms, which can use all cores at the end.
 start_lint() {
     become_lint 13 >"$lint_log" 2>&1 &
     lint_pid=$!

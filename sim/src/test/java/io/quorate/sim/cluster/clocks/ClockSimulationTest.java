@@ -23,7 +23,7 @@ class ClockSimulationTest {
     @Tag("seeds")
     void wrongClocksBreakNoPromiseOfAnyKindOfTable() {
         Set<String> happened = new TreeSet<>();
-        // One seed of each kind, and three more of the last: not each of these starts a node with a wrong clock.
+        // Seeds 1 to 8 cover all kinds. The last kind has more, because few seeds start a node with a wrong clock.
         for (long seed : new long[] {1, 2, 3, 4, 5, 6, 7, 8, 16, 24, 32}) {
             SeedResult result = ClockSimulation.run(seed);
             assertThat(result.violation())
