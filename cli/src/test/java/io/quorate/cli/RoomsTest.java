@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 class RoomsTest {
     private static final JavaClasses CLI = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.quorate.cli");
 
     @TestFactory

@@ -110,7 +110,9 @@ public final class ClassArchive implements BeforeAllCallback, BeforeEachCallback
                 jars.add(entry);
                 continue;
             }
-            String jar = folder.resolve(jars.size() + ".jar").toString();
+            // `Walls` reads this class path, and knows tests by the name of their jar.
+            String name = jars.size() + (entry.endsWith("test-classes") ? "-tests.jar" : ".jar");
+            String jar = folder.resolve(name).toString();
             int status = ToolProvider.findFirst("jar")
                     .orElseThrow()
                     .run(System.out, System.err, "--create", "--no-compress", "--file", jar, "-C", entry, ".");
