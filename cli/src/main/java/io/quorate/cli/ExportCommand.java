@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.cli.migration.Export;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
@@ -39,6 +40,12 @@ final class ExportCommand implements Callable<Integer> {
             description = "The file, as in dump.rdb. One of that name is replaced.")
     private Path to = Path.of("");
 
+    @Option(
+            names = "--format",
+            paramLabel = "redis|valkey",
+            description = "The server that is to load the file if fields of hashes expire (default: redis).")
+    private RdbWriter.Format format = RdbWriter.Format.REDIS;
+
     @CommandLine.Mixin
     private LoginOptions login;
 
@@ -59,7 +66,7 @@ final class ExportCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--cacert, --cert and --key need --tls, or an address with rediss://");
         var out = spec.commandLine().getOut();
-        boolean isWhole = new Export(source, out).run(to, Progress.isTerminal());
+        boolean isWhole = new Export(source, out).run(to, format, Progress.isTerminal());
         out.flush();
         return isWhole ? 0 : 1;
     }

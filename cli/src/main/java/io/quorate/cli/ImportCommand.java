@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.migration.Outcome;
 import io.quorate.cli.migration.Databases;
 import io.quorate.cli.migration.FileImport;
 import io.quorate.cli.migration.Following;
@@ -47,11 +48,23 @@ final class ImportCommand implements Callable<Integer> {
             required = true,
             paramLabel = "URL|FILE",
             description =
-                    "The Redis or Valkey to copy from: redis://[[USER]:PW@]HOST:PORT[/DB], or rediss://... with TLS. Or its dump.rdb, its append-only file or folder.")
+                    "The Redis or Valkey to copy from: redis://[[USER]:PW@]HOST:PORT[/DB], or rediss://... with TLS. Or its dump.rdb, its append-only file or folder, or - for the standard input.")
     private String from = "";
 
     @Option(names = "--follow", description = "Attach as a replica, and show the lag until the switch.")
     private boolean isFollowing;
+
+    @Option(
+            names = "--overwrite",
+            description = "With --follow: go on after a switch, or although the source has lost its keys. The keys"
+                    + " that came from it become as it has them now.")
+    private boolean isOverwriting;
+
+    @Option(
+            names = "--skip-refused",
+            description = "End with status 0 if only keys are missing that cannot be kept here, such as those of"
+                    + " modules. They are still named.")
+    private boolean skipsRefused;
 
     @Option(
             names = "--db",
@@ -127,6 +140,7 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var out = spec.commandLine().getOut();
+        refuseIf(isOverwriting && !isFollowing, "--overwrite is for --follow: other imports always replace namesakes");
         if (isFile()) return importFile();
         Server source = source();
         Server target = target();
@@ -152,9 +166,17 @@ final class ImportCommand implements Callable<Integer> {
                     Progress.isTerminal(),
                     out));
         }
-        boolean isDone = new Migration(source, target, choice, file, isPruning, Progress.isTerminal(), out).run();
+        return statusOf(new Migration(source, target, choice, file, isPruning, Progress.isTerminal(), out).run());
+    }
+
+    private int statusOf(Outcome outcome) {
+        var out = spec.commandLine().getOut();
+        if (outcome == Outcome.WITHOUT_REFUSED && !skipsRefused) {
+            out.println("everything else is here. Mend the cause and import again, or do without what is named above:"
+                    + " with --skip-refused the status is 0");
+        }
         out.flush();
-        return isDone ? 0 : 1;
+        return outcome == Outcome.WHOLE || outcome == Outcome.WITHOUT_REFUSED && skipsRefused ? 0 : 1;
     }
 
     /// True unless `--from` is an address. One without `redis://` is a host, unless a file has that name.
@@ -162,7 +184,7 @@ final class ImportCommand implements Callable<Integer> {
         if (from.contains("@"))
             return !from.contains("://") && new File(from).exists(); // an error must not show a password
         return !from.contains("://")
-                && (from.matches("(?i).*\\.(rdb|aof|gz|manifest)|[./~].*|[^@]*/\\D.*|appendonlydir/?")
+                && (from.matches("(?i).*\\.(rdb|aof|gz|manifest)|[./~].*|[^@]*/\\D.*|appendonlydir/?|-")
                         || new File(from).exists());
     }
 
@@ -179,9 +201,7 @@ final class ImportCommand implements Callable<Integer> {
                 ? Path.of(System.getProperty("java.io.tmpdir"))
                 : Files.createDirectories(state.toAbsolutePath().resolveSibling(""));
         var choice = Objects.requireNonNullElse(database, new Databases.Choice(OptionalInt.empty()));
-        boolean isDone = new FileImport(target, choice, scratch, out).run(Path.of(from), Progress.isTerminal());
-        out.flush();
-        return isDone ? 0 : 1;
+        return statusOf(new FileImport(target, choice, scratch, out).run(Path.of(from), Progress.isTerminal()));
     }
 
     /// A signal begins the switch, and the process then ends with its outcome.
@@ -197,7 +217,7 @@ final class ImportCommand implements Callable<Integer> {
         Hangup.onEach(() -> {}); // a closed terminal is no switch
         int outcome = 1;
         try {
-            outcome = following.run() ? 0 : 1;
+            outcome = statusOf(following.run(isOverwriting));
         } catch (IOException failure) {
             spec.commandLine().getErr().println("quorate import: " + failure.getMessage());
         } finally {

@@ -61,6 +61,12 @@ public final class NodeProcess {
         return start(List.of(), flags, System.getProperty("java.class.path"), options, log, ended);
     }
 
+    /// Starts a node with a heap like that of this process, and so with room for the same values.
+    public static NodeProcess startWithOwnHeap(List<String> options, Path log) throws IOException {
+        List<String> flags = List.of("-Xmx" + (Runtime.getRuntime().maxMemory() >> 20) + "m");
+        return start(List.of(), flags, System.getProperty("java.class.path"), options, log, _ -> {});
+    }
+
     /// A node's memory: what QUORATE_MEMORY says, or its part of half of the machine's, but enough for its heap.
     ///
     /// @return empty if only a heap is given: the node derives its memory from that

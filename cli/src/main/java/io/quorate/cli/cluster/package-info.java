@@ -2,7 +2,7 @@
 ///
 /// Begin at [ClusterProcesses]. [ClusterWorkload] runs the clients; the keys of each [Episode] are read back, and the
 /// checkers of `verify` judge the replies. May use `server.client`, `server.config`, `status` and `verify`. Used by
-/// the command line, by `dev` and by tests.
+/// the command line, by `dev`, by `migration` and by tests.
 @NullMarked
 package io.quorate.cli.cluster;
 

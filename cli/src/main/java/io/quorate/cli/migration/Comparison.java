@@ -1,5 +1,7 @@
 package io.quorate.cli.migration;
 
+import io.quorate.core.rdb.Dump;
+import java.util.Optional;
 import io.quorate.cli.progress.Progress;
 import io.quorate.core.rdb.Elements;
 import io.quorate.server.client.RespClient;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// copy those that differ.
 final class Comparison {
     private static final int SHOWN = 20;
+    private static final int COUNTED_MAX = 100_000;
 
     /// The error of a deadline that is computed from a time to live. A key that expires so soon may be gone on one
     /// side.
@@ -29,19 +32,28 @@ final class Comparison {
     private final Targets targets;
     private final Databases.Choice choice;
     private final PrintWriter out;
-    private final Set<String> shown = new HashSet<>();
+    private final Leftovers refused;
+    private final Leftovers missing;
+
+    /// The keys that are not equal, with their databases. `SCAN` and the journals may name a key twice.
+    private final Set<String> counted = new HashSet<>();
+
     private @Nullable Follower present;
     private long equalCount;
     private long differentCount;
+    private long uncomparedCount;
 
-    Comparison(Targets targets, Databases.Choice choice, PrintWriter out) {
+    /// @param refused what the target has refused so far; the source may have deleted or changed it since
+    Comparison(Targets targets, Databases.Choice choice, Leftovers refused, PrintWriter out) {
         this.targets = targets;
         this.choice = choice;
+        this.refused = refused;
         this.out = out;
+        missing = refused.withoutKeys();
     }
 
-    /// @return whether both sides are equal, but for keys of the target that never came from the source
-    boolean run(Collection<Follower> followers, boolean isTerminal) throws IOException {
+    /// Keys of the target that never came from the source do not count.
+    Outcome run(Collection<Follower> followers, boolean isTerminal) throws IOException {
         long began = System.nanoTime();
         for (Follower follower : followers) {
             present = follower;
@@ -58,11 +70,13 @@ final class Comparison {
         }
         out.printf(
                 Locale.ROOT,
-                "compared in %.1f s: %,d keys are equal, %,d differ%n",
+                "compared in %.1f s: %,d keys are equal, %,d differ%s%n",
                 (System.nanoTime() - began) / 1e9,
                 equalCount,
-                differentCount);
-        return differentCount == 0;
+                differentCount,
+                uncomparedCount == 0 ? "" : String.format(Locale.ROOT, ", %,d were not compared", uncomparedCount));
+        missing.lines().forEach(out::println);
+        return differentCount + uncomparedCount == 0 ? missing.outcome() : Outcome.FAILED;
     }
 
     private void compare(Server master, int database, Progress progress) throws IOException {
@@ -91,25 +105,23 @@ final class Comparison {
     private void compare(RespClient source, int database, List<String> keys, boolean isLarge, boolean isExact)
             throws IOException {
         Target target = targets.of(database);
-        boolean isPaged =
-                isLarge && new Paging(source::ask, keys.getFirst(), source.text("TYPE", keys.getFirst())).hasPages();
+        Optional<Boolean> inPages = isLarge ? isEqualInPages(source, target, keys.getFirst()) : Optional.empty();
         List<String[]> requests = new ArrayList<>();
         for (String key : keys) {
-            requests.add(new String[] {isPaged ? "TYPE" : "DUMP", key});
+            requests.add(new String[] {inPages.isPresent() ? "TYPE" : "DUMP", key});
             requests.add(new String[] {isExact ? "PEXPIRETIME" : "PTTL", key});
         }
         List<@Nullable Object> there = ask(source, requests);
         List<@Nullable Object> here = target.askAll(requests);
         for (int i = 0; i < keys.size(); i++) {
             String key = keys.get(i);
+            if (isRefused(there.get(2 * i), "source", database, key)
+                    || isRefused(there.get(2 * i + 1), "source", database, key)
+                    || isRefused(here.get(2 * i), "target", database, key)) continue;
             if (!(there.get(2 * i + 1) instanceof Long deadline) || deadline == Expiry.GONE) continue;
             boolean isEqual = there.get(2 * i) instanceof String one
                     && here.get(2 * i) instanceof String other
-                    && (isPaged
-                            ? one.equals(other)
-                                    && digest(new Paging(source::ask, key, one))
-                                            == digest(new Paging(target::ask, key, one))
-                            : one.equals(other) || Digest.ofReplica(one) == Digest.ofReplica(other));
+                    && inPages.orElseGet(() -> one.equals(other) || Digest.ofReplica(one) == Digest.ofReplica(other));
             boolean hasDeadline = here.get(2 * i + 1) instanceof Long copied
                     && (isExact || deadline < 0 || copied < 0
                             ? copied.equals(deadline)
@@ -117,13 +129,31 @@ final class Comparison {
             boolean isExpiring =
                     deadline >= 0 && deadline < (isExact ? System.currentTimeMillis() : 0) + TOLERANCE_MILLIS;
             if (isEqual && hasDeadline) equalCount++;
-            else if (!isExpiring)
-                differs(
-                        database,
-                        key,
-                        here.get(2 * i) == null
-                                ? "is missing here"
-                                : isEqual ? "has another deadline here" : "has another value here");
+            if (isEqual && hasDeadline || isExpiring) continue;
+            Optional<String> reason = refused.reasonOf(key);
+            if (reason.isEmpty() && inPages.isEmpty() && there.get(2 * i) instanceof String payload)
+                reason = Optional.ofNullable(Dump.foreign(Export.bytes(payload)));
+            if (reason.isPresent()) {
+                missing.add(reason.get(), key);
+                Objects.requireNonNull(present).doubt(database, key);
+                continue;
+            }
+            String how = isEqual ? "has another deadline here" : "has another value here";
+            differs(database, key, here.get(2 * i) == null ? "is missing here" : how);
+            if (isLarge && source.ask("MEMORY", "USAGE", key) instanceof Long bytes && bytes > Doubts.VALUE_BYTES_MAX)
+                Objects.requireNonNull(present).doubtAll();
+        }
+    }
+
+    /// @return empty if the key is no collection, or a side does not list it in pages
+    private static Optional<Boolean> isEqualInPages(RespClient source, Target target, String key) throws IOException {
+        var there = new Paging(source::ask, key, String.valueOf(source.ask("TYPE", key)));
+        if (!there.hasPages()) return Optional.empty();
+        try {
+            return Optional.of(there.type().equals(target.ask("TYPE", key))
+                    && digest(new Paging(target::ask, key, there.type())) == digest(there));
+        } catch (MigrationException _) {
+            return Optional.empty();
         }
     }
 
@@ -149,15 +179,20 @@ final class Comparison {
     /// Finds the keys that came from a master, and that only the target still has.
     private void findDeleted(Follower follower) throws IOException {
         try (RespClient source = follower.master().server().connect(0)) {
+            int[] selected = {0};
             follower.journal().forEach((database, keys) -> {
-                source.call("SELECT", "" + database);
+                if (database != selected[0]) source.call("SELECT", "" + database);
+                selected[0] = database;
                 List<@Nullable Object> there = ask(
                         source,
                         keys.stream().map(key -> new String[] {"EXISTS", key}).toList());
-                List<String> gone = IntStream.range(0, keys.size())
-                        .filter(i -> Long.valueOf(0).equals(there.get(i)))
-                        .mapToObj(keys::get)
-                        .toList();
+                List<String> gone = new ArrayList<>();
+                for (int i = 0; i < keys.size(); i++) {
+                    // A key that has moved is in the journal of its new master.
+                    if (there.get(i) instanceof RespClient.Refused(String why) && why.startsWith("MOVED ")) continue;
+                    if (isRefused(there.get(i), "source", database, keys.get(i))) continue;
+                    if (Long.valueOf(0).equals(there.get(i))) gone.add(keys.get(i));
+                }
                 List<@Nullable Object> here = targets.of(database)
                         .askAll(gone.stream()
                                 .map(key -> new String[] {"PTTL", key})
@@ -170,16 +205,30 @@ final class Comparison {
         }
     }
 
-    private void differs(int database, String key, String how) throws IOException {
-        String line =
-                "differs: " + Dropped.printable(key) + (database == 0 ? "" : " in database " + database) + " " + how;
-        if (shown.contains(line)) return;
-        differentCount++;
-        Objects.requireNonNull(present).doubt(database, key);
-        if (shown.size() < SHOWN && shown.add(line)) out.println(line);
+    /// Counts a key as not compared if a reply about it is an error.
+    private boolean isRefused(@Nullable Object reply, String side, int database, String key) {
+        if (!(reply instanceof RespClient.Refused(String why))) return false;
+        if (isNew(database, key) && ++uncomparedCount <= SHOWN)
+            out.println("not compared: " + name(database, key) + ": the " + side + " says " + why);
+        return true;
     }
 
-    private static List<@Nullable Object> ask(RespClient source, List<String[]> requests) throws IOException {
+    private void differs(int database, String key, String how) throws IOException {
+        if (!isNew(database, key)) return;
+        Objects.requireNonNull(present).doubt(database, key);
+        if (++differentCount <= SHOWN) out.println("differs: " + name(database, key) + " " + how);
+    }
+
+    private boolean isNew(int database, String key) {
+        String name = database + ":" + key;
+        return counted.size() < COUNTED_MAX ? counted.add(name) : !counted.contains(name);
+    }
+
+    private static String name(int database, String key) {
+        return Dropped.printable(key) + (database == 0 ? "" : " in database " + database);
+    }
+
+    static List<@Nullable Object> ask(RespClient source, List<String[]> requests) throws IOException {
         source.send(requests);
         List<@Nullable Object> replies = new ArrayList<>(requests.size());
         for (int i = 0; i < requests.size(); i++) replies.add(source.receive());

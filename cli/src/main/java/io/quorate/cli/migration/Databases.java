@@ -37,8 +37,13 @@ public record Databases(SortedMap<Integer, Long> keyCounts, SortedMap<Integer, L
     static Databases of(RespClient server, String info, Choice choice) throws IOException {
         SortedMap<Integer, Long> keyCounts = keyCounts(info);
         for (int number = 0; number < USUAL_COUNT; number++) {
-            if (server.ask("SELECT", "" + number) instanceof RespClient.Refused) break;
-            if (server.ask("DBSIZE") instanceof Long count && count > 0) keyCounts.put(number, count);
+            Object selected = server.ask("SELECT", "" + number);
+            Object size = selected instanceof RespClient.Refused ? selected : server.ask("DBSIZE");
+            if (size instanceof Long count && count > 0) keyCounts.put(number, count);
+            if (!(size instanceof RespClient.Refused(String why))) continue;
+            if (!why.startsWith("NOPERM") || !info.isEmpty() || choice.number().isPresent()) break;
+            throw new MigrationException(
+                    "the source does not tell which databases have keys: allow INFO, or name one with --db");
         }
         return of(keyCounts, choice);
     }

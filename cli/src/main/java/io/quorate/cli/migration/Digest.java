@@ -1,5 +1,7 @@
 package io.quorate.cli.migration;
 
+import java.util.function.UnaryOperator;
+import io.quorate.core.command.string.HyperLogLogs;
 import io.quorate.core.collection.PendingEntry;
 import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamId;
@@ -56,12 +58,12 @@ final class Digest {
 
     /// The digest of the content of a reply to `DUMP`, whatever its encoding is.
     static long of(String payload) {
-        return of(payload, Digest::text);
+        return of(payload, UnaryOperator.identity(), Digest::text);
     }
 
-    /// As [#of(String)], without what differs between the streams of a master and of its replicas.
+    /// As [#of(String)], without what differs between a master and its replicas in streams and HyperLogLogs.
     static long ofReplica(String payload) {
-        return of(payload, part -> switch (part) {
+        return of(payload, HyperLogLogs::normalized, part -> switch (part) {
             case StreamPart.Entry _ -> text(part);
             case StreamPart.Marks marks -> marks.last().toString();
             case StreamPart.Group group -> "group " + text(group.name()) + " " + group.last();
@@ -72,15 +74,15 @@ final class Digest {
     }
 
     /// @param parts the text of a stream's part; empty to leave it out
-    private static long of(String payload, Function<StreamPart, String> parts) {
+    private static long of(String payload, UnaryOperator<byte[]> strings, Function<StreamPart, String> parts) {
         try {
-            return of(Dump.of(payload.getBytes(StandardCharsets.ISO_8859_1)), parts);
+            return of(Dump.of(payload.getBytes(StandardCharsets.ISO_8859_1)), strings, parts);
         } catch (MalformedException unknown) {
             return new Digest().add(payload).take();
         }
     }
 
-    private static long of(Dump dump, Function<StreamPart, String> parts) {
+    private static long of(Dump dump, UnaryOperator<byte[]> strings, Function<StreamPart, String> parts) {
         Form.Kind kind = dump.form().kind();
         var digest = new Digest();
         if (kind == Form.Kind.STREAM) {
@@ -92,7 +94,7 @@ final class Digest {
         }
         long unordered = 0;
         for (Elements elements = dump.elements(); elements.hasNext(); ) {
-            digest.add(elements.next());
+            digest.add(kind == Form.Kind.STRING ? strings.apply(elements.next()) : elements.next());
             if (kind == Form.Kind.HASH) digest.add(elements.next()).add(elements.deadlineMillis());
             if (kind == Form.Kind.SORTED_SET)
                 digest.add(Double.doubleToLongBits(elements.nextScore() + 0.0)); // -0 is 0

@@ -26,10 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// Finds the keys that the commands of a master may have left wrong, and copies them again.
 ///
 /// A replica of Redis lets no key expire by itself, but the target does: a key may be gone when the command arrives
-/// that
-/// has extended its life. The target may also lack a command. Such keys are noted in a set beside the mark. Their
-/// values
-/// are then read together with the master's offset, and written when the replay has reached exactly that offset.
+/// that has extended its life. The target may also lack a command. Such keys are noted in a set beside the mark. Their
+/// values are then read together with the master's offset, and written when the replay has reached that offset.
 final class Doubts implements Replay.Observer {
     private static final int KEYS_AT_ONCE = 256;
 
@@ -37,7 +35,7 @@ final class Doubts implements Replay.Observer {
     private static final String GUESSED = "?";
 
     /// A larger value would hold the master up. The comparison at the switch still covers it.
-    private static final long VALUE_BYTES_MAX = 128 << 20;
+    static final long VALUE_BYTES_MAX = 128 << 20;
 
     /// A key that expires so soon may be gone before its batch runs.
     private static final long NEAR_MILLIS = 5_000;
@@ -147,7 +145,7 @@ final class Doubts implements Replay.Observer {
     @Override
     public void answered(Step step, @Nullable Object reply) throws IOException {
         if (reply instanceof RespClient.Refused(String why) && Steps.isAlone(step))
-            leftovers.addRefused(why, step.name());
+            leftovers.addOther(why, step.name());
         boolean hadNoEffect = MOVING.contains(step.name()) && (reply == null || reply.equals(0L));
         boolean lacksField = step.name().matches("HP?EXPIREAT|HPERSIST")
                 && reply instanceof List<?> each
@@ -197,7 +195,11 @@ final class Doubts implements Replay.Observer {
         long base = knowsDeadlines ? 0 : System.currentTimeMillis();
         master.send(requests);
         for (List<String> group : groups) {
-            for (int i = 0; i < 3 * group.size() + 2; i++) master.receive();
+            for (int i = 0; i < 3 * group.size() + 2; i++) {
+                if (!(master.receive() instanceof RespClient.Refused(String why))) continue;
+                String line = "the source has refused to read keys again: " + why;
+                throw why.startsWith("NOPERM") ? new MigrationException(line) : new IOException(line);
+            }
             Object reply = master.receive();
             if (!(reply instanceof List<?> replies)) throw new IOException("it has refused to read keys: " + reply);
             for (int i = 0; i < group.size(); i++) {

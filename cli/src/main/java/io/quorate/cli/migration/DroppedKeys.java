@@ -133,7 +133,7 @@ final class DroppedKeys implements Ledger.Judge {
         List<Same> leaderless = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Copied copied = keys.get(i).copied();
-            if (hasNoLeaders(answers.get(i))
+            if (lacksAtomicDelete(answers.get(i))
                     && keys.get(i).deletion().getFirst().equals("EVAL")) {
                 leaderless.add(new Same(copied, List.of("DEL", copied.key())));
             } else if (answers.get(i) instanceof RespClient.Refused(String why)) {
@@ -147,8 +147,9 @@ final class DroppedKeys implements Ledger.Judge {
         return remaining;
     }
 
-    private static boolean hasNoLeaders(@Nullable Object answer) {
-        return answer instanceof RespClient.Refused(String why) && why.endsWith(NO_LEADERS);
+    private static boolean lacksAtomicDelete(@Nullable Object answer) {
+        return SaltedKeys.isRefusal(answer)
+ || answer instanceof RespClient.Refused(String why) && why.endsWith(NO_LEADERS);
     }
 
     /// A collection that is read in pieces is watched meanwhile, on a connection that repeats nothing.
@@ -163,7 +164,7 @@ final class DroppedKeys implements Ledger.Judge {
                     values,
                     LargeCollection.digest(target, key, -values.getLast().bytes()));
             if (same.isEmpty()) return same;
-            if (!dropped.isPruning() || hasNoLeaders(watched)) {
+            if (!dropped.isPruning() || lacksAtomicDelete(watched)) {
                 return judge(List.of(new Same(same.get(), List.of("DEL", key)))).stream()
                         .findFirst();
             }

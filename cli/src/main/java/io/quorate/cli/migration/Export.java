@@ -43,11 +43,11 @@ public final class Export {
     }
 
     /// @return whether all keys are in the file
-    public boolean run(Path file, boolean isTerminal) throws IOException {
+    public boolean run(Path file, RdbWriter.Format format, boolean isTerminal) throws IOException {
         long began = System.nanoTime();
         try (var own = new Target(from, 0);
                 var databases = new Targets(from, new Databases.Choice(OptionalInt.empty()), _ -> false);
-                var writer = new RdbWriter(file)) {
+                var writer = new RdbWriter(file, format)) {
             if (!(own.ask("TABLE", "LIST") instanceof List<?> tables))
                 throw new MigrationException(from + " is no Quorate: for a Redis use redis-cli --rdb");
             Map<Boolean, List<String>> names = tables.stream()
@@ -59,9 +59,6 @@ public final class Export {
             List<List<?>> plan = plan(own, scanned.isEmpty() ? List.of("") : Objects.requireNonNull(names.get(false)));
             if (own.ask("FUNCTION", "DUMP") instanceof String libraries) writer.putLibraries(bytes(libraries));
 
-            Set<Integer> used = Databases.of(String.valueOf(own.ask("INFO")), new Databases.Choice(OptionalInt.empty()))
-                    .keyCounts()
-                    .keySet();
             var progress = new Progress(
                     out,
                     isTerminal,
@@ -80,7 +77,7 @@ public final class Export {
                             new Keys(databases.of(database), List.of("ASOF", token), database, writer),
                             progress);
                 }
-                if (database > 0 && !used.contains(database)) continue;
+                if (scanned.isEmpty() || !hasDatabase(database)) continue;
                 for (String table : scanned) scan(table, new Keys(databases.of(database), List.of(), database, writer));
             }
             writer.finish();
@@ -92,15 +89,19 @@ public final class Export {
                     file,
                     Files.size(file),
                     (System.nanoTime() - began) / 1e9,
-                    writer.hasFieldDeadlines()
-                            ? "Redis from 7.4 on, because fields expire"
-                            : "Redis from 7.0 on, and in Valkey");
+                    writer.readers());
             if (!scanned.isEmpty())
                 out.println("not of that one moment, because they have no leaders or have salt: the tables "
                         + String.join(", ", scanned));
         }
         leftovers.lines().forEach(out::println);
         return leftovers.refusalCount() == 0;
+    }
+
+    private boolean hasDatabase(int database) throws IOException {
+        try (var probe = new Target(from, 0)) {
+            return database == 0 || !(probe.ask("SELECT", "" + database) instanceof RespClient.Refused);
+        }
     }
 
     /// The partitions of some tables, all with the same snapshot. The empty name stands for all tables.
@@ -209,7 +210,7 @@ public final class Export {
             for (int i = 0; i < keys.size(); i++) {
                 String key = keys.get(i);
                 if (replies.get(2 * i) instanceof RespClient.Refused(String why)) {
-                    if (!(why.contains("has salt") ? copySalted(key) : copyInPages(key)))
+                    if (!copyInPages(key))
                         leftovers.addRefused(why, key);
                 } else if (replies.get(2 * i + 1) instanceof RespClient.Refused(String why)) {
                     leftovers.addRefused(why, key);
@@ -220,27 +221,6 @@ public final class Export {
                     keyCount++;
                 }
             }
-        }
-
-        /// A key with salt has no `DUMP` and no deadline.
-        ///
-        /// @return false if it cannot be read
-        private boolean copySalted(String key) throws IOException {
-            Object type = ask("TYPE", key);
-            boolean isHash = "hash".equals(type);
-            Object value = ask(isHash ? "HGETALL" : "set".equals(type) ? "SMEMBERS" : "GET", key);
-            if (value instanceof RespClient.Refused) return false;
-            List<?> parts = value instanceof List<?> all
-                    ? all
-                    : Stream.ofNullable(value).toList();
-            if (parts.isEmpty()) return true; // deleted meanwhile
-            DumpWriter dump = value instanceof String text
-                    ? DumpWriter.string(text.length())
-                    : DumpWriter.collection(isHash ? Form.HASH : Form.SET, isHash ? parts.size() / 2 : parts.size());
-            for (Object part : parts) dump.put(bytes(part));
-            writer.put(database, key, Expiry.NEVER, dump.end().toByteArray());
-            keyCount++;
-            return true;
         }
 
         /// @return false if the key is not a collection

@@ -1,5 +1,10 @@
 package io.quorate.cli.migration;
 
+import io.quorate.cli.rdb.RdbWriter;
+import java.io.StringWriter;
+import java.io.FileInputStream;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import io.quorate.cli.progress.Progress;
 import io.quorate.cli.rdb.AppendFolder;
 import io.quorate.cli.rdb.CommandReader;
@@ -29,10 +34,15 @@ import org.jspecify.annotations.Nullable;
 /// Copies an RDB file, an append-only file or a folder of these to a target.
 ///
 /// A first pass only reads, so a damaged file changes nothing. A repeated import has the same result.
+///
+/// Logged commands run on a temporary node, and the target gets their result. So a key that the log ends without stays
+/// as the target has it.
 public final class FileImport {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
     private static final int GZIP_FIRST_BYTE = 0x1f;
     private static final int KIB = 10;
+    private static final int END_MARK_BYTES = 40;
+    private static final Path STANDARD_INPUT = Path.of("-");
 
     private final Server to;
     private final Databases.Choice choice;
@@ -40,6 +50,7 @@ public final class FileImport {
     private final PrintWriter out;
     private final Leftovers leftovers = new Leftovers(LEFTOVER_NAMES_MAX);
     private final SortedSet<Integer> databases = new TreeSet<>();
+    private final LoggedKeys logged = new LoggedKeys();
 
     /// The bytes of the files that this pass has read.
     private long readBytes;
@@ -48,11 +59,14 @@ public final class FileImport {
     private long commandCount;
     private Optional<String> cutOff = Optional.empty();
 
+    /// A file that can be read twice, with the name that the user has given.
+    private record Named(String name, Path file) {}
+
     private interface Commands {
         void take(List<Step> steps) throws IOException;
     }
 
-    /// @param scratch a folder for large values, and for the names of keys
+    /// @param scratch a folder for large values, the content of a pipe, and the temporary node
     public FileImport(Server to, Databases.Choice choice, Path scratch, PrintWriter out) {
         this.to = to;
         this.choice = choice;
@@ -60,37 +74,43 @@ public final class FileImport {
         this.out = out;
     }
 
-    /// @return whether everything was copied
-    public boolean run(Path from, boolean isTerminal) throws IOException {
-        List<Path> files = AppendFolder.filesOf(from);
+    /// @param from `-` for the standard input
+    public Outcome run(Path from, boolean isTerminal) throws IOException {
+        List<Path> named = from.equals(STANDARD_INPUT) ? List.of(from) : AppendFolder.filesOf(from);
         long began = System.nanoTime();
         to.connect().close();
-        Path names = Files.createTempFile(scratch, "keys", "");
-        names.toFile().deleteOnExit();
         try (var targets = new Targets(to, choice, _ -> false);
-                var journal = new KeyJournal(names)) {
+                var own = new Scratch(scratch)) {
+            List<Named> files = new ArrayList<>();
+            for (Path file : named) files.add(readable(file, own));
             read(
                     files,
                     database -> {
                         databases.add(database);
                         return false;
                     },
-                    steps -> check(steps, targets, journal));
+                    steps -> check(steps, targets));
             targets.require(databases);
             cutOff.ifPresent(out::println);
 
             var progress = new Progress(out, isTerminal, Math.max(1, readBytes >> KIB), "KiB");
-            var held = new HeldDeadlines(commandCount > 0);
-            var loader = new Loader(targets, held, leftovers, held.isOn() ? journal : null, () -> show(progress));
-            if (held.isOn()) replay(files, targets, journal, loader, held, progress);
-            else read(files, loader, _ -> {});
+            var loader = new Loader(targets, new HeldDeadlines(false), leftovers, null, () -> show(progress));
+            if (commandCount == 0) {
+                read(files, loader, _ -> {});
+            } else {
+                Path result = replay(files, own, loader, progress);
+                try (InputStream in = Files.newInputStream(result)) {
+                    loader.takeAllDatabases(); // the file has the numbers of the target
+                    new RdbReader(new Input(in), loader).read(scratch);
+                }
+            }
             loader.flush();
             progress.close();
             out.printf(
                     Locale.ROOT,
                     "copied %,d keys%s, in %.1f s%n",
                     loader.keyCount(),
-                    held.isOn() ? String.format(Locale.ROOT, " and replayed %,d commands", commandCount) : "",
+                    commandCount > 0 ? String.format(Locale.ROOT, " and replayed %,d commands", commandCount) : "",
                     (System.nanoTime() - began) / 1e9);
             if (loader.expiredCount() > 0)
                 out.printf(Locale.ROOT, "left out %,d keys that have expired%n", loader.expiredCount());
@@ -98,25 +118,30 @@ public final class FileImport {
                     .filter(database -> !targets.takes(database))
                     .toList();
             if (!others.isEmpty()) out.println("not copied, as asked: the databases " + others);
-        } finally {
-            Files.deleteIfExists(names);
         }
         leftovers.lines().forEach(out::println);
-        return leftovers.refusalCount() == 0;
+        return leftovers.outcome();
     }
 
-    private void check(List<Step> steps, Targets targets, KeyJournal journal) throws IOException {
+    private static Named readable(Path file, Scratch own) throws IOException {
+        boolean isInput = file.equals(STANDARD_INPUT);
+        if (!isInput && Files.isRegularFile(file)) return new Named(file.toString(), file);
+        Path copy = own.folder().resolve("input");
+        try (InputStream in = isInput ? System.in : new FileInputStream(file.toFile())) {
+            Files.copy(in, copy);
+        }
+        return new Named(isInput ? "the standard input" : file.toString(), copy);
+    }
+
+    private void check(List<Step> steps, Targets targets) throws IOException {
         for (Step step : Steps.needed(steps, targets)) {
             if (step.name().equals("SWAPDB")) {
                 throw new MigrationException(
                         "the log has a SWAPDB, and nothing was copied: run BGREWRITEAOF in Redis first, or import its dump.rdb");
             }
             commandCount++;
-            if (Steps.isUnknown(step)) continue;
-            Steps.forEachKey(step, targets, (database, key) -> {
-                databases.add(database);
-                journal.add(database, key);
-            });
+            logged.add(step);
+            if (!Steps.isUnknown(step)) Steps.forEachKey(step, targets, (database, _) -> databases.add(database));
         }
     }
 
@@ -125,14 +150,18 @@ public final class FileImport {
         shownKib = readBytes >> KIB;
     }
 
-    private void replay(
-            List<Path> files, Targets targets, KeyJournal journal, Loader loader, HeldDeadlines held, Progress progress)
-            throws IOException {
-        journal.erase(targets, _ -> true); // the commands begin with nothing
-        try (var replay = new Replay(targets, UUID.randomUUID().toString(), journal, new Outcomes(targets, progress))) {
+    /// @param direct takes the keys that no command uses
+    /// @return an RDB file with the other keys
+    private Path replay(List<Named> files, Scratch own, Loader direct, Progress progress) throws IOException {
+        Server node = own.startNode(to.database());
+        var held = new HeldDeadlines(true);
+        try (var targets = new Targets(node, choice, _ -> false);
+                var journal = new KeyJournal(own.folder().resolve("keys"));
+                var replay = new Replay(targets, "" + UUID.randomUUID(), journal, new Outcomes(targets, progress))) {
+            var loader = new Loader(targets, held, leftovers, journal, () -> show(progress));
             replay.writeMark("0");
             long[] count = {0};
-            read(files, loader, steps -> {
+            read(files, logged.divide(loader, direct), steps -> {
                 loader.flush();
                 replay.add(Steps.needed(steps, targets).stream().map(held::hold).toList(), Long.toString(++count[0]));
             });
@@ -141,6 +170,10 @@ public final class FileImport {
             held.release(targets, journal);
             replay.own().ask("DEL", replay.markKey());
         }
+        Path result = own.folder().resolve("result.rdb");
+        var said = new StringWriter();
+        if (new Export(node, new PrintWriter(said)).run(result, RdbWriter.Format.REDIS, false)) return result;
+        throw new MigrationException("the result of the log cannot be read back: " + said);
     }
 
     private final class Outcomes implements Replay.Observer {
@@ -166,7 +199,7 @@ public final class FileImport {
                     Steps.keysOf(step).stream().findFirst().orElse(""));
         }
 
-        /// Tables without leaders take such commands alone.
+        /// The other commands of such a transaction run alone.
         @Override
         public void refused(List<Step> steps, String why) throws IOException {
             for (Step step : steps) {
@@ -185,25 +218,36 @@ public final class FileImport {
         }
     }
 
-    private void read(List<Path> files, RdbReader.Listener keys, Commands commands) throws IOException {
+    private void read(List<Named> files, RdbReader.Listener keys, Commands commands) throws IOException {
         readBytes = 0;
-        for (Path file : files) {
-            try (InputStream in = open(file)) {
+        for (Named each : files) {
+            String file = each.name();
+            try (InputStream in = open(each.file())) {
                 var input = new Input(in);
                 boolean isSnapshot = RdbReader.begins(input.peek());
                 if (isSnapshot) new RdbReader(input, keys).read(scratch);
                 else if (input.peek() != '*' && input.peek() != '#' && (input.peek() >= 0 || files.size() == 1)) {
                     throw new MigrationException(file + " is neither an RDB file nor an append-only file");
                 }
-                readCommands(input, commands, file, file.equals(files.getLast()));
+                if (isSnapshot) passEndMark(input, file);
+                readCommands(input, commands, file, each.equals(files.getLast()));
             } catch (DamageException | ZipException | EOFException damage) {
                 throw new MigrationException(file + " was not copied: " + damage.getMessage(), damage);
             }
         }
     }
 
+    /// `redis-cli --rdb -` cannot cut off the mark with which a master ends a snapshot.
+    private static void passEndMark(Input input, String file) throws IOException {
+        long end = input.position();
+        while (HexFormat.isHexDigit(input.peek())) input.pass(1);
+        long length = input.position() - end;
+        if (length > 0 && (length != END_MARK_BYTES || input.peek() >= 0))
+            throw new MigrationException(file + " was not copied: it is damaged at byte " + end);
+    }
+
     /// As in Redis, the last command of the last file may be cut off.
-    private void readCommands(Input input, Commands commands, Path file, boolean isLast) throws IOException {
+    private void readCommands(Input input, Commands commands, String file, boolean isLast) throws IOException {
         var reader = new CommandReader(input, 0);
         while (input.peek() >= 0) {
             long position = input.position();

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// The mark is `| replication id | offset | selected database |`. After any break the master is asked for the stream
 /// behind the mark. If it no longer has that, the keys that came from it are deleted and copied anew.
 final class Follower implements AutoCloseable {
-    /// The mark while keys are copied.
-    private static final String COPYING = "copying";
+    /// The mark while keys are copied, in front of the replication id.
+    private static final String COPYING = "copying:";
 
     private static final long IDLE_MILLIS = 100;
     private static final long RETRY_MILLIS = 1_000;
@@ -41,12 +41,7 @@ final class Follower implements AutoCloseable {
             Path folder,
             Leftovers leftovers,
             Consumer<String> news,
-            Predicate<String> waitsOn) {
-        /// The file that exists from a switch on, until the import has gone on without a new copy.
-        Path switched() {
-            return folder.resolve("switched");
-        }
-    }
+            Predicate<String> waitsOn) {}
 
     private final Master master;
     private final Shared shared;
@@ -58,6 +53,10 @@ final class Follower implements AutoCloseable {
     private final Thread thread;
 
     private long countBeforeCopy;
+
+    /// True until the first link, if the user allows that link to delete most keys.
+    private boolean mayOverwrite;
+
     private volatile boolean isStopping;
     private volatile @Nullable ReplicaLink link;
     private volatile @Nullable IOException failure;
@@ -104,6 +103,15 @@ final class Follower implements AutoCloseable {
         doubts.add(replay.own(), database, key);
     }
 
+    /// Has the next run copy all keys again; only after [#stop].
+    void doubtAll() throws IOException {
+        replay.writeMark(COPYING + historyOf(replay.readMark()));
+    }
+
+    private static String historyOf(String mark) {
+        return mark.replace(COPYING, "").split(" ", 2)[0];
+    }
+
     long applied() {
         return applied;
     }
@@ -126,7 +134,9 @@ final class Follower implements AutoCloseable {
         if (known != null) throw known;
     }
 
-    void start() {
+    /// @param isOverwriting whether the first copy may come from a master that has lost its keys
+    void start(boolean isOverwriting) {
+        mayOverwrite = isOverwriting;
         thread.start();
     }
 
@@ -158,10 +168,7 @@ final class Follower implements AutoCloseable {
     private void follow() throws IOException {
         doubts.forgetCopies();
         String mark = replay.readMark();
-        if (mark.isEmpty()) { // the target has none of these keys from here
-            journal.clear();
-            Files.deleteIfExists(shared.switched());
-        }
+        if (mark.isEmpty()) journal.clear(); // the target has none of these keys from here
         String[] parts = mark.contains(" ") ? mark.split(" ", -1) : new String[] {"?", "-1", "0"};
         try (var its = new ReplicaLink(master.server(), parts[0], Long.parseLong(parts[1]), shared.folder());
                 RespClient questions = master.server().connect(0)) {
@@ -172,15 +179,17 @@ final class Follower implements AutoCloseable {
                 String[] answer = firstLine(input).split(" ", -1);
                 its.keepAlive();
                 if (answer[0].equals("+FULLRESYNC")) {
+                    if (!mayOverwrite && !answer[1].equals(historyOf(mark))) refuseLoss(questions);
+                    mayOverwrite = false;
                     if (!mark.isEmpty())
                         shared.news()
                                 .accept(master.server()
                                         + " cannot go on where this import has stopped: its keys are copied anew");
-                    parts = new String[] {answer[1], answer[2], "" + copy(input)};
+                    parts = new String[] {answer[1], answer[2], "" + copy(input, answer[1])};
                     replay.writeMark(String.join(" ", parts));
                 } else {
                     shared.news().accept(master.server() + ": going on from offset " + parts[1]);
-                    Files.deleteIfExists(shared.switched());
+                    mayOverwrite = false;
                 }
                 stream(
                         its,
@@ -198,6 +207,14 @@ final class Follower implements AutoCloseable {
         }
     }
 
+    /// A master with another history may have restarted without its data. The target then has the only copy.
+    private void refuseLoss(RespClient source) throws IOException {
+        if (!journal.areMostGoneFrom(source, targets)) return;
+        throw new MigrationException(master.server()
+                + " has restarted or was replaced, and lacks most of the keys that came from it. They are still here."
+                + " To delete them and follow it anyway, run again with --overwrite");
+    }
+
     /// A master sends empty lines while it prepares.
     private String firstLine(Input input) throws IOException {
         String line = "";
@@ -211,14 +228,9 @@ final class Follower implements AutoCloseable {
     /// Replaces the keys of the master by those of its snapshot.
     ///
     /// @return the database that its stream has selected
-    private int copy(Input input) throws IOException {
-        if (Files.exists(shared.switched())) {
-            throw new MigrationException(master.server()
-                    + " must be copied anew, which would undo what clients have written here since the switch. If none has, delete "
-                    + shared.switched() + " and run again");
-        }
+    private int copy(Input input, String history) throws IOException {
         countBeforeCopy = loader.keyCount();
-        replay.writeMark(COPYING);
+        replay.writeMark(COPYING + history);
         erase();
         String length = firstLine(input);
         var reader = new RdbReader(input, loader);
@@ -256,7 +268,7 @@ final class Follower implements AutoCloseable {
             }
             List<Step> steps = Steps.needed(reader.next(), targets);
             if (steps.stream().anyMatch(step -> step.name().equals("SWAPDB"))) {
-                replay.writeMark(COPYING);
+                replay.writeMark(COPYING + history);
                 throw new IOException("it has swapped databases");
             }
             offset = base + input.position();

@@ -1,5 +1,10 @@
 package io.quorate.cli.migration;
 
+import java.time.temporal.ChronoUnit;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.OptionalInt;
+import java.util.Optional;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,6 +41,9 @@ public final class Following {
     /// Least time between two lines about a target that does not answer.
     private static final long TROUBLE_NANOS = 10_000_000_000L;
 
+    /// Time without a moving slot after which a resharding counts as over.
+    private static final long CALM_NANOS = 15_000_000_000L;
+
     /// The offset that a master has had at a time.
     private record Sample(long nanos, long offset) {}
 
@@ -52,6 +60,13 @@ public final class Following {
     /// The beginning of the names of the followers: no other import has it, even with the same addresses.
     private String prefix = "";
 
+    /// The masters as they were last seen.
+    private List<Master> masters = List.of();
+
+    /// The names of the followers that a resharding has ended, until it is over.
+    private final Set<String> resharded = new TreeSet<>();
+
+    private long movedNanos;
     private String status = "";
     private boolean wasKnown;
     private boolean wasCaughtUp;
@@ -71,8 +86,8 @@ public final class Following {
         switching.countDown();
     }
 
-    /// @return whether both sides are equal at the switch
-    public boolean run() throws IOException {
+    /// @param isOverwriting whether to go on after a switch, or with a source that has lost its keys
+    public Outcome run(boolean isOverwriting) throws IOException {
         Ledger.prepare(shared.folder());
         try (var lock = FileChannel.open(
                 shared.folder().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -86,20 +101,40 @@ public final class Following {
                             .add(Files.readString(id))
                             .add(from + " " + shared.choice().number() + " " + shared.to())
                             .take());
-            List<Master> masters = Master.at(from);
-            check(masters);
-            arrange(masters);
+            if (!isOverwriting) refuseAfterSwitch();
+            masters = Master.at(from);
+            check();
+            Files.deleteIfExists(switched());
+            arrange(isOverwriting);
             while (!switching.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) look();
             return finish();
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
-            return false;
+            return Outcome.FAILED;
         } finally {
             for (Follower follower : followers.values()) follower.close();
         }
     }
 
-    private void check(List<Master> masters) throws IOException {
+    /// The file that exists from a switch on. Other databases of the source may still be followed.
+    private Path switched() {
+        OptionalInt database = shared.choice().number();
+        return shared.folder().resolve(database.isEmpty() ? "switched" : "switched-" + database.getAsInt());
+    }
+
+    /// A supervisor starts a process again that has ended.
+    private void refuseAfterSwitch() throws IOException {
+        if (Files.notExists(switched())) return;
+        try (RespClient target = shared.to().connect(0)) {
+            if (Databases.of(target, "", shared.choice()).keyCounts().isEmpty()) return;
+        }
+        throw new MigrationException("this import has switched at "
+                + Files.getLastModifiedTime(switched()).toInstant().truncatedTo(ChronoUnit.SECONDS)
+                + ". Following again would overwrite what clients have written to " + shared.to()
+                + " since. To do that, run again with --overwrite");
+    }
+
+    private void check() throws IOException {
         if (shared.to().database().isPresent() && shared.choice().number().isEmpty()) {
             throw new MigrationException(
                     shared.to() + " is one database: choose the one to follow with --db, or name none in --to");
@@ -107,15 +142,16 @@ public final class Following {
         shared.to().connect().close();
         try (RespClient source = masters.getFirst().server().connect(0);
                 var targets = new Targets(shared.to(), shared.choice(), _ -> false)) {
-            Master.offsetOf(source.ask("ROLE"));
+            if (source.ask("ROLE") instanceof RespClient.Refused(String why))
+                throw new MigrationException("the source has refused ROLE: " + why);
+            if (masters.getFirst().isOfCluster()) SlotMoves.at(masters.getFirst().server()).ifPresent(this::say);
             targets.require(
                     Databases.of(source.text("INFO"), shared.choice()).chosen().keySet());
         }
     }
 
-    /// Gives each master a follower. A master that has replaced another one goes on from that one's mark. If slots have
-    /// moved, the keys of the masters concerned are copied anew: their streams have no common order.
-    private void arrange(List<Master> masters) throws IOException {
+    /// The masters by the names of their followers. One that has replaced another goes on from that one's mark.
+    private SortedMap<String, Master> wanted() {
         SortedMap<String, Master> wanted = new TreeMap<>();
         for (Master master : masters) {
             wanted.put(
@@ -124,40 +160,71 @@ public final class Following {
                                     new Digest().add(master.slots()).take()),
                     master);
         }
+        return wanted;
+    }
+
+    /// Ends the followers whose masters were replaced, or have other slots now.
+    private void dismiss() throws IOException {
+        SortedMap<String, Master> wanted = wanted();
         for (String name : List.copyOf(followers.keySet())) {
+            if (!wanted.containsKey(name)) resharded.add(name);
             if (!Objects.requireNonNull(followers.get(name)).master().equals(wanted.get(name)))
                 Objects.requireNonNull(followers.remove(name)).close();
         }
+    }
+
+    /// Gives each master a follower. If slots have moved, the keys of the masters concerned are copied anew: their
+    /// streams have no common order.
+    private void arrange(boolean isOverwriting) throws IOException {
+        SortedMap<String, Master> wanted = wanted();
         try (DirectoryStream<Path> journals = Files.newDirectoryStream(shared.folder(), prefix + "*.keys")) {
             for (Path journal : journals) {
                 String name = String.valueOf(journal.getFileName()).replace(".keys", "");
-                if (wanted.containsKey(name)) continue;
+                if (wanted.containsKey(name) && !resharded.contains(name)) continue;
                 try (var former = new Follower(masters.getFirst(), name, shared)) {
                     former.forget(true);
                 }
             }
         }
+        resharded.clear();
         for (var each : wanted.entrySet()) {
             if (followers.containsKey(each.getKey())) continue;
             var follower = new Follower(each.getValue(), each.getKey(), shared);
             followers.put(each.getKey(), follower);
             say("following " + each.getValue().server());
-            follower.start();
+            follower.start(isOverwriting);
         }
     }
 
-    /// Follows the failovers and moves of a Redis Cluster, as the first of its masters that answers knows them.
-    private void followCluster() throws IOException {
-        for (Follower follower : List.copyOf(followers.values())) {
-            if (!follower.master().isOfCluster()) return;
-            List<Master> masters;
+    /// Learns of failovers and moves in a Redis Cluster, from the first of its masters that answers.
+    ///
+    /// @return whether slots have moved
+    private boolean askCluster() {
+        Set<String> before = wanted().keySet();
+        for (Master master : masters) {
             try {
-                masters = Master.at(follower.master().server());
+                if (master.isOfCluster()) masters = Master.at(master.server());
+                break;
             } catch (IOException _) {
-                continue;
+                // The next one is asked.
             }
-            arrange(masters);
-            return;
+        }
+        return !wanted().keySet().equals(before);
+    }
+
+    /// Copies the masters of a resharding once, when it is over.
+    private void followCluster() throws IOException {
+        if (askCluster() || !resharded.isEmpty() && openMove().isPresent()) movedNanos = System.nanoTime();
+        dismiss();
+        if (resharded.isEmpty() || System.nanoTime() - movedNanos >= CALM_NANOS) arrange(false);
+    }
+
+    /// The reason why keys may lie at a node that is not followed.
+    private Optional<String> openMove() {
+        try {
+            return masters.getFirst().isOfCluster() ? SlotMoves.anyIn(masters) : Optional.empty();
+        } catch (IOException silent) {
+            return Optional.of("it is unknown whether slots move: " + silent.getMessage());
         }
     }
 
@@ -166,7 +233,8 @@ public final class Following {
         long now = System.nanoTime();
         long bytes = 0;
         long nanos = 0;
-        boolean isKnown = true;
+        boolean isKnown = resharded.isEmpty();
+        String trouble = isKnown ? "" : " (slots move; their masters are copied anew afterwards)";
         for (var each : followers.entrySet()) {
             Follower follower = each.getValue();
             follower.check();
@@ -174,8 +242,9 @@ public final class Following {
             try {
                 if (follower.applied() >= 0)
                     its.add(new Sample(now, follower.master().offset()));
-            } catch (IOException _) {
-                isKnown = false; // the follower says why
+            } catch (IOException unknown) {
+                isKnown = false;
+                trouble = " (" + unknown.getMessage() + ")";
             }
             long applied = follower.applied();
             isKnown &= applied >= 0;
@@ -185,7 +254,7 @@ public final class Following {
         }
         String lag = isKnown
                 ? String.format(Locale.ROOT, "lag %,d bytes, %d s", bytes, TimeUnit.NANOSECONDS.toSeconds(nanos))
-                : "not caught up";
+                : "not caught up" + trouble;
         long doubtCount =
                 followers.values().stream().mapToLong(Follower::doubtCount).sum();
         if (doubtCount > 0) lag += String.format(Locale.ROOT, ", %,d keys to read again", doubtCount);
@@ -204,43 +273,75 @@ public final class Following {
         say("caught up. To switch, stop the writers, then press Ctrl-C or send SIGTERM");
     }
 
-    private boolean finish() throws IOException, InterruptedException {
-        followCluster();
-        for (Follower follower : followers.values()) {
-            if (catchesUp(follower)) continue;
-            say("stopped before the target had all writes of "
-                    + follower.master().server() + ": stop its writers, and run the same command again to go on");
-            return false;
+    private Outcome finish() throws IOException, InterruptedException {
+        Optional<String> obstacle = catchUp();
+        if (obstacle.isPresent()) {
+            say("not switched: " + obstacle.get() + ". Then run the same command again to go on");
+            return Outcome.FAILED;
         }
         for (Follower follower : followers.values()) follower.stop();
-        Files.writeString(shared.switched(), "");
+        Files.writeString(switched(), "", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
         say(
                 "switched: the target has all writes up to now. Comparing all keys; one that is written meanwhile will differ");
+        Outcome outcome;
         try (var targets = new Targets(shared.to(), shared.choice(), _ -> false)) {
-            boolean isEqual = new Comparison(targets, shared.choice(), out).run(followers.values(), isTerminal);
-            shared.leftovers().lines().forEach(this::say);
-            if (!isEqual) {
-                say(
-                        "unless clients write here already, run the same command again: it goes on, and copies these keys anew");
-                return false;
-            }
+            outcome = new Comparison(targets, shared.choice(), shared.leftovers(), out)
+                    .run(followers.values(), isTerminal);
+        }
+        Optional<String> move = laterMove();
+        move.ifPresent(why -> say("keys may have escaped the comparison, because " + why));
+        if (outcome == Outcome.FAILED || move.isPresent()) {
+            say("unless clients write here already, run again with --overwrite: it goes on, copies the keys that"
+                    + " differ anew, and compares again");
+            return Outcome.FAILED;
         }
         for (Follower follower : followers.values()) follower.forget(false);
-        Files.deleteIfExists(shared.switched());
-        return shared.leftovers().refusalCount() == 0;
+        if (outcome == Outcome.WITHOUT_REFUSED)
+            say("the switch is done, and clients may write here. Another run needs --overwrite");
+        return outcome;
     }
 
-    /// Waits until a follower has all that its master has now.
-    private boolean catchesUp(Follower follower) throws IOException, InterruptedException {
-        long offset = follower.applied() < 0 ? 0 : follower.master().offset();
+    /// A move that is open, or has ended since the masters were last seen.
+    private Optional<String> laterMove() {
+        Optional<String> open = openMove();
+        return askCluster() ? Optional.of("slots have moved: let the resharding end") : open;
+    }
+
+    /// Waits until the target has all writes of the source.
+    ///
+    /// @return what keeps it from that, with the way out
+    private Optional<String> catchUp() throws IOException, InterruptedException {
+        askCluster();
+        Optional<String> move = openMove();
+        if (move.isPresent()) return move;
+        dismiss();
+        arrange(false);
+        for (Follower follower : followers.values()) {
+            follower.check();
+            long offset;
+            try {
+                offset = follower.master().finalOffset();
+            } catch (IOException unknown) {
+                return Optional.of(String.valueOf(unknown.getMessage()));
+            }
+            if (reaches(follower, offset)) continue;
+            return Optional.of("stopped before the target had all writes of "
+                    + follower.master().server() + ": stop its writers, and if it is a replica, check its master");
+        }
+        return laterMove();
+    }
+
+    /// Waits while a follower comes closer to an offset. A signal during the first copy only ends the import.
+    private boolean reaches(Follower follower, long offset) throws IOException, InterruptedException {
         long least = Long.MAX_VALUE;
         for (long since = System.nanoTime(); follower.settled() < offset; Thread.sleep(CATCH_UP_MILLIS)) {
             follower.check();
-            long behind = Math.max(0, offset - follower.applied());
+            long behind = offset - follower.applied();
             long left = behind > 0 ? behind + Integer.MAX_VALUE : follower.doubtCount();
+            if (follower.applied() < 0) left = Long.MAX_VALUE - follower.copiedCount();
             if (left < least) since = System.nanoTime();
             least = Math.min(least, left);
-            if (follower.applied() < 0 || System.nanoTime() - since > STALL_NANOS) return false;
+            if (follower.applied() < 0 && !wasCaughtUp || System.nanoTime() - since > STALL_NANOS) return false;
         }
         return true;
     }

@@ -15,8 +15,6 @@ final class KeyCopy {
     private static final long BYTES_UNKNOWN = 64 << 10;
     /// Larger collections are copied in pieces.
     private static final int COLLECTION_BYTES_MAX = 1 << 20;
-    private static final int PAYLOAD_BYTES_MAX = 512 << 20;
-
     private static final String UNKNOWN_COMMAND = "ERR unknown command";
 
     /// @param payload reply to `DUMP`
@@ -45,23 +43,18 @@ final class KeyCopy {
     private final Expiry expiry;
     private final Leftovers leftovers;
     private final @Nullable Ledger ledger;
-    private final int payloadBytesMax;
     private List<Value> sent = List.of();
     private Target.@Nullable Pending pending;
     private long keyCount;
     private long byteCount;
 
     /// @param ledger null if none can be kept
-    KeyCopy(RespClient source, Target target, Expiry expiry, Leftovers leftovers, @Nullable Ledger ledger)
-            throws IOException {
+    KeyCopy(RespClient source, Target target, Expiry expiry, Leftovers leftovers, @Nullable Ledger ledger) {
         this.ledger = ledger;
         this.source = source;
         this.target = target;
         this.expiry = expiry;
         this.leftovers = leftovers;
-        Object setting = target.ask("CONFIG", "GET", "proto-max-bulk-len");
-        String bytes = setting instanceof List<?> pair && pair.size() == 2 ? "" + pair.getLast() : "";
-        payloadBytesMax = bytes.matches("[0-9]{1,9}") ? Integer.parseInt(bytes) : PAYLOAD_BYTES_MAX;
     }
 
     /// Number of copied keys.
@@ -116,7 +109,6 @@ final class KeyCopy {
     private void copyAtOnce(List<String> keys) throws IOException {
         if (keys.isEmpty()) return;
         List<Value> values = read(keys);
-        values.removeIf(this::isTooLong);
         if (ledger != null) ledger.add(values.stream().map(Value::copied).toList());
         List<String[]> requests = values.stream().map(Value::restore).toList();
         finish();
@@ -199,13 +191,6 @@ final class KeyCopy {
             if (payload instanceof String value && deadline != Expiry.GONE) values.add(new Value(key, value, deadline));
         }
         return values;
-    }
-
-    private boolean isTooLong(Value value) {
-        int bytes = value.payload().length();
-        if (bytes <= payloadBytesMax) return false;
-        leftovers.add("longer than the target's proto-max-bulk-len, " + payloadBytesMax + " bytes", value.key());
-        return true;
     }
 
     /// Copies a large collection in pieces.

@@ -1,5 +1,7 @@
 package io.quorate.cli.migration;
 
+import org.jspecify.annotations.Nullable;
+import io.quorate.server.client.RespClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,12 +33,13 @@ final class KeyJournal implements Closeable {
 
     private final Path path;
     private final Set<Copied> recent = new HashSet<>();
+    private KeyFilter filter = new KeyFilter();
     private CopiedFile file;
 
     KeyJournal(Path path) throws IOException {
         this.path = path;
         try (var channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.truncate(CopiedFile.read(path, _ -> {}));
+            channel.truncate(CopiedFile.read(path, entry -> filter.add(entry.digest() + ":" + entry.key())));
         }
         file = new CopiedFile(path);
     }
@@ -46,6 +49,31 @@ final class KeyJournal implements Closeable {
         var entry = new Copied(key, database, 0);
         if (recent.size() == RECENT_MAX) recent.clear();
         if (key.length() > RECENT_BYTES_MAX || recent.add(entry)) file.add(entry);
+        filter.add(database + ":" + key);
+    }
+
+    /// False if a key was certainly never entered.
+    boolean mayHave(int database, String key) {
+        return filter.mayHave(database + ":" + key);
+    }
+
+    /// True if a source lacks more than half of these keys that the target has.
+    boolean areMostGoneFrom(RespClient source, Targets targets) throws IOException {
+        long[] surplus = {0};
+        forEach((database, keys) -> {
+            List<String[]> requests =
+                    keys.stream().map(key -> new String[] {"EXISTS", key}).toList();
+            source.ask("SELECT", "" + database);
+            List<@Nullable Object> there = Comparison.ask(source, requests);
+            List<@Nullable Object> here = targets.of(database).askAll(requests);
+            for (int i = 0; i < keys.size(); i++) {
+                if (there.get(i) instanceof RespClient.Refused(String why) && why.startsWith("CLUSTERDOWN"))
+                    throw new IOException(why);
+                if (Long.valueOf(1).equals(here.get(i)))
+                    surplus[0] += Long.valueOf(1).equals(there.get(i)) ? -1 : 1;
+            }
+        });
+        return surplus[0] > 0;
     }
 
     void flush() throws IOException {
@@ -81,6 +109,7 @@ final class KeyJournal implements Closeable {
     void clear() throws IOException {
         delete();
         recent.clear();
+        filter = new KeyFilter();
         file = new CopiedFile(path);
     }
 

@@ -38,8 +38,11 @@ final class LargeCollection {
             try {
                 String refusal = copyOnce(bytes);
                 long deadline = expiry.of(key);
+                if (refusal == null
+                        && deadline >= 0
+                        && target.ask("PEXPIREAT", key, "" + deadline) instanceof RespClient.Refused(String why))
+                    refusal = why;
                 if (refusal != null || deadline == Expiry.GONE) target.ask("DEL", key);
-                else if (deadline != Expiry.NEVER) target.ask("PEXPIREAT", key, "" + deadline);
                 return refusal;
             } catch (Target.BrokenOffException broken) {
                 if (attempt == ATTEMPTS_MAX) throw new MigrationException(target + ": " + broken.getMessage(), broken);
@@ -109,9 +112,18 @@ final class LargeCollection {
         return kind == Form.Kind.LIST ? copyList(piece) : copyNamed(piece);
     }
 
+    /// Asks the source. A refusal must not look like the end of the collection.
+    private @Nullable Object read(String... request) throws IOException {
+        Object reply = source.ask(request);
+        if (!(reply instanceof RespClient.Refused(String why)) || why.startsWith("WRONGTYPE")) return reply;
+        if (request[0].equals("HPEXPIRETIME") && why.startsWith("ERR")) return reply;
+        target.ask("DEL", key);
+        throw new MigrationException("the source refused " + request[0] + " " + Dropped.printable(key) + ": " + why);
+    }
+
     private @Nullable String copyList(int piece) throws IOException {
         for (long from = 0; ; from += piece) {
-            Object elements = source.ask("LRANGE", key, "" + from, "" + (from + piece - 1));
+            Object elements = read("LRANGE", key, "" + from, "" + (from + piece - 1));
             if (!(elements instanceof List<?> some) || some.isEmpty()) return null;
             if (target.askOnce(command("RPUSH", some)) instanceof RespClient.Refused(String message)) return message;
         }
@@ -122,7 +134,7 @@ final class LargeCollection {
         String add = kind == Form.Kind.HASH ? "HSET" : kind == Form.Kind.SET ? "SADD" : "ZADD";
         String cursor = "0";
         do {
-            Object answer = source.ask(scan, key, cursor, "COUNT", "" + piece);
+            Object answer = read(scan, key, cursor, "COUNT", "" + piece);
             if (!(answer instanceof List<?> page)) return null; // the key has another type now: the next pass copies it
             cursor = (String) page.get(0);
             List<?> found = (List<?>) page.get(1);
@@ -141,7 +153,7 @@ final class LargeCollection {
     private @Nullable String copyDeadlines(List<?> fieldsAndValues) throws IOException {
         List<String> fields = fieldsOf(fieldsAndValues);
         // Older servers know neither the command nor such fields.
-        if (!(source.ask(ofFields("HPEXPIRETIME", key, "", fields)) instanceof List<?> deadlines)) return null;
+        if (!(read(ofFields("HPEXPIRETIME", key, "", fields)) instanceof List<?> deadlines)) return null;
         SortedMap<Long, List<String>> byDeadline = new TreeMap<>();
         for (int i = 0; i < fields.size(); i++) {
             // A field that has expired since the scan has no deadline any more; its value has to go, too.

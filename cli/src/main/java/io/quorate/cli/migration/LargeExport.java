@@ -36,7 +36,7 @@ final class LargeExport {
             case "list" -> Form.LIST;
             case "set" -> Form.SET;
             case "zset" -> Form.SORTED_SET;
-            case "hash" -> hasDeadlines() ? Form.HASH_WITH_TIMES : Form.HASH;
+            case "hash" -> hasDeadlines() ? writer.timedHash() : Form.HASH;
             default -> Form.STREAM_7;
         };
         if (form == Form.HASH_WITH_TIMES) putLittle(firstMillis);
@@ -59,13 +59,14 @@ final class LargeExport {
     }
 
     private void putElements(Form form, List<?> page) throws IOException {
-        List<Long> deadlines = form == Form.HASH_WITH_TIMES ? collection.deadlines(page) : List.of();
+        List<Long> deadlines = form == writer.timedHash() ? collection.deadlines(page) : List.of();
         for (int i = 0; i < page.size(); i++) {
             count++;
             if (form == Form.HASH_WITH_TIMES)
                 putNumbers(deadlines.get(i / 2) < 0 ? 0 : deadlines.get(i / 2) - firstMillis + 1);
             putString(page.get(i));
             if (form.kind() == Form.Kind.HASH) putString(page.get(++i));
+            if (form == Form.HASH_OF_VALKEY) putLittle(Math.max(Expiry.NEVER, deadlines.get(i / 2)));
             if (form == Form.SORTED_SET)
                 putLittle(Double.doubleToLongBits(Elements.score(Export.bytes(page.get(++i)))));
         }

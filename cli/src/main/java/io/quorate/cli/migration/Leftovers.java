@@ -1,5 +1,9 @@
 package io.quorate.cli.migration;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.SortedSet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +19,7 @@ final class Leftovers {
     /// Maximum number of remembered names for each reason, which prevent counting a key twice.
     private final int namesMax;
     private final SortedMap<String, Names> byReason = new TreeMap<>();
+    private final SortedSet<String> others = new TreeSet<>();
     private long refusalCount;
 
     private static final class Names {
@@ -39,6 +44,33 @@ final class Leftovers {
         else if (!names.some.contains(key)) names.areMore = true;
     }
 
+    /// Notes something refused that is no key, such as a library.
+    synchronized void addOther(String error, String what) {
+        refusalCount++;
+        others.add("not copied: " + printable(what) + ": " + error);
+    }
+
+    /// The reason why a key was refused, if it is remembered.
+    synchronized Optional<String> reasonOf(String key) {
+        return byReason.entrySet().stream()
+                .filter(each -> each.getValue().some.contains(key))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /// A copy with only what is no key.
+    synchronized Leftovers withoutKeys() {
+        var copy = new Leftovers(namesMax);
+        copy.others.addAll(others);
+        copy.refusalCount = others.size();
+        return copy;
+    }
+
+    /// The outcome of an import in which nothing else has failed.
+    Outcome outcome() {
+        return refusalCount() == 0 ? Outcome.WHOLE : Outcome.WITHOUT_REFUSED;
+    }
+
     /// Number of refusals, which may count a key more than once.
     synchronized long refusalCount() {
         return refusalCount;
@@ -46,7 +78,7 @@ final class Leftovers {
 
     /// A line for each reason.
     synchronized List<String> lines() {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(others);
         byReason.forEach((reason, names) -> lines.add(String.format(
                 Locale.ROOT,
                 "not copied: %s%,d %s: %s (%s%s)",

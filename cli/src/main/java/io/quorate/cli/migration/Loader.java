@@ -26,6 +26,7 @@ final class Loader implements RdbReader.Listener {
     private final List<Waiting> waiting = new ArrayList<>();
     private List<Waiting> sent = List.of();
     private Target.@Nullable Pending pending;
+    private boolean takesAll;
     private int database;
     private long waitingBytes;
     private long keyCount;
@@ -50,9 +51,14 @@ final class Loader implements RdbReader.Listener {
         return expiredCount;
     }
 
+    /// Has the next file loaded whole, whichever database of the source is chosen.
+    void takeAllDatabases() {
+        takesAll = true;
+    }
+
     @Override
     public boolean wants(int number) {
-        return targets.takes(number);
+        return takesAll || targets.takes(number);
     }
 
     @Override
@@ -64,7 +70,7 @@ final class Loader implements RdbReader.Listener {
     public void library(String code) throws IOException {
         flush();
         if (targets.of(0).ask("FUNCTION", "LOAD", "REPLACE", code) instanceof RespClient.Refused(String why)) {
-            leftovers.addRefused(why, "library " + code.lines().findFirst().orElse(""));
+            leftovers.addOther(why, "library " + code.lines().findFirst().orElse(""));
         }
     }
 
@@ -172,7 +178,9 @@ final class Loader implements RdbReader.Listener {
                     }
                     onBatch.run();
                 });
-                if (deadlineMillis >= 0) target.ask("PEXPIREAT", key, Long.toString(deadlineMillis));
+                if (deadlineMillis >= 0
+                        && target.ask("PEXPIREAT", key, "" + deadlineMillis) instanceof RespClient.Refused(String why))
+                    throw new IllegalArgumentException(why);
                 return null;
             } catch (Target.BrokenOffException broken) {
                 target.await(began, String.valueOf(broken.getMessage()));

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param slots stands for its slots in a Redis Cluster; empty for a single server
 record Master(Server server, String slots) {
+    /// Stands behind the name of a server.
+    static final String IS_ORPHAN = " is a replica that has lost its master: import from the master, or if that is"
+            + " gone for good, run REPLICAOF NO ONE at the replica";
+
     /// The server at an address, or all masters of its cluster.
     static List<Master> at(Server any) throws IOException {
         try (RespClient client = any.connect(0)) {
@@ -51,6 +55,8 @@ record Master(Server server, String slots) {
     ///
     /// @param role its reply to `ROLE`
     static long offsetOf(@Nullable Object role) throws IOException {
+        if (role instanceof List<?> parts && !"master".equals(parts.getFirst()) && !parts.contains("connected"))
+            throw new IOException("the source" + IS_ORPHAN);
         if (role instanceof List<?> parts
                 && ("master".equals(parts.getFirst()) ? parts.get(1) : parts.getLast()) instanceof Long offset)
             return offset;
@@ -61,6 +67,26 @@ record Master(Server server, String slots) {
     long offset() throws IOException {
         try (RespClient client = server.connect(0)) {
             return offsetOf(client.ask("ROLE"));
+        }
+    }
+
+    /// An offset behind all writes that clients have made so far. A replica may lag, and notices a silent master only
+    /// after a minute. So its master is asked; if that fails, the master's next ping has to show that the link works.
+    long finalOffset() throws IOException {
+        long own = offset();
+        String about;
+        try (RespClient client = server.connect(0)) {
+            about = client.text("INFO", "replication");
+        }
+        String port = Migration.find(about, "master_port");
+        if (port.isEmpty()) return own;
+        try (RespClient above = server.at(Migration.find(about, "master_host"), Integer.parseInt(port))
+                .probe()) {
+            String its = above.text("INFO", "replication");
+            if (!Migration.find(its, "master_replid").equals(Migration.find(about, "master_replid"))) return own + 1;
+            return offsetOf(above.ask("ROLE")) + (Migration.find(its, "role").equals("master") ? 0 : 1);
+        } catch (IOException _) {
+            return own + 1;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.migration;
 
+import java.util.Optional;
 import io.quorate.cli.progress.Progress;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -34,9 +35,8 @@ public record Migration(
         PrintWriter out) {
     private static final int LEFTOVER_NAMES_MAX = 100_000;
 
-    /// @return whether all keys and libraries exist at the target, all compared samples are equal, and nothing
-    ///     remains there that the source has dropped
-    public boolean run() throws IOException {
+    /// Fails if a sample differs, or if something remains at the target that the source has dropped.
+    public Outcome run() throws IOException {
         try {
             return copyAndVerify();
         } catch (IOException failure) {
@@ -49,7 +49,7 @@ public record Migration(
         }
     }
 
-    private boolean copyAndVerify() throws IOException {
+    private Outcome copyAndVerify() throws IOException {
         String about;
         Databases databases;
         try (RespClient source = from.connect(0)) {
@@ -95,7 +95,21 @@ public record Migration(
         if (!databases.others().isEmpty()) {
             out.println("not copied, as asked: " + databases.others());
         }
-        return isSame && leftovers.refusalCount() == 0;
+        Optional<String> gap = gapOfSource();
+        gap.ifPresent(why -> out.println("keys may be missing, because " + why));
+        return isSame && gap.isEmpty() ? leftovers.outcome() : Outcome.FAILED;
+    }
+
+    /// The reason why the source may lack keys that its clients have written, with the way out.
+    private Optional<String> gapOfSource() throws IOException {
+        try (RespClient source = from.connect(0)) {
+            String about = text(source.ask("INFO"));
+            if (about.contains("quorate_")) return Optional.empty();
+            if (find(about, "master_link_status").equals("down")) return Optional.of(from + Master.IS_ORPHAN);
+            boolean showsSlots =
+                    find(about, "cluster_enabled").equals("1") && source.ask("CLUSTER", "NODES") instanceof String;
+            return showsSlots ? SlotMoves.at(from) : Optional.empty();
+        }
     }
 
     private static Way.End endOf(Server server, String info) {
@@ -195,7 +209,7 @@ public record Migration(
     }
 
     /// The value of a field of `INFO`; empty if it is missing.
-    private static String find(String info, String name) {
+    static String find(String info, String name) {
         Matcher line =
                 Pattern.compile("^" + name + ":(\\S*)", Pattern.MULTILINE).matcher(info);
         return line.find() ? line.group(1) : "";

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Replay implements AutoCloseable {
     private static final int STEPS_AT_ONCE = 1_000;
     private static final int BYTES_AT_ONCE = 2 << 20;
+    private static final Set<String> DELETIONS = Set.of("DEL", "UNLINK");
 
     /// The mark lies in the last database, out of the way.
     private static final int MARK_DATABASE = RowKey.DATABASES_MAX - 1;
@@ -109,7 +110,9 @@ final class Replay implements AutoCloseable {
         List<Step> rest = new ArrayList<>(steps.size());
         for (Step step : steps) {
             if (!Steps.isAlone(step)) {
-                rest.add(step);
+                Step kept = withoutForeignKeys(step);
+                if (!Steps.isUnknown(kept)) Steps.forEachKey(kept, targets, journal::add);
+                rest.add(kept);
                 continue;
             }
             // Such a command may be repeated, so it runs before the others of its transaction.
@@ -119,12 +122,20 @@ final class Replay implements AutoCloseable {
         }
         for (Step step : rest) {
             if (databases.add(step.database())) targets.require(Set.of(step.database()));
-            if (!Steps.isUnknown(step)) Steps.forEachKey(step, targets, journal::add);
             for (String word : step.words()) waitingBytes += word.length();
         }
         waiting.add(new Unit(rest, position));
         waitingCount += Math.max(1, rest.size());
         if (waitingCount >= STEPS_AT_ONCE || waitingBytes >= BYTES_AT_ONCE) flush();
+    }
+
+    /// Redis logs a deletion with all its keys, also those that it did not have. The target may have these from
+    /// elsewhere.
+    private Step withoutForeignKeys(Step step) {
+        if (step.words().size() <= 2 || !DELETIONS.contains(step.name())) return step;
+        List<String> words = new ArrayList<>(step.words());
+        words.subList(1, words.size()).removeIf(key -> !journal.mayHave(step.database(), key));
+        return new Step(step.database(), words.size() > 1 ? words : List.of("PING"));
     }
 
     private static boolean wipes(Step step, int database) {

@@ -23,6 +23,8 @@ public record Server(
     /// Reading a large value takes some time.
     private static final int ANSWER_MILLIS_MAX = 60_000;
 
+    private static final int PROBE_MILLIS_MAX = 5_000;
+
     /// @throws IllegalArgumentException with the reason, if the address is invalid
     public static Server of(String address) {
         return Address.parse(address);
@@ -63,10 +65,19 @@ public record Server(
 
     /// Like [#connect()], but to another database.
     RespClient connect(int number) throws IOException {
+        return connect(number, ANSWER_MILLIS_MAX);
+    }
+
+    /// Connects for short questions, to a server that may be gone.
+    RespClient probe() throws IOException {
+        return connect(0, PROBE_MILLIS_MAX);
+    }
+
+    private RespClient connect(int number, int answerMillis) throws IOException {
         RespClient client;
         var address = InetSocketAddress.createUnresolved(host, port);
         try {
-            client = new RespClient(address, ANSWER_MILLIS_MAX, tls.orElse(null));
+            client = new RespClient(address, answerMillis, tls.orElse(null));
         } catch (UnknownHostException _) {
             throw new MigrationException("unknown host '" + host + "'");
         } catch (SSLException failure) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.migration;
 
+import java.util.Iterator;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ final class Target implements AutoCloseable {
     private final List<Target> lanes = new ArrayList<>();
     private final Server server;
     private final int database;
+    private final SizeLimits limits;
     private final Predicate<String> waitsOn;
     private @Nullable RespClient client;
 
@@ -49,6 +51,7 @@ final class Target implements AutoCloseable {
         this.server = server;
         this.database = database;
         this.waitsOn = waitsOn;
+        limits = new SizeLimits(server);
     }
 
     /// Opens a further connection to the same database.
@@ -76,9 +79,12 @@ final class Target implements AutoCloseable {
         long began = System.nanoTime();
         while (true) {
             String trouble = askOpen(requests, answers, open);
-            if (open.isEmpty()) return answers;
+            if (open.isEmpty()) break;
             await(began, trouble);
         }
+        for (int i = 0; i < requests.size(); i++)
+            answers.set(i, SaltedKeys.replyTo(requests.get(i), answers.get(i), this));
+        return answers;
     }
 
     /// Replies that are on their way.
@@ -130,10 +136,9 @@ final class Target implements AutoCloseable {
         String trouble = "";
         List<Integer> asked = List.copyOf(open);
         try {
-            if (client == null) client = server.connect(database);
-            client.send(asked.stream().map(requests::get).toList());
+            Replies replies = send(asked.stream().map(requests::get).toList());
             for (Integer place : asked) {
-                Object answer = client.receive();
+                Object answer = replies.next();
                 if (answer instanceof RespClient.Refused(String message) && isPassing(message)) {
                     trouble = message;
                     continue;
@@ -149,6 +154,27 @@ final class Target implements AutoCloseable {
             close();
         }
         return trouble;
+    }
+
+    private interface Replies {
+        @Nullable
+        Object next() throws IOException;
+    }
+
+    /// Sends the requests that are not too large. The others get refusals in their places.
+    private Replies send(List<String[]> requests) throws IOException {
+        if (client == null) client = server.connect(database);
+        RespClient open = client;
+        List<String[]> fitting = new ArrayList<>(requests.size());
+        List<Replies> replies = new ArrayList<>(requests.size());
+        for (String[] request : requests) {
+            RespClient.Refused refusal = limits.refusal(request);
+            if (refusal == null) fitting.add(request);
+            replies.add(() -> refusal == null ? open.receive() : refusal);
+        }
+        open.send(fitting);
+        Iterator<Replies> inOrder = replies.iterator();
+        return () -> inOrder.next().next();
     }
 
     private boolean isPassing(String message) throws MigrationException {
@@ -182,11 +208,10 @@ final class Target implements AutoCloseable {
     /// As [#askOnce], in one batch. After a failure the next request has a new connection.
     List<@Nullable Object> askAllOnce(List<String[]> requests) throws IOException {
         try {
-            if (client == null) client = server.connect(database);
-            client.send(requests);
+            Replies replies = send(requests);
             List<@Nullable Object> answers = new ArrayList<>(requests.size());
             for (int i = 0; i < requests.size(); i++) {
-                answers.add(client.receive());
+                answers.add(replies.next());
                 if (answers.getLast() instanceof RespClient.Refused(String message) && isPassing(message))
                     throw new BrokenOffException(message);
             }

@@ -55,13 +55,13 @@ final class Verification {
         }
         out.printf(
                 Locale.ROOT,
-                "%s: %,d keys checked, %,d copied late; %,d samples are equal; DBSIZE is %,d there and %,d" + " here%n",
+                "%s: %,d keys checked, %,d copied late; %,d samples are equal; DBSIZE is %s there and %s here%n",
                 hasDropped ? "compared" : "verified",
                 keyCount,
                 missingCount,
                 equalCount,
-                (Long) source.client().ask("DBSIZE"),
-                (Long) target.ask("DBSIZE"));
+                count(source.client().ask("DBSIZE")),
+                count(target.ask("DBSIZE")));
         if (different.isEmpty()) return true;
         out.printf(
                 Locale.ROOT,
@@ -69,6 +69,10 @@ final class Verification {
                 different.size(),
                 String.join(", ", different.subList(0, Math.min(SHOWN, different.size()))));
         return false;
+    }
+
+    private static String count(@Nullable Object reply) {
+        return reply instanceof Long count ? String.format(Locale.ROOT, "%,d", count) : "unknown";
     }
 
     private void copyMissing(List<String> keys) throws IOException {

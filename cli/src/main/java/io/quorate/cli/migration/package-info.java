@@ -8,8 +8,9 @@
 /// [FileImport] reads files and [Following] a replication stream: both give snapshots to a [Loader], and commands to a
 /// [Replay]. [Export] writes a file.
 ///
-/// May use `core`, `progress`, `rdb`, `server.client` and `server.tls`. Used by `cli`. Holds: copying a key twice has
-/// the same result as copying it once, so an interrupted step is simply repeated. A logged command is applied once.
+/// May use `cluster`, `core`, `progress`, `rdb`, `server.client`, `server.config` and `server.tls`. Used by `cli`.
+/// Holds: copying a key twice has the same result as copying it once, so an interrupted step is simply repeated. A
+/// logged command is applied once.
 @NullMarked
 package io.quorate.cli.migration;
 

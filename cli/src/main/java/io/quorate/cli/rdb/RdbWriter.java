@@ -1,5 +1,7 @@
 package io.quorate.cli.rdb;
 
+import io.quorate.core.rdb.Elements;
+import java.util.List;
 import io.quorate.core.rdb.Crc64;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.Form;
@@ -25,6 +27,19 @@ public final class RdbWriter implements Closeable {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int LENGTH_64 = 0x81;
 
+    /// The server that is to load fields with deadlines. Neither reads the other's form of them.
+    public enum Format {
+        REDIS,
+        VALKEY;
+
+        /// As the command line has it.
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final Format format;
     private final Path file;
     private final Path draft;
     private final FileChannel channel;
@@ -36,7 +51,8 @@ public final class RdbWriter implements Closeable {
     /// The position of the count of the open collection.
     private long countPosition;
 
-    public RdbWriter(Path file) throws IOException {
+    public RdbWriter(Path file, Format format) throws IOException {
+        this.format = format;
         this.file = file;
         draft = Files.createTempFile(
                 Objects.requireNonNull(file.toAbsolutePath().getParent()), ".export", ".rdb");
@@ -47,12 +63,20 @@ public final class RdbWriter implements Closeable {
     }
 
     private byte[] header() {
-        return String.format(Locale.ROOT, "REDIS%04d", version).getBytes(StandardCharsets.US_ASCII);
+        return String.format(Locale.ROOT, version < Form.VALKEY ? "REDIS%04d" : "VALKEY%03d", version).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// True if the file needs Redis 7.4.
-    public boolean hasFieldDeadlines() {
-        return version >= Dump.VERSION_WITH_TIMES;
+    /// The servers that load the file, in words.
+    public String readers() {
+        if (version == Dump.VERSION) return "Redis from 7.0 on, and in Valkey";
+        return format == Format.VALKEY
+                ? "Valkey from 9 on, because fields expire"
+                : "Redis from 7.4 on, because fields expire; for Valkey use --format valkey";
+    }
+
+    /// The form of a hash whose fields have deadlines.
+    public Form timedHash() {
+        return format == Format.VALKEY ? Form.HASH_OF_VALKEY : Form.HASH_WITH_TIMES;
     }
 
     /// @param payload of `FUNCTION DUMP`
@@ -63,8 +87,28 @@ public final class RdbWriter implements Closeable {
     /// @param deadlineMillis negative if there is none
     /// @param payload of `DUMP`
     public void put(int number, String key, long deadlineMillis, byte[] payload) throws IOException {
+        if (format == Format.VALKEY && payload[0] == Form.HASH_WITH_TIMES.code()) {
+            putKey(number, key, deadlineMillis, Form.HASH_OF_VALKEY.code());
+            putFieldsForValkey(Dump.of(payload).elements());
+            return;
+        }
         putKey(number, key, deadlineMillis, payload[0]);
         out.write(payload, 1, payload.length - 1 - Dump.FOOTER_BYTES);
+    }
+
+    private void putFieldsForValkey(Elements elements) throws IOException {
+        var fields = new ByteSink(256);
+        long count = 0;
+        for (; elements.hasNext(); count++) {
+            for (byte[] text : List.of(elements.next(), elements.next()))
+                PackedStrings.putString(fields, text, 0, text.length);
+            long millis = elements.deadlineMillis();
+            fields.putLong(Long.reverseBytes(millis == Elements.NEVER ? -1 : millis));
+        }
+        PackedStrings.putLength(small, count);
+        out.write(small.array(), 0, small.size());
+        small.truncate(0);
+        out.write(fields.array(), 0, fields.size());
     }
 
     private void putKey(int number, String key, long deadlineMillis, int form) throws IOException {
@@ -78,6 +122,7 @@ public final class RdbWriter implements Closeable {
             small.putLong(Long.reverseBytes(deadlineMillis));
         }
         if (form == Form.HASH_WITH_TIMES.code()) version = Dump.VERSION_WITH_TIMES;
+        if (form == Form.HASH_OF_VALKEY.code()) version = Form.VALKEY;
         small.putByte(form);
         PackedStrings.putString(small, key.getBytes(StandardCharsets.ISO_8859_1), 0, key.length());
         out.write(small.array(), 0, small.size());

@@ -242,7 +242,7 @@ class MoveInTest {
     }
 
     /// The libraries throw while they have no master.
-    private static void await(Callable<Boolean> isSo) throws Exception {
+    static void await(Callable<Boolean> isSo) throws Exception {
         for (long until = System.nanoTime() + PATIENCE_NANOS; ; LockSupport.parkNanos(POLL_NANOS)) {
             try {
                 if (isSo.call()) return;

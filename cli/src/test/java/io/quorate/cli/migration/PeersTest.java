@@ -1,5 +1,6 @@
 package io.quorate.cli.migration;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,7 +65,7 @@ class PeersTest {
 
     private boolean load(Path from) throws IOException {
         return new FileImport(Server.of("127.0.0.1:" + port), Databases.Choice.of("all"), folder, new PrintWriter(said))
-                .run(from, false);
+                .run(from, false) == Outcome.WHOLE;
     }
 
     @ParameterizedTest
@@ -82,7 +83,7 @@ class PeersTest {
 
         Path back = Files.createDirectory(folder.resolve("back"));
         assertThat(new Export(Server.of("127.0.0.1:" + port), new PrintWriter(said))
-                        .run(back.resolve("dump.rdb"), false))
+                        .run(back.resolve("dump.rdb"), RdbWriter.Format.REDIS, false))
                 .as(said::toString)
                 .isTrue();
         try (var redis = variable.isEmpty() ? RedisServer.startFromPath(back) : RedisServer.startOf(NEWEST, back)) {
@@ -92,17 +93,29 @@ class PeersTest {
     }
 
     @Test
-    void collectionsThatAreExportedInPagesLoadInRedis() throws IOException {
+    void fieldsThatExpireAreExportedForValkey() throws IOException {
+        Contents.fill(port);
+        assertThat(new Export(Server.of("127.0.0.1:" + port), new PrintWriter(said))
+                        .run(folder.resolve("dump.rdb"), RdbWriter.Format.VALKEY, false))
+                .isTrue();
+        try (var valkey = RedisServer.startOf("QUORATE_VALKEY", folder)) {
+            assertThat(Contents.of(valkey.port())).isEqualTo(Contents.of(port));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS," + NEWEST, "VALKEY,QUORATE_VALKEY"})
+    void collectionsThatAreExportedInPagesLoad(RdbWriter.Format format, String variable) throws IOException {
         Contents.fill(port);
         try (var client = new RespClient(port);
-                var writer = new RdbWriter(folder.resolve("dump.rdb"))) {
+                var writer = new RdbWriter(folder.resolve("dump.rdb"), format)) {
             for (String key : List.of("set600", "hash600", "scores600", "stream600", "list600")) {
                 new LargeExport(new Paging(client::ask, key, client.text("TYPE", key)), writer)
                         .write(0, key.equals("list600") ? Long.parseLong(Contents.DEADLINE) : -1);
             }
             writer.finish();
         }
-        try (var redis = RedisServer.startOf(NEWEST, folder)) {
+        try (var redis = RedisServer.startOf(variable, folder)) {
             assertThat(Contents.of(port)).containsAllEntriesOf(Contents.of(redis.port()));
             assertThat(ask(redis.port(), "DBSIZE")).isEqualTo(5L);
         }
@@ -118,7 +131,7 @@ class PeersTest {
                 ask(port, "HSET", "hot:hash", "field" + i, "value");
             }
             assertThat(new Export(Server.of("127.0.0.1:" + port), new PrintWriter(said))
-                            .run(folder.resolve("dump.rdb"), false))
+                            .run(folder.resolve("dump.rdb"), RdbWriter.Format.REDIS, false))
                     .as(said::toString)
                     .isTrue();
         } finally {
@@ -155,6 +168,8 @@ class PeersTest {
         Path log = Files.createDirectory(folder.resolve("appendonlydir"));
         try (var source = RedisServer.startFromPath(folder)) {
             source.run("RPUSH", "list", "a");
+            source.run("SADD", "read", "2");
+            source.run("SET", "migrated", "old");
             source.run("SAVE");
         }
         Files.move(folder.resolve("dump.rdb"), log.resolve("base.rdb"));
@@ -168,7 +183,8 @@ class PeersTest {
                 "HSET hash 1 v",
                 "HPEXPIREAT hash 1000 FIELDS 1 1",
                 "HPEXPIREAT hash " + Contents.DEADLINE + " FIELDS 1 1",
-                "SUNIONSTORE union own",
+                "SUNIONSTORE union own read",
+ "DEL migrated",
                 "SELECT 3",
                 "SET flushed 1",
                 "FLUSHDB",
@@ -192,13 +208,16 @@ class PeersTest {
                 log.resolve("a.manifest"),
                 "file base.rdb seq 1 type b\nfile gone.aof seq 1 type h\nfile incr.aof seq 2 type i\n");
         ask(port, "SADD", "own", "1");
+        ask(port, "SET", "migrated", "new");
         try (var redis = RedisServer.startOf(NEWEST, Files.createDirectory(folder.resolve("model")))) {
             for (String line : List.of(
                     "RPUSH list a b",
                     "SET session v PXAT " + Contents.DEADLINE,
                     "HSETEX hash PXAT " + Contents.DEADLINE + " FIELDS 1 1 v",
                     "SADD own 1",
-                    "SADD union 1",
+                    "SADD read 2",
+"SADD union 2",
+"SET migrated new",
                     "SELECT 3",
                     "SET count 2")) {
                 redis.run(line.split(" ", -1));

@@ -18,7 +18,7 @@ class RdbReaderTest {
     void eachCutAndEachChangedByteIsFound(@TempDir Path folder) throws IOException {
         Path path = folder.resolve("dump.rdb");
         byte[] word = "word".getBytes(StandardCharsets.US_ASCII);
-        try (var writer = new RdbWriter(path)) {
+        try (var writer = new RdbWriter(path, RdbWriter.Format.REDIS)) {
             DumpWriter list = DumpWriter.collection(Form.LIST, 1);
             list.put(word);
             writer.put(0, "list", -1, list.end().toByteArray());

@@ -57,12 +57,15 @@ record Selector(CommandRights commands, KeyRights keys, ChannelRights channels) 
                 case "resetchannels" -> resetChannels(false);
                 case "allcommands", "+@all" -> commands = CommandRights.ALL;
                 case "nocommands", "-@all" -> commands = CommandRights.NONE;
+                case "alldbs" -> {} // Valkey 9 writes it; every user has all databases
                 case "" -> throw WrongRule.syntax();
                 default -> add(word, isOtherName);
             }
         }
 
         private void add(String word, Predicate<String> isOtherName) {
+            if (word.matches("(?i)db=.*|resetdbs"))
+                throw new WrongRule("A user cannot be confined to databases: use patterns of keys instead");
             switch (word.charAt(0)) {
                 case '~', '%' -> {
                     if (hasAllKeys) throw WrongRule.afterAll("keys", "patterns");

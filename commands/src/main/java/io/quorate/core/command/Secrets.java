@@ -31,6 +31,7 @@ public final class Secrets {
             "allkeys",
             "resetkeys",
             "allchannels",
+            "alldbs",
             "resetchannels",
             "allcommands",
             "nocommands",

@@ -1,5 +1,9 @@
 package io.quorate.server.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -34,6 +38,12 @@ public final class RedisConf {
             "client-query-buffer-limit", "limits.request-bytes",
             "cluster-announce-ip", "advertise");
 
+    /// Directives that keep clients out, and so are never dropped.
+    private static final Pattern PROTECTING = Pattern.compile(
+            "requirepass|aclfile|include|bind|port|protected-mode|tls-(port|auth-clients|(ca-cert|cert|key)-file)");
+
+    private static final Pattern DATABASE_RULE = Pattern.compile("(?i)(?<=[\\s(])(db=[0-9,]*|resetdbs)(?=[\\s)]|$)");
+
     /// Why directives have no meaning here, by their names.
     private static final List<Map.Entry<String, String>> REASONS = List.of(
             Map.entry(
@@ -58,6 +68,9 @@ public final class RedisConf {
     private final List<String> notes = new ArrayList<>();
     private final List<String> dropped = new ArrayList<>();
 
+    /// The value of `requirepass` if it is not UTF-8, one byte in each character.
+    private @Nullable String binaryPassword;
+
     private RedisConf() {}
 
     /// The settings file, with comments on all that is not translated as it stands.
@@ -69,6 +82,8 @@ public final class RedisConf {
         List<String> lines = new ArrayList<>(List.of("# For quorate start --config, translated from a redis.conf."));
         conf.settings.forEach((name, value) -> lines.add(line(name, value)));
         lines.addAll(conf.users);
+        if (conf.binaryPassword != null && conf.users.stream().noneMatch(user -> user.matches("\\S+\\s+default\\s.*")))
+            lines.add(new UserLine("", List.of("default", "on", ">" + conf.binaryPassword, "~*", "&*", "+@all")).asSetting());
         if (!conf.notes.isEmpty()) lines.add("\n# Changed:");
         lines.addAll(conf.notes);
         if (!conf.dropped.isEmpty()) lines.add("\n# Without a meaning here:");
@@ -80,6 +95,7 @@ public final class RedisConf {
     static String advice(String line, boolean isSecret) {
         var conf = new RedisConf();
         conf.take("", line.strip());
+        if (conf.settings.containsKey("durability") && !conf.notes.isEmpty()) return "write durability = buffered";
         if (conf.settings.isEmpty()) return "it has no meaning here, and quorate config --from translates such a file";
         var setting = conf.settings.firstEntry();
         return "write "
@@ -129,8 +145,19 @@ public final class RedisConf {
 
     /// @return nothing if quotes are not closed, or escapes stand for bytes that are no text
     private static List<String> words(String line) {
-        if (!WORD.matcher(line).replaceAll("").isBlank() || line.matches(".*\\\\x[89a-fA-F]\\p{XDigit}.*"))
-            return List.of();
+        List<String> words = new ArrayList<>();
+        for (String word : bytewiseWords(line)) {
+            byte[] bytes = word.getBytes(ISO_8859_1);
+            words.add(new String(bytes, UTF_8));
+            if (!Arrays.equals(words.getLast().getBytes(UTF_8), bytes)) return List.of();
+        }
+        return words;
+    }
+
+    /// @return one byte in each character; nothing if quotes are not closed
+    private static List<String> bytewiseWords(String text) {
+        String line = new String(text.getBytes(UTF_8), ISO_8859_1);
+        if (!WORD.matcher(line).replaceAll("").isBlank()) return List.of();
         return WORD.matcher(line)
                 .results()
                 .map(word -> word.group(1) != null
@@ -161,17 +188,36 @@ public final class RedisConf {
                         : line)
                 + ": ";
         List<String> words = words(line);
-        if (directive.equals("user")) {
-            users.add(line);
-        } else if (words.size() < 2) {
-            dropped.add(shown + "it has no value that can be read");
-        } else {
-            try {
-                translate(directive, words.subList(1, words.size()), note -> notes.add(shown + note));
-            } catch (ConfigurationException refused) {
-                dropped.add(shown + refused.getMessage());
+        Consumer<String> note = text -> notes.add(shown + text);
+        List<String> bytewise = bytewiseWords(line);
+        if (directive.equals("requirepass")) binaryPassword = null;
+        try {
+            if (directive.equals("user")) {
+                users.add(withAllDatabases(line, note));
+            } else if (words.size() >= 2) {
+                translate(directive, words.subList(1, words.size()), note);
+            } else if (directive.equals("requirepass") && bytewise.size() == 2) {
+                settings.remove(directive);
+                binaryPassword = bytewise.getLast();
+                note.accept("it is no text, so the line of the user default has it");
+            } else {
+                throw new ConfigurationException("it has no value that can be read");
             }
+        } catch (ConfigurationException refused) {
+            if (PROTECTING.matcher(directive).matches() && !place.isEmpty()) {
+                throw new ConfigurationException("config: " + place + ": " + directive + ": " + refused.getMessage()
+                        + " (without this line the node would be less protected; mend or remove it)");
+            }
+            dropped.add(shown + refused.getMessage());
         }
+    }
+
+    /// Valkey can confine a user to some databases. Here it would reach all of them, so it is switched off.
+    private static String withAllDatabases(String line, Consumer<String> note) {
+        String unconfined = DATABASE_RULE.matcher(line).replaceAll("alldbs");
+        if (unconfined.equals(line)) return line;
+        note.accept("this user is OFF, because it cannot be confined to databases; confine it to keys, and remove off");
+        return unconfined + " off";
     }
 
     /// @throws ConfigurationException with the reason, if the line has no meaning here
@@ -180,7 +226,12 @@ public final class RedisConf {
         switch (directive) {
             case "bind" -> set("host", host(values, note));
             case "port", "tls-port" -> set(directive, value.equals("0") ? "-1" : value);
-            case "appendfsync" -> set("durability", value.equalsIgnoreCase("always") ? "fsync" : "buffered");
+            case "appendfsync" -> {
+                set("durability", "fsync"); // the only value with which every node starts
+                if (!value.equalsIgnoreCase("always"))
+                    note.accept("each write is synced; for the speed of this line, give a single node"
+                            + " durability = buffered, or a cluster TABLE ALTER default durability=buffered");
+            }
             case "dir" -> {
                 set("data", value.replaceFirst("/*$", "/quorate"));
                 note.accept("a node needs a folder of its own");

@@ -49,7 +49,7 @@ class RedisConfTest {
                                 Keys.DURABILITY,
                                 Keys.HASH_ENTRIES)
                         .map(key -> read.print(key)))
-                .containsExactly("10.0.0.5", "7000", "a b#\"c", "2000000000", "allkeys-lru", "buffered", "64");
+                .containsExactly("10.0.0.5", "7000", "a b#\"c", "2000000000", "allkeys-lru", "fsync", "64");
         assertThat(read.userLines()).hasSize(1);
         assertThat(text)
                 .contains(
@@ -69,5 +69,31 @@ class RedisConfTest {
         assertThat(Sources.file(Configuration.defaults(), Files.writeString(file, "host = 0.0.0.0\n"))
                         .get(Keys.HOST))
                 .isEqualTo("0.0.0.0");
+    }
+
+    private Configuration translated(String conf) throws IOException {
+        String text = RedisConf.translate(Files.writeString(folder.resolve("redis.conf"), conf));
+        return Sources.file(Configuration.defaults(), Files.writeString(folder.resolve("quorate.conf"), text));
+    }
+
+    @Test
+    void aPasswordKeepsItsBytes() throws IOException {
+        assertThat(translated("requirepass \"p\\xc3\\xa4ss\"").get(Keys.REQUIREPASS)).isEqualTo("päss");
+        assertThat(translated("requirepass 'p\\xc3'").get(Keys.REQUIREPASS)).isEqualTo("p\\xc3");
+        assertThat(translated("requirepass \"p\\xe4ss\"").userLines().getFirst().words())
+                .contains("default", ">päss");
+    }
+
+    @Test
+    void aProtectionIsNeverDropped() {
+        assertThatThrownBy(() -> translated("requirepass \"open"))
+                .hasMessageContaining("line 1: requirepass")
+                .hasMessageNotContaining("open");
+    }
+
+    @Test
+    void aUserWithSomeDatabasesIsSwitchedOff() throws IOException {
+        assertThat(translated("user app on nopass db=0,1 +@all").userLines().getFirst().words())
+                .containsExactly("app", "on", "nopass", "alldbs", "+@all", "off");
     }
 }

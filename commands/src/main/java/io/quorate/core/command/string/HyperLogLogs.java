@@ -1,5 +1,6 @@
 package io.quorate.core.command.string;
 
+import io.quorate.core.command.Refusal;
 import static io.quorate.core.command.Command.Flag.DENYOOM;
 import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.MAY_REPLICATE;
@@ -142,5 +143,16 @@ public final class HyperLogLogs {
 
     private static HyperLogLog of(Head head) {
         return HyperLogLog.of(head.row(), head.valueOffset(), head.valueLength());
+    }
+
+    /// A value in a form that depends only on its registers, not on their encoding or on a cached count. A value that
+    /// is no HyperLogLog stays as it is.
+    public static byte[] normalized(byte[] value) {
+        if (value.length < HyperLogLog.HEADER || value[0] != 'H') return value;
+        try {
+            return HyperLogLog.of(value, 0, value.length).value(0);
+        } catch (Refusal _) {
+            return value;
+        }
     }
 }

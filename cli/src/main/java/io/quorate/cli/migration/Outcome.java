@@ -1,0 +1,10 @@
+package io.quorate.cli.migration;
+
+/// How an import has ended.
+public enum Outcome {
+    /// Everything of the source is at the target.
+    WHOLE,
+    /// Everything is there but the keys and libraries that the target refuses, which the output names.
+    WITHOUT_REFUSED,
+    FAILED
+}

@@ -1,0 +1,84 @@
+package io.quorate.cli.migration;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.Stream;
+import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.server.config.FreePorts;
+import org.jspecify.annotations.Nullable;
+
+/// A temporary folder of an import, and a node in it if one is needed. Both also go when a signal ends the process.
+final class Scratch implements Closeable {
+    private final Path folder;
+    private final Thread cleaner = new Thread(this::clean, "scratch");
+    private volatile @Nullable NodeProcess node;
+
+    Scratch(Path parent) throws IOException {
+        folder = Files.createTempDirectory(parent, "quorate-import");
+        Runtime.getRuntime().addShutdownHook(cleaner);
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /// Starts an empty node that only this process can use, and waits until it serves.
+    ///
+    /// @param database for the node's address
+    Server startNode(OptionalInt database) throws IOException {
+        var server = new Server("127.0.0.1", FreePorts.next(), database, "", "" + UUID.randomUUID(), Optional.empty());
+        NodeProcess started = NodeProcess.startWithOwnHeap(
+                List.of(
+                        "--data=" + folder.resolve("data"),
+                        "--host=" + server.host(),
+                        "--port=" + server.port(),
+                        "--admin-port=-1",
+                        "--set=durability=buffered",
+                        "--set=requirepass-file=" + Files.writeString(folder.resolve("password"), server.password())),
+                folder.resolve("log"));
+        node = started;
+        for (; started.isAlive(); Target.pause()) {
+            try {
+                server.connect(0).close();
+                return server;
+            } catch (IOException early) {
+                if (early instanceof MigrationException && early.getCause() == null) throw early;
+            }
+        }
+        throw new MigrationException(
+                "the temporary node for the log has not started: " + String.join(" ", started.lastLines()));
+    }
+
+    private synchronized void clean() {
+        try {
+            NodeProcess started = node;
+            if (started != null) started.kill();
+            if (Files.notExists(folder)) return;
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        clean();
+        try {
+            Runtime.getRuntime().removeShutdownHook(cleaner);
+        } catch (IllegalStateException _) {
+            // The process is ending.
+        }
+    }
+}
