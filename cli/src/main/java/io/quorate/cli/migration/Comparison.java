@@ -1,8 +1,7 @@
 package io.quorate.cli.migration;
 
-import io.quorate.core.rdb.Dump;
-import java.util.Optional;
 import io.quorate.cli.progress.Progress;
+import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.Elements;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -14,9 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Compares all keys of some masters with a target, by value and deadline. It changes no key, but has the next run

@@ -1,11 +1,10 @@
 package io.quorate.cli.migration;
 
-import java.util.function.UnaryOperator;
-import io.quorate.core.command.string.HyperLogLogs;
 import io.quorate.core.collection.PendingEntry;
 import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.collection.StreamPart;
+import io.quorate.core.command.string.HyperLogLogs;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.Elements;
 import io.quorate.core.rdb.Form;
@@ -16,6 +15,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// 64 bits of SHA-256 over a sequence of texts and numbers.
 final class Digest {

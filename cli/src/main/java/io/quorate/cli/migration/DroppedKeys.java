@@ -149,7 +149,7 @@ final class DroppedKeys implements Ledger.Judge {
 
     private static boolean lacksAtomicDelete(@Nullable Object answer) {
         return SaltedKeys.isRefusal(answer)
- || answer instanceof RespClient.Refused(String why) && why.endsWith(NO_LEADERS);
+                || answer instanceof RespClient.Refused(String why) && why.endsWith(NO_LEADERS);
     }
 
     /// A collection that is read in pieces is watched meanwhile, on a connection that repeats nothing.

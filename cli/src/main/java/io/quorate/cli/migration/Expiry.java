@@ -36,7 +36,8 @@ final class Expiry {
 
     /// The reply to `TIME` in milliseconds since 1970; this machine's time if the command is refused.
     private static long millis(@Nullable Object time) {
-        if (!(time instanceof List<?> parts) || !(parts.getFirst() instanceof String seconds)) return System.currentTimeMillis();
+        if (!(time instanceof List<?> parts) || !(parts.getFirst() instanceof String seconds))
+            return System.currentTimeMillis();
         return Long.parseLong(seconds) * 1_000 + Long.parseLong((String) parts.getLast()) / 1_000;
     }
 

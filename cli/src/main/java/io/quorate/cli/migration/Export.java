@@ -3,8 +3,6 @@ package io.quorate.cli.migration;
 import io.quorate.cli.progress.Progress;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.core.bulk.PageWriter;
-import io.quorate.core.rdb.DumpWriter;
-import io.quorate.core.rdb.Form;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.server.client.RespClient;
@@ -19,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -210,8 +207,7 @@ public final class Export {
             for (int i = 0; i < keys.size(); i++) {
                 String key = keys.get(i);
                 if (replies.get(2 * i) instanceof RespClient.Refused(String why)) {
-                    if (!copyInPages(key))
-                        leftovers.addRefused(why, key);
+                    if (!copyInPages(key)) leftovers.addRefused(why, key);
                 } else if (replies.get(2 * i + 1) instanceof RespClient.Refused(String why)) {
                     leftovers.addRefused(why, key);
                 } else if (replies.get(2 * i) instanceof String payload

@@ -9,7 +9,6 @@ import io.quorate.server.client.RespClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,5 @@
 package io.quorate.cli.migration;
 
-import java.time.temporal.ChronoUnit;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.OptionalInt;
-import java.util.Optional;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
@@ -20,8 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -144,7 +144,8 @@ public final class Following {
                 var targets = new Targets(shared.to(), shared.choice(), _ -> false)) {
             if (source.ask("ROLE") instanceof RespClient.Refused(String why))
                 throw new MigrationException("the source has refused ROLE: " + why);
-            if (masters.getFirst().isOfCluster()) SlotMoves.at(masters.getFirst().server()).ifPresent(this::say);
+            if (masters.getFirst().isOfCluster())
+                SlotMoves.at(masters.getFirst().server()).ifPresent(this::say);
             targets.require(
                     Databases.of(source.text("INFO"), shared.choice()).chosen().keySet());
         }

@@ -1,6 +1,5 @@
 package io.quorate.cli.migration;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.server.client.RespClient;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 /// The keys that a replay has written or may have written. They are deleted when it begins anew, and when the source
 /// flushes a database; no other key of the target ever is.
+import org.jspecify.annotations.Nullable;
 
 final class KeyJournal implements Closeable {
     private static final int KEYS_AT_ONCE = 1_000;

@@ -1,16 +1,16 @@
 package io.quorate.cli.migration;
 
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Keys that could not be copied, by reason.
 final class Leftovers {

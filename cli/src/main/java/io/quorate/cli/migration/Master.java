@@ -71,7 +71,7 @@ record Master(Server server, String slots) {
     }
 
     /// An offset behind all writes that clients have made so far. A replica may lag, and notices a silent master only
-    /// after a minute. So its master is asked; if that fails, the master's next ping has to show that the link works.
+    /// after a minute. So its master is asked; if that fails, the master's next ping has to prove the link.
     long finalOffset() throws IOException {
         long own = offset();
         String about;

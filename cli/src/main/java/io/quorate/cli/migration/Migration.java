@@ -1,6 +1,5 @@
 package io.quorate.cli.migration;
 
-import java.util.Optional;
 import io.quorate.cli.progress.Progress;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;

@@ -1,5 +1,7 @@
 package io.quorate.cli.migration;
 
+import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.server.config.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +13,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.stream.Stream;
-import io.quorate.cli.cluster.NodeProcess;
-import io.quorate.server.config.FreePorts;
 import org.jspecify.annotations.Nullable;
 
 /// A temporary folder of an import, and a node in it if one is needed. Both also go when a signal ends the process.

@@ -1,10 +1,10 @@
 package io.quorate.cli.migration;
 
-import java.util.Iterator;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;

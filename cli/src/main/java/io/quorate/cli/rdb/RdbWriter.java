@@ -1,9 +1,8 @@
 package io.quorate.cli.rdb;
 
-import io.quorate.core.rdb.Elements;
-import java.util.List;
 import io.quorate.core.rdb.Crc64;
 import io.quorate.core.rdb.Dump;
+import io.quorate.core.rdb.Elements;
 import io.quorate.core.rdb.Form;
 import io.quorate.core.rdb.PackedStrings;
 import io.quorate.core.wire.ByteSink;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -63,7 +63,8 @@ public final class RdbWriter implements Closeable {
     }
 
     private byte[] header() {
-        return String.format(Locale.ROOT, version < Form.VALKEY ? "REDIS%04d" : "VALKEY%03d", version).getBytes(StandardCharsets.US_ASCII);
+        return String.format(Locale.ROOT, version < Form.VALKEY ? "REDIS%04d" : "VALKEY%03d", version)
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     /// The servers that load the file, in words.

@@ -1,6 +1,5 @@
 package io.quorate.cli.migration;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// One node beside the newest Redis and Valkey: their files, commands and eviction.
@@ -65,7 +65,8 @@ class PeersTest {
 
     private boolean load(Path from) throws IOException {
         return new FileImport(Server.of("127.0.0.1:" + port), Databases.Choice.of("all"), folder, new PrintWriter(said))
-                .run(from, false) == Outcome.WHOLE;
+                        .run(from, false)
+                == Outcome.WHOLE;
     }
 
     @ParameterizedTest
@@ -184,7 +185,7 @@ class PeersTest {
                 "HPEXPIREAT hash 1000 FIELDS 1 1",
                 "HPEXPIREAT hash " + Contents.DEADLINE + " FIELDS 1 1",
                 "SUNIONSTORE union own read",
- "DEL migrated",
+                "DEL migrated",
                 "SELECT 3",
                 "SET flushed 1",
                 "FLUSHDB",
@@ -216,8 +217,8 @@ class PeersTest {
                     "HSETEX hash PXAT " + Contents.DEADLINE + " FIELDS 1 1 v",
                     "SADD own 1",
                     "SADD read 2",
-"SADD union 2",
-"SET migrated new",
+                    "SADD union 2",
+                    "SET migrated new",
                     "SELECT 3",
                     "SET count 2")) {
                 redis.run(line.split(" ", -1));

@@ -69,13 +69,15 @@ class SuccessTest {
                 ask(old.port(), "MIGRATE 127.0.0.1 " + added.port() + " {a}2 0 60000");
                 for (int slot : List.of(15495, 1, 2)) {
                     ask(added.port(), "CLUSTER SETSLOT " + slot + " IMPORTING " + ask(old.port(), "CLUSTER MYID"));
-                    for (var each : List.of(added, old)) ask(each.port(), "CLUSTER SETSLOT " + slot + " NODE " + addedId);
+                    for (var each : List.of(added, old))
+                        ask(each.port(), "CLUSTER SETSLOT " + slot + " NODE " + addedId);
                     long looks = looksAt(old);
                     MoveInTest.await(() -> looksAt(old) > looks + 1);
                 }
                 assertThat(switchOver(following, 0)).contains("2 keys are equal");
             }
-            for (var each : List.of(old, added)) assertThat(ask(each.port(), "INFO stats")).contains("sync_full:1\r");
+            for (var each : List.of(old, added))
+                assertThat(ask(each.port(), "INFO stats")).contains("sync_full:1\r");
             assertThat(ask(port, "MGET {a}1 {a}2")).isEqualTo("[1, 2]");
         }
     }
@@ -184,7 +186,8 @@ class SuccessTest {
             source.run("SADD", "hot:set", "a", "b");
             try (var following = follow(source)) {
                 for (int i = 0; i < 300; i++) source.run("PFADD", "visitors", "" + i);
-                for (String line : List.of("PFCOUNT visitors", "INCR hot:n", "HSET hot:h f v", "SET k 1", "DEL k foreign"))
+                for (String line :
+                        List.of("PFCOUNT visitors", "INCR hot:n", "HSET hot:h f v", "SET k 1", "DEL k foreign"))
                     ask(source.port(), line);
                 assertThat(switchOver(following, 0)).contains("4 keys are equal");
             }
@@ -216,7 +219,9 @@ class SuccessTest {
         assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
         try (var source = redis()) {
             source.run("SET", "key", "piped");
-            Process writer = new ProcessBuilder("sh", "-c", "exec redis-cli -p $0 --rdb - >$1", "" + source.port(), pipe).start();
+            Process writer = new ProcessBuilder(
+                            "sh", "-c", "exec redis-cli -p $0 --rdb - >$1", "" + source.port(), pipe)
+                    .start();
             try {
                 end(importing(pipe), 0);
             } finally {
@@ -230,7 +235,8 @@ class SuccessTest {
         return RedisServer.startOf(
                 "QUORATE_NEWEST_REDIS",
                 Files.createTempDirectory(folder, "redis"),
-                Stream.concat(Stream.of("--repl-diskless-sync-delay", "0"), Stream.of(options)).toArray(String[]::new));
+                Stream.concat(Stream.of("--repl-diskless-sync-delay", "0"), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     private RedisServer clusterNode() throws IOException {
@@ -249,7 +255,8 @@ class SuccessTest {
     }
 
     private NodeProcess follow(RedisServer source, String... options) throws IOException {
-        NodeProcess following = importing(source, Stream.concat(Stream.of("--follow"), Stream.of(options)).toArray(String[]::new));
+        NodeProcess following = importing(
+                source, Stream.concat(Stream.of("--follow"), Stream.of(options)).toArray(String[]::new));
         following.awaitLine(line -> line.startsWith("caught up"));
         return following;
     }
