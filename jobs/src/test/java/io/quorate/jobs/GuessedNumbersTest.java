@@ -146,6 +146,65 @@ class GuessedNumbersTest {
                 .endsWith("1");
     }
 
+    @Test
+    void aListDoesNotBecomeOneNumber() throws IOException {
+        String query = "SELECT rooms FROM " + file("in.csv", "k,rooms\n0,\"101,102\"\n1,\"201,202,203\"\n2,104\n")
+                + " WHERE k = 0";
+        assertThat(run("sql", query).refusal()).contains("'101,102', which may be a list", "--text rooms");
+        assertThat(run("sql", query, "--text", "rooms").lines()).endsWith("101,102");
+        assertThat(run("sql", query, "--decimal", "point").lines()).endsWith("101102");
+    }
+
+    @Test
+    void codesDoNotMergeButStillHaveASum() throws IOException {
+        String table = table("codes", "250", "250.0", "250.00", "0.05");
+        for (String input : new String[] {table, file("in.csv", "k,v\n0,250\n1,250.0\n2,250.00\n3,0.05\n")}) {
+            assertThat(run("sql", "SELECT count(DISTINCT v) FROM " + input).refusal())
+                    .contains("250 and 250.0 and 250.00", "text");
+            assertThat(run("sql", "SELECT v FROM " + input).status()).isOne();
+            assertThat(run("sql", "SELECT sum(v) FROM " + input).lines()).endsWith("750.05");
+        }
+    }
+
+    @Test
+    void anEmptyFieldDoesNotOrderNumbersAsText() {
+        String max = "SELECT max(v) FROM " + table("gaps", "9.5", "", "100.00");
+        assertThat(run("sql", max).refusal()).contains("empty fields", "number-columns=v", "text-columns=v");
+        assertThat(run("sql", max, "--option", "number-columns=v").lines()).endsWith("100.00");
+        assertThat(run("sql", max, "--option", "text-columns=v").lines()).endsWith("9.5");
+    }
+
+    @Test
+    void anOverwriteKeepsJsonRows() {
+        client.tables().create("docs").orThrow();
+        client.write("SET", "docs:1", "{\"price\":9.5}").orThrow();
+        run("sql", "SELECT * FROM docs", "--into", "docs", "--key-column", "_key", "--overwrite")
+                .lines();
+        assertThat(client.read("GET", "docs:1").text()).isEqualTo("{\"price\":9.5}");
+        run("sql", "SELECT * FROM docs", "--into", "docs", "--key-column", "_key", "--overwrite", "--row", "hash")
+                .lines();
+        assertThat(client.read("HGET", "docs:1", "price").text()).isEqualTo("9.5");
+    }
+
+    @Test
+    void timesKeepTheirMicroseconds() {
+        String time = "2026-01-02T03:04:05.123456";
+        Path json = folder.resolve("out.json");
+        run("sql", "SELECT TIMESTAMP_NTZ '" + time + "' AS t", "--output", json.toString())
+                .lines();
+        assertThat(json).content().contains(time);
+        assertThat(run("sql", "SELECT array(TIMESTAMP_NTZ '" + time + "') AS t").out())
+                .contains(time);
+    }
+
+    @Test
+    void aSkippedFileIsNamed() throws IOException {
+        file("_a.csv", "k,v\n0,1\n");
+        file("b.csv", "k,v\n1,2\n");
+        assertThat(run("sql", "SELECT sum(v) FROM '" + folder + "'").err()).contains("_a.csv: skipped", folder + "/*'");
+        assertThat(run("sql", "SELECT sum(v) FROM '" + folder + "/*'").lines()).endsWith("3");
+    }
+
     private static String table(String name, String... values) {
         client.tables().create(name).orThrow();
         for (int i = 0; i < values.length; i++) {

@@ -4,6 +4,8 @@ import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.hex;
 import static org.apache.spark.sql.functions.to_json;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
@@ -33,7 +35,11 @@ public final class Cells {
     }
 
     private static Column asText(Column column, DataType type) {
-        if (type instanceof StructType || type instanceof ArrayType || type instanceof MapType) return to_json(column);
+        if (type instanceof StructType || type instanceof ArrayType || type instanceof MapType) {
+            Map<String, String> times = new HashMap<>(JsonExport.EXACT);
+            times.remove("ignoreNullFields");
+            return to_json(column, times);
+        }
         return type instanceof BinaryType ? hex(column) : column.cast("string");
     }
 }

@@ -29,6 +29,11 @@ final class ColumnSurvey {
     /// Fractions with two places, as prices have them.
     private static final Pattern PRICE = Pattern.compile(".*[.,]\\d\\d");
 
+    /// Numbers that may also be lists, and those of them whose items would have equal lengths.
+    private static final Pattern LIST = Pattern.compile("\\d+(,\\d+)*");
+
+    private static final Pattern EVEN_LIST = Pattern.compile("\\d{3}(,\\d{3})+");
+
     private static final int DATE_CHARS = 10;
 
     /// A value that a message names.
@@ -44,7 +49,7 @@ final class ColumnSurvey {
     private @Nullable Example obstacle;
 
     private @Nullable Example shortened;
-
+    private @Nullable Example withComma;
     private final Numerals numerals = new Numerals();
 
     /// The line of the first fraction that ends in a zero; 0 if there is none.
@@ -56,6 +61,8 @@ final class ColumnSurvey {
     private boolean hasMeasure;
     private boolean hasPrice;
     private boolean hasBareInteger;
+    private boolean hasNoList;
+    private boolean hasUnevenList;
 
     /// @param given the only decimal mark to try, if the user named one
     ColumnSurvey(@Nullable DecimalMark given) {
@@ -130,6 +137,9 @@ final class ColumnSurvey {
     private void seeSpelling(String number, long line) {
         boolean hasPoint = number.contains(".");
         boolean hasComma = number.contains(",");
+        if (hasComma && withComma == null) withComma = new Example(line, number);
+        hasNoList = hasNoList || !isDigits(number) && !LIST.matcher(number).matches();
+        hasUnevenList = hasUnevenList || hasComma && !EVEN_LIST.matcher(number).matches();
         hasBothMarks |= hasPoint && hasComma;
         hasMeasure =
                 hasMeasure || (hasPoint || hasComma) && MEASURE.matcher(number).matches();
@@ -190,6 +200,16 @@ final class ColumnSurvey {
     /// True if the column's mark is certain, and a value is unlike the list 1,2 and the section 1.2.
     boolean showsFractions() {
         return (hasMeasure || hasPrice) && onlyMark().isPresent();
+    }
+
+    /// A value such as 1,250, if all values may also be lists of numbers, and the user has named no mark.
+    Optional<Example> possibleList() {
+        return Optional.ofNullable(isMarkGiven || hasNoList ? null : withComma);
+    }
+
+    /// True if all values with commas are like 101,102. Amounts also begin with one or two digits.
+    boolean hasEvenLists() {
+        return !hasUnevenList;
     }
 
     Numerals numerals() {

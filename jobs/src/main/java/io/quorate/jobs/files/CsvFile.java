@@ -151,6 +151,13 @@ record CsvFile(
                     throw file.refusal(column.zeroAtEndLine(), twinsRefusal(name, two));
                 });
             }
+            boolean isCommaOdd = mark == DecimalMark.POINT || layout.dialect().separator() == ',';
+            column.possibleList().filter(any -> type.isNumber() && isCommaOdd).ifPresent(example -> {
+                String doubt = "column " + name + " has " + InputFile.quote(example.value()) + ", which may be a list";
+                if (column.hasEvenLists()) throw file.refusal(example.line(), doubt + advice(name));
+                notes.add(file.name() + ": " + doubt + ", and is read as " + mark.parse(example.value())
+                        + ": keep the text with --text " + name);
+            });
             column.ambiguity()
                     .filter(example ->
                             mark == DecimalMark.COMMA || example.value().contains(","))
@@ -204,7 +211,7 @@ record CsvFile(
         throw file.refusal(
                 example.line(),
                 InputFile.quote(example.value()) + " may have thousands or a fraction: name the decimal mark with"
-                        + " --decimal point or --decimal comma");
+                        + " --decimal point or --decimal comma, or keep the text with --text");
     }
 
     /// The refusal of two values such as 1.1 and 1.10.

@@ -77,7 +77,7 @@ final class CsvTable {
         var schema = new StructType();
         for (int i = 0; i < names.size(); i++) {
             DataType type = types.get(i).inSpark();
-            Metadata marks = options.decimal == null ? guesses(surveyed, i, type) : Metadata.empty();
+            Metadata marks = options.decimal == null ? guesses(surveyed, i, type, run) : Metadata.empty();
             schema = schema.add(names.get(i), type, true, marks);
         }
         // Each task decodes the text before its piece, so a file has no more pieces than there are cores for it.
@@ -104,7 +104,7 @@ final class CsvTable {
     }
 
     /// The marks of a column whose type is in doubt.
-    private static Metadata guesses(List<CsvFile> surveyed, int column, DataType type) {
+    private static Metadata guesses(List<CsvFile> surveyed, int column, DataType type, Run run) {
         String name = surveyed.get(0).layout().names().get(column);
         var marks = new MetadataBuilder();
         var numerals = new Numerals();
@@ -123,6 +123,12 @@ final class CsvTable {
         numerals.versions()
                 .map(two -> "column " + name + " has " + two + ", which may be versions" + CsvFile.advice(name))
                 .ifPresent(refusal -> marks.putString(Names.VERSIONS, refusal));
+        numerals.codes()
+                .map(all -> CsvFile.twinsRefusal(name, all))
+                .ifPresent(refusal -> marks.putString(Names.CODES, refusal).putString(Names.VERSIONS, refusal));
+        if (numerals.forms().size() == 2) run.note(CsvFile.twinsRefusal(name, String.join(" and ", numerals.forms())));
+        else if (numerals.mayHideForms())
+            run.note("column " + name + " has numbers in several forms, which count as equal" + CsvFile.advice(name));
         numerals.padded().ifPresent(texts -> marks.putStringArray(Names.PADDED, texts.toArray(String[]::new)));
         return marks.build();
     }

@@ -39,6 +39,10 @@ public final class DataFiles {
     private static final Pattern JSON_HEAD =
             Pattern.compile("[\\xef\\xbb\\xbf\\xfe\\xff\\x00\\s]*+(\\[[\\x00\\s]*+)?\\{[\\x00\\s]*+\"");
 
+    /// Hidden files that programs keep beside their data.
+    private static final Pattern BOOKKEEPING = Pattern.compile(
+            "_SUCCESS|_(common_)?metadata|_(started|committed)_.*|\\.DS_Store|\\._.*|\\..*\\.crc|\\.quorate-.*");
+
     private static final int NOTES_MAX = 10;
 
     private enum Format {
@@ -183,7 +187,9 @@ public final class DataFiles {
                 system.exists(path) ? new FileStatus[] {system.getFileStatus(path)} : system.globStatus(path);
         if (found == null || found.length == 0) throw new Refusal(name + ": no such file or folder");
         List<Path> paths = new ArrayList<>();
-        for (FileStatus status : found) collect(status, system, paths);
+        List<String> notes = new ArrayList<>();
+        for (FileStatus status : found) collect(status, system, paths, notes);
+        note(notes, run);
         if (paths.isEmpty()) throw new Refusal(name + ": the folder has no files with data");
         var hadoop = new SerializableConfiguration(run.context().hadoopConfiguration());
         return paths.stream()
@@ -192,16 +198,23 @@ public final class DataFiles {
                 .toList();
     }
 
-    private static void collect(FileStatus status, FileSystem system, List<Path> paths) throws IOException {
+    private static void collect(FileStatus status, FileSystem system, List<Path> paths, List<String> notes)
+            throws IOException {
         if (!status.isDirectory()) {
             paths.add(status.getPath());
             return;
         }
-        FileStatus[] children = system.listStatus(status.getPath(), child -> !Locations.isHidden(child));
+        FileStatus[] children = system.listStatus(status.getPath());
         Arrays.sort(children, Comparator.comparing(FileStatus::getPath));
         for (FileStatus child : children) {
             // Spark leaves an empty file for a partition without rows.
-            if (child.isDirectory() || child.getLen() > 0) collect(child, system, paths);
+            if (!child.isDirectory() && child.getLen() == 0) continue;
+            Path path = child.getPath();
+            if (!Locations.isHidden(path)) collect(child, system, paths, notes);
+            else if (!BOOKKEEPING.matcher(path.getName()).matches())
+                notes.add(path.toUri().getPath() + ": skipped, because its name begins with "
+                        + path.getName().charAt(0) + ": rename it, or read it by its name or by a pattern such as '"
+                        + status.getPath().toUri().getPath() + "/*'");
         }
     }
 

@@ -41,7 +41,7 @@ public final class InputForms {
     }
 
     /// Refuses a column that may have versions, for an output that would make numbers of them.
-    static void refuseVersions(StructField field) {
+    public static void refuseVersions(StructField field) {
         if (field.metadata().contains(Names.VERSIONS))
             throw new Refusal(field.metadata().getString(Names.VERSIONS));
     }
@@ -83,6 +83,7 @@ public final class InputForms {
     }
 
     private static boolean isMarked(StructField field) {
-        return Stream.of(Names.PADDED, Names.VERSIONS, DataFiles.QUOTED_NUMBERS).anyMatch(field.metadata()::contains);
+        return Stream.of(Names.PADDED, Names.VERSIONS, Names.GAPS, DataFiles.QUOTED_NUMBERS)
+                .anyMatch(field.metadata()::contains);
     }
 }

@@ -20,8 +20,10 @@ import org.apache.spark.sql.types.StructField;
 /// A result as JSON lines. Decimals keep their [InputForms].
 final class JsonExport {
     /// Options for Spark, which by default leaves out nulls, and cuts times to milliseconds.
-    private static final Map<String, String> EXACT =
-            Map.of("ignoreNullFields", "false", "timestampFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSSSSXXX");
+    static final Map<String, String> EXACT = Map.of(
+            "ignoreNullFields", "false",
+            "timestampFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSSSSXXX",
+            "timestampNTZFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSSSS");
 
     private JsonExport() {}
 

@@ -15,12 +15,25 @@ import org.apache.spark.sql.catalyst.expressions.Attribute;
 import org.apache.spark.sql.catalyst.expressions.CreateNamedStruct;
 import org.apache.spark.sql.catalyst.expressions.EqualTo;
 import org.apache.spark.sql.catalyst.expressions.Expression;
+import org.apache.spark.sql.catalyst.expressions.GreaterThan;
+import org.apache.spark.sql.catalyst.expressions.GreaterThanOrEqual;
+import org.apache.spark.sql.catalyst.expressions.Greatest;
 import org.apache.spark.sql.catalyst.expressions.In;
 import org.apache.spark.sql.catalyst.expressions.IsNotNull;
 import org.apache.spark.sql.catalyst.expressions.IsNull;
+import org.apache.spark.sql.catalyst.expressions.Least;
+import org.apache.spark.sql.catalyst.expressions.LessThan;
+import org.apache.spark.sql.catalyst.expressions.LessThanOrEqual;
+import org.apache.spark.sql.catalyst.expressions.SortOrder;
 import org.apache.spark.sql.catalyst.expressions.TypeOf;
+import org.apache.spark.sql.catalyst.expressions.aggregate.AggregateExpression;
 import org.apache.spark.sql.catalyst.expressions.aggregate.Count;
+import org.apache.spark.sql.catalyst.expressions.aggregate.Max;
+import org.apache.spark.sql.catalyst.expressions.aggregate.MaxBy;
+import org.apache.spark.sql.catalyst.expressions.aggregate.Min;
+import org.apache.spark.sql.catalyst.expressions.aggregate.MinBy;
 import org.apache.spark.sql.catalyst.plans.logical.Aggregate;
+import org.apache.spark.sql.catalyst.plans.logical.Distinct;
 import org.apache.spark.sql.catalyst.plans.logical.Filter;
 import org.apache.spark.sql.catalyst.plans.logical.GlobalLimit;
 import org.apache.spark.sql.catalyst.plans.logical.Join;
@@ -61,7 +74,25 @@ final class GuessedColumns {
             IsNull.class,
             TypeOf.class);
 
+    /// Expressions whose result differs between numbers and their texts.
+    private static final List<Class<?>> ORDERING = List.of(
+            Max.class,
+            Min.class,
+            MaxBy.class,
+            MinBy.class,
+            Greatest.class,
+            Least.class,
+            SortOrder.class,
+            GreaterThan.class,
+            GreaterThanOrEqual.class,
+            LessThan.class,
+            LessThanOrEqual.class);
+
     private final List<StructField> result;
+    private final List<Attribute> ordered = new ArrayList<>();
+
+    /// The columns whose equal values the query joins, groups or counts once.
+    private final List<Attribute> matched = new ArrayList<>();
 
     /// The operands of all other expressions.
     private final List<Attribute> operands = new ArrayList<>();
@@ -86,11 +117,15 @@ final class GuessedColumns {
 
     /// Refuses a query whose result depends on a guess between text and numbers.
     void refuseDoubtfulUse() {
-        for (Attribute column : operands) {
-            if (column.metadata().contains(DataFiles.QUOTED_NUMBERS)) {
-                throw new Refusal(column.metadata().getString(DataFiles.QUOTED_NUMBERS));
-            }
-        }
+        refuseAny(operands, DataFiles.QUOTED_NUMBERS);
+        refuseAny(ordered, Names.GAPS);
+        refuseAny(matched, Names.CODES);
+    }
+
+    private static void refuseAny(List<Attribute> columns, String mark) {
+        for (Attribute column : columns)
+            if (column.metadata().contains(mark))
+                throw new Refusal(column.metadata().getString(mark));
     }
 
     /// @param isStored whether the result goes to a table, where `1.0` in place of `1` is a change, too
@@ -118,10 +153,19 @@ final class GuessedColumns {
     }
 
     private void addOperands(Expression expression) {
+        if (expression instanceof EqualTo
+                || expression instanceof In
+                || expression instanceof AggregateExpression aggregate && aggregate.isDistinct())
+            addMatched(expression);
         for (Expression child : CollectionConverters.asJava(expression.children())) {
             if (child instanceof Attribute column && !NEUTRAL.contains(expression.getClass())) operands.add(column);
+            if (child instanceof Attribute column && ORDERING.contains(expression.getClass())) ordered.add(column);
             addOperands(child);
         }
+    }
+
+    private void addMatched(Expression expression) {
+        matched.addAll(CollectionConverters.asJava(expression.references().toSeq()));
     }
 
     private void visit(LogicalPlan step) {
@@ -134,6 +178,9 @@ final class GuessedColumns {
                 used.addAll(CollectionConverters.asJava(value.references().toSeq()));
             }
         }
+        if (step instanceof Aggregate groups)
+            CollectionConverters.asJava(groups.groupingExpressions()).forEach(this::addMatched);
+        if (step instanceof Distinct) matched.addAll(CollectionConverters.asJava(step.output()));
         boolean isSimple = SIMPLE_STEPS.contains(step.getClass());
         for (LogicalPlan input : inputs) {
             if (!isSimple) used.addAll(CollectionConverters.asJava(input.output()));

@@ -3,6 +3,7 @@ package io.quorate.jobs.query;
 import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.lit;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.jobs.files.Cells;
 import io.quorate.jobs.files.InputForms;
 import io.quorate.jobs.files.OutputFile;
@@ -11,6 +12,7 @@ import io.quorate.jobs.run.Figures;
 import io.quorate.jobs.run.Run;
 import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
+import io.quorate.spark.store.RowKind;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -65,11 +67,18 @@ public final class SqlCommand implements Callable<Integer> {
             description = "With CSV output: put no apostrophe before text that a spreadsheet would run, such as =1+1.")
     private boolean dropsFormulaGuard;
 
-    @Option(names = "--into", paramLabel = "TABLE", description = "Write all rows to a table, as hashes.")
+    @Option(names = "--into", paramLabel = "TABLE", description = "Write all rows to a table.")
     private @Nullable String into;
 
     @Option(names = "--key-column", paramLabel = "COLUMN", description = "With --into: the column with the keys.")
     private @Nullable String keyColumn;
+
+    @Option(
+            names = "--row",
+            paramLabel = "hash|json",
+            description =
+                    "With --into: the kind of the rows (default: hash; with --overwrite, the kind that the table has).")
+    private @Nullable RowKind rowKind;
 
     @Option(names = "--overwrite", description = "Replace the file, or all rows of the table with their TTLs.")
     private boolean overwrites;
@@ -97,11 +106,15 @@ public final class SqlCommand implements Callable<Integer> {
         checkOptions();
         OutputFile file = output == null ? null : new OutputFile(output, overwrites);
         if (file != null && dropsFormulaGuard) file.dropFormulaGuard();
-        if (into != null) inputs.store.connect().close(); // fails before the work, not after it
+        if (into != null) {
+            try (QuorateClient client = inputs.store.connect()) { // fails before the work, not after it
+                if (rowKind == null) rowKind = overwrites ? StoredRows.kindOf(client, into) : RowKind.HASH;
+            }
+        }
         try (Run run = Run.start(spark, spec.commandLine())) {
             var sources = new Sources(run, inputs);
             if (file == null && into == null && !ALL_BUT_SOME.matcher(query).find()) sources.sample(SHOWN_SAMPLE_ROWS);
-            Dataset<Row> rows = into == null
+            Dataset<Row> rows = rowKind != RowKind.HASH
                     ? Query.rows(query, run.spark(), sources)
                     : Query.rowsToStore(query, run.spark(), sources);
             sources.refuseUnusedOptions();
@@ -120,6 +133,8 @@ public final class SqlCommand implements Callable<Integer> {
         refuseIf(output != null && into != null, "--output and --into exclude each other");
         refuseIf((into == null) != (keyColumn == null), "--into and --key-column need each other");
         refuseIf(into == null && (ttl != null || ttlColumn != null), "--ttl and --ttl-column need --into");
+        refuseIf(rowKind != null && into == null, "--row needs --into");
+        refuseIf(rowKind == RowKind.STREAM, "--row must be hash or json");
         refuseIf(ttl != null && ttlColumn != null, "--ttl and --ttl-column exclude each other");
         refuseIf(overwrites && !writes, "--overwrite needs --output or --into");
         refuseIf(dropsFormulaGuard && output == null, "--no-formula-guard needs a CSV file as output");
@@ -136,8 +151,11 @@ public final class SqlCommand implements Callable<Integer> {
         Map<String, String> options = new HashMap<>(inputs.store.forConnector());
         if (ttl != null) options.put("ttl", ttl);
         if (ttlColumn != null) options.put("ttl-column", ttlColumn);
-        InputForms.asText(rows)
-                .observe(observed, count(lit(1)).as("rows"))
+        options.put("row", String.valueOf(rowKind));
+        // JSON would put quotes around a number that has become text.
+        if (rowKind == RowKind.JSON) List.of(rows.schema().fields()).forEach(InputForms::refuseVersions);
+        Dataset<Row> stored = rowKind == RowKind.JSON ? rows : InputForms.asText(rows);
+        stored.observe(observed, count(lit(1)).as("rows"))
                 .write()
                 .format("quorate")
                 .options(options)

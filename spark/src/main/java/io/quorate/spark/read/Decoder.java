@@ -29,6 +29,7 @@ import org.apache.spark.sql.catalyst.expressions.GenericInternalRow;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.NullType;
+import org.apache.spark.sql.types.NumericType;
 import org.apache.spark.unsafe.types.UTF8String;
 import org.jspecify.annotations.Nullable;
 
@@ -279,6 +280,10 @@ final class Decoder {
     private @Nullable Object value(int index, DataType type) {
         Object value = raw[index];
         if (value == null) return null;
+        if (value instanceof byte[] text
+                && text.length == 0
+                && type instanceof NumericType
+                && options.numberColumns().stream().anyMatch(names.get(index)::equalsIgnoreCase)) return null;
         // Keys are read exactly, so that the lookup of 7 need not find the key 007.
         boolean exact = query.isInferred() || index == keyIndex;
         try {

@@ -139,7 +139,9 @@ public final class Sample implements Serializable {
             String name = options.column(found, given);
             Shape shape = fields.get(name);
             if (shape == null) continue; // the options of a join hold for all its tables
-            if (!(structOf(columns).apply(name).dataType() instanceof NumericType)) {
+            if (shape.hasGaps() && structOf(columns).apply(name).metadata().contains(Names.GAPS)) {
+                shape.forgetEmpty();
+            } else if (!(structOf(columns).apply(name).dataType() instanceof NumericType)) {
                 throw new IllegalArgumentException("number-columns: '" + given + "' is no column of numbers");
             }
             columns.put(name, column(name, shape, false));
@@ -182,18 +184,28 @@ public final class Sample implements Serializable {
         if (shape.changesForms() && kind == RowKind.HASH)
             remarks.putString(Names.FORMS_PREFIX, options.keys().prefix());
         if (isGuessed && shape.type() instanceof DecimalType) markForms(name, shape.numerals(), remarks);
+        if (shape.hasGaps())
+            remarks.putString(
+                    Names.GAPS,
+                    "column '" + name + "' has numbers and empty fields" + advice(name) + ", where those are NULL");
         shape.oddValue().ifPresent(value -> remarks.putString(Names.ODD_VALUE, value));
         return DataTypes.createStructField(name, shape.type(), true, remarks.build());
     }
 
+    private static String advice(String name) {
+        return ": keep the text with the option text-columns=" + name + ", or read numbers with number-columns=" + name;
+    }
+
     private void markForms(String name, Numerals numerals, MetadataBuilder remarks) {
         String start = "column '" + name + "' has ";
-        String advice = ": keep the text with the option text-columns=" + name
-                + ", or read numbers with number-columns=" + name;
+        String advice = advice(name);
         numerals.twins()
                 .ifPresent(two -> remarks.putString(Names.TWINS, start + two + ", which are one number" + advice));
         numerals.versions()
                 .ifPresent(two -> remarks.putString(Names.VERSIONS, start + two + ", which may be versions" + advice));
+        numerals.codes()
+                .map(all -> start + all + ", which are one number" + advice)
+                .ifPresent(refusal -> remarks.putString(Names.CODES, refusal).putString(Names.VERSIONS, refusal));
         if (isPartial) return;
         numerals.padded().ifPresent(texts -> remarks.putStringArray(Names.PADDED, texts.toArray(String[]::new)));
     }

@@ -20,6 +20,12 @@ public final class Names {
     /// The entry in the metadata of an inferred column that has numbers, but is text: the value that is the cause.
     public static final String ODD_VALUE = "quorate.odd-value";
 
+    /// The metadata of a column whose numbers may be codes: the refusal of a query that groups or matches them.
+    public static final String CODES = "quorate.codes";
+
+    /// The metadata of a column that only empty fields make text: the refusal of a query that orders it.
+    public static final String GAPS = "quorate.gaps";
+
     /// The entry in the metadata of an inferred column that would make one number of two versions: the refusal.
     public static final String TWINS = "quorate.twins";
 

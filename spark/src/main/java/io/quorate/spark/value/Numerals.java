@@ -2,9 +2,13 @@ package io.quorate.spark.value;
 
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -70,6 +74,33 @@ public final class Numerals implements Serializable {
                         .filter(scale -> scale > number.scale() && has(number.setScale(scale)))
                         .map(scale -> number + " and " + number.setScale(scale)))
                 .findFirst();
+    }
+
+    /// The most ways in which one of the kept numbers is written, as 250, 250.0 and 250.00.
+    public List<String> forms() {
+        Map<BigDecimal, List<String>> byNumber = new TreeMap<>();
+        for (long code : codes) {
+            BigDecimal number = numberOf(code);
+            byNumber.computeIfAbsent(number, any -> new ArrayList<>()).add(number.toPlainString());
+        }
+        return byNumber.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    /// One number in three or more forms, as codes have them. Amounts seldom have more than two.
+    public Optional<String> codes() {
+        return Optional.of(forms()).filter(all -> all.size() > 2).map(all -> String.join(" and ", all));
+    }
+
+    /// Whether some numerals were not kept, and a kept one has zeros at its end that others lack.
+    public boolean mayHideForms() {
+        List<BigDecimal> all = LongStream.of(codes).mapToObj(Numerals::numberOf).toList();
+        return !isComplete
+                && all.stream().anyMatch(number -> number.scale() == 1)
+                && all.stream()
+                        .anyMatch(number -> number.scale()
+                                > Math.max(1, number.stripTrailingZeros().scale()));
     }
 
     /// Two values that may be versions of one series, and that no format of numbers writes both, as "1.9 and 1.10".

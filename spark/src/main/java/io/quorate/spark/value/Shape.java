@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.DecimalType;
+import org.apache.spark.sql.types.NumericType;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.unsafe.types.UTF8String;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class Shape implements Serializable {
 
     private boolean hasScalars;
     private boolean hasNumbers;
+    private boolean hasEmpty;
     private boolean isBinary;
     private boolean isBoolean = true;
     private boolean isWhole = true;
@@ -54,6 +56,8 @@ public final class Shape implements Serializable {
 
     /// Adds the value of a field, or a key.
     public void add(byte[] text) {
+        hasEmpty |= text.length == 0;
+        if (text.length == 0) return;
         isBinary |= !UTF8String.fromBytes(text).isValid();
         String string = new String(text, UTF_8);
         addScalar(string);
@@ -85,6 +89,7 @@ public final class Shape implements Serializable {
     public void add(Shape other) {
         hasScalars |= other.hasScalars;
         hasNumbers |= other.hasNumbers;
+        hasEmpty |= other.hasEmpty;
         isBinary |= other.isBinary;
         isBoolean &= other.isBoolean;
         isWhole &= other.isWhole;
@@ -111,6 +116,20 @@ public final class Shape implements Serializable {
 
     /// The type of all values so far; a string if there are none, or no other type has them all.
     public DataType type() {
+        return hasEmpty && !isBinary ? DataTypes.StringType : typeWithoutEmpty();
+    }
+
+    /// Whether only empty fields keep the column from being one of numbers.
+    public boolean hasGaps() {
+        return hasEmpty && typeWithoutEmpty() instanceof NumericType;
+    }
+
+    /// Has empty fields count as nulls.
+    public void forgetEmpty() {
+        hasEmpty = false;
+    }
+
+    private DataType typeWithoutEmpty() {
         if (!hasScalars && elements != null && members == null) return DataTypes.createArrayType(elements.type());
         if (!hasScalars && elements == null && members != null && !members.isEmpty() && members.size() <= MEMBERS_MAX) {
             var struct = new StructType();
@@ -143,7 +162,8 @@ public final class Shape implements Serializable {
 
     /// The value, in quotes, because of which a column with numbers is text.
     public Optional<String> oddValue() {
-        return Optional.ofNullable(oddValue).filter(any -> hasNumbers && type().equals(DataTypes.StringType));
+        return Optional.ofNullable(hasGaps() ? "''" : oddValue)
+                .filter(any -> hasNumbers && type().equals(DataTypes.StringType));
     }
 
     private void addScalar(String text) {
