@@ -39,6 +39,9 @@ final class SizeCommand extends ReportCommand {
     /// The replicas in `bench cluster`.
     private static final int MEASURED_REPLICAS = 3;
 
+    /// Two shards read 1.89 times as fast as one: docs/reference/performance.md.
+    private static final String SERIAL_SHARE = "0.06";
+
     private static final double MONTH = Hazard.YEAR / 12;
 
     @CommandLine.Mixin
@@ -58,6 +61,13 @@ final class SizeCommand extends ReportCommand {
 
     @Option(names = "--cores", paramLabel = "N", description = "Cores of a node (default: ${DEFAULT-VALUE}).")
     private String coresText = "4";
+
+    @Option(
+            names = "--serial-share",
+            paramLabel = "N",
+            description = "Part of a node's work that more cores do not speed up, 0 to 1 (default: " + SERIAL_SHARE
+                    + ", from the manual's run of quorate bench cores).")
+    private @Nullable String serialText;
 
     @Option(names = "--disk", paramLabel = "SIZE", description = "Disk of a node (default: ${DEFAULT-VALUE}).")
     private String diskText = "1tib";
@@ -92,6 +102,8 @@ final class SizeCommand extends ReportCommand {
         double writes = Units.number("--writes", Objects.requireNonNullElse(writesText, "0"), 0, 1e10);
         double requestBytes = Units.bytes("--request-bytes", requestText, 1, 512 << 20);
         int cores = Units.count("--cores", coresText, 1, 1_024);
+        double serial = Units.number("--serial-share", Objects.requireNonNullElse(serialText, SERIAL_SHARE), 0, 1);
+        double gain = cores / (1 + serial * (cores - 1));
         double disk = Units.bytes("--disk", diskText, 1 << 30, 0x1p50);
         double price = Units.number("--price", priceText, 0, 1_000);
         var costs = new Costs(files);
@@ -139,7 +151,7 @@ final class SizeCommand extends ReportCommand {
         }
         double data =
                 given.bytes().values().stream().mapToDouble(Double::doubleValue).sum();
-        long forLoad = spread * ((long) Math.ceil(clusterCores / USED / cores) + 1);
+        long forLoad = spread * ((long) Math.ceil(clusterCores / USED / gain) + 1);
         long forData = spread * (long) Math.ceil(stored / USED / disk);
         long forNetwork = spread * (long) Math.ceil(carried / USED / network);
         long forCopies = Math.max(
@@ -158,6 +170,13 @@ final class SizeCommand extends ReportCommand {
         report.say(Figure.number(reads) + " reads and " + Figure.number(writes) + " writes a second, on "
                 + Figure.bytes(data) + " of data. A node has " + cores + " cores and " + Figure.bytes(disk)
                 + ", of which " + Math.round(100 * USED) + " % are planned for.");
+        report.put("serial-share", Figure.number(serial))
+                .put("effective-cores", Figure.number(gain))
+                .say("By Amdahl's law these cores do the work of " + Figure.number(gain) + ", at a serial share of "
+                        + Figure.number(100 * serial) + " %"
+                        + (serialText == null
+                                ? ". That was measured for reads on two cores; writes may gain less. Measure your nodes with quorate bench cores, and give --serial-share."
+                                : "."));
         Report.Rows rows = report.table("needs", "for", "nodes", "reason");
         rows.add("the load", Figure.count(forLoad), Figure.number(clusterCores) + " busy cores, and one node may fail");
         rows.add("the data", Figure.count(forData), Figure.bytes(stored) + " in all copies");

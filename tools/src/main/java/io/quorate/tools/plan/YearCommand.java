@@ -155,6 +155,15 @@ final class YearCommand extends ReportCommand {
         }
         if (cluster.tables().stream().anyMatch(table -> table.durability() == Durability.BUFFERED))
             report.say("With durability=buffered, a loss of power may also cost the last second of writes.");
+        double wipes = hazards.stream()
+                .filter(Hazard::wipes)
+                .mapToDouble(hazard -> hazard.perMachine(fleet))
+                .sum();
+        report.put("wipes-per-node", Figure.number(wipes))
+                .say("In a year " + Figure.number(100 * wipes)
+                        + " % of the nodes lose their data. The usual rate of disks is"
+                        + " that of Backblaze's Drive Stats for 2024, with one disk a node; the other usual rates are from"
+                        + " Jeff Dean's talk at LADIS 2009.");
         report.say(
                 "Each zone is a data centre of its own, in which the nodes stand side by side. A failed disk wipes its node. Among "
                         + Figure.count(fleet) + " machines:");

@@ -81,6 +81,20 @@ class PlanTest {
     }
 
     @Test
+    void moreCoresGainLessAndFewDisksFail() {
+        assertThat(Run.json("plan size --writes 1m --cores 64").getDouble("effective-cores"))
+                .isBetween(13.0, 14.0);
+        assertThat(Run.json("plan size --writes 1m --cores 64").getInt("nodes"))
+                .isGreaterThan(2
+                        * Run.json("plan size --writes 1m --cores 64 --serial-share 0")
+                                .getInt("nodes"));
+        assertThat(Hazard.USUAL)
+                .filteredOn(Hazard::wipes)
+                .singleElement()
+                .satisfies(disk -> assertThat(disk.perMachine(1_800)).isBetween(0.015, 0.016));
+    }
+
+    @Test
     void theSizeFollowsABenchmark(@TempDir Path folder) throws IOException {
         var table = new FigureTable("row", "store", "/s", "p50/p99/p99.9 us", "CPU s/M");
         table.add(List.of("write 64", "quorate", "10.0k [9.00k-11.0k]", "1/2/3", "200.0"));
@@ -91,7 +105,7 @@ class PlanTest {
                         folder.resolve("markdown"), table.markdown().replace("\n", "\r\n"), StandardCharsets.UTF_16));
         for (Path file : files) {
             // 20 busy cores are half of ten nodes, and one more may fail.
-            assertThat(Run.json("plan size --writes 100k --cores 4 --bench", file.toString())
+            assertThat(Run.json("plan size --writes 100k --cores 4 --serial-share 0 --bench", file.toString())
                             .getInt("nodes"))
                     .isEqualTo(11);
         }
