@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Gatherers;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
@@ -200,6 +201,40 @@ class S3BackupTest {
                     .contains("ranged:k199", "ranged:k2");
         } finally {
             stop(restored);
+        }
+    }
+
+    @Test
+    @Tag("faults")
+    void outagesAreWaitedOutAndMissingPartsOfTheProtocolWorkedAround() throws Exception {
+        Node node = single(folder.resolve("old"), "backup.every=1s", "backup.keep=1", "backup.alarm-after=1h");
+        try (var store = new FaultyStore(s3.port());
+                var client = new RespClient(node.port())) {
+            System.setProperty("aws.endpointUrl", store.endpoint());
+            client.call("SET", "k", "v");
+            // More failures than the library repeats by itself.
+            var left = new AtomicInteger(9);
+            store.answer(head -> head.contains(".zst ") && left.getAndDecrement() > 0 ? 503 : 0);
+            assertThat(client.ask("BACKUP", at("outage"))).isEqualTo("OK");
+            assertThat(left.getAndSet(9)).isNegative();
+            assertThat(S3Restore.toSingleNode(S3Address.parse(at("outage")), folder.resolve("new"))
+                            .keyCount())
+                    .isOne();
+
+            store.answer(head -> head.matches("(?s)PUT \\S*/BACKUP .*") ? 403 : 0);
+            assertThat(client.ask("BACKUP", at("refused"))).asString().contains("no backup was made", "403");
+            assertThat(s3.keys("refused/")).noneMatch(key -> key.endsWith(".zst"));
+
+            store.answer(head -> head.matches("(?is)POST .*|DELETE .*|.*if-none-match: .*") ? 501 : 0);
+            client.call("CONFIG", "SET", "backup.to", at("plain"));
+            while (!client.text("INFO").contains("cannot be deleted") && !Thread.interrupted()) {}
+            String first = s3.keys("plain/").getFirst();
+            store.answer(head -> head.matches("(?is)POST .*|.*if-none-match: .*") ? 501 : 0);
+            while (client.text("INFO").contains("cannot be deleted") && !Thread.interrupted()) {}
+            assertThat(s3.keys("plain/")).doesNotContain(first).anyMatch(key -> key.endsWith("/BACKUP"));
+        } finally {
+            stop(node);
+            s3.properties().forEach(System::setProperty);
         }
     }
 

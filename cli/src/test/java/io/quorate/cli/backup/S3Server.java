@@ -109,6 +109,10 @@ public final class S3Server implements AutoCloseable {
                 "AWS_ENDPOINT_URL", endpoint.toString(), "AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
     }
 
+    int port() {
+        return endpoint.getPort();
+    }
+
     /// The same as system properties.
     Map<String, String> properties() {
         return Map.of("aws.endpointUrl", endpoint.toString(), "aws.accessKeyId", KEY, "aws.secretAccessKey", SECRET);

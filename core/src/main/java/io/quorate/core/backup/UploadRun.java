@@ -43,11 +43,14 @@ public final class UploadRun {
     /// Interval at which all copies are told to keep the views of the cut.
     private static final long KEEP_NANOS = 60_000_000_000L;
 
-    /// Times without any progress, as in [BackupRun]. An object store may take long to fail.
+    /// Times without any progress, as in [BackupRun].
     private static final long OUTAGE_NANOS = 10_000_000_000L;
 
     private static final long VIEW_LOST_NANOS = 20_000_000_000L;
     private static final long PATIENCE_NANOS = 90_000_000_000L;
+
+    /// The same while a node waits for the object store: longer than that node does, so that another gets its turn.
+    private static final long STORE_NANOS = 420_000_000_000L;
 
     /// Most cuts after the first: because tables or spans have changed, and because views were lost.
     private static final int CHANGES_MAX = 20;
@@ -313,7 +316,7 @@ public final class UploadRun {
             if (++lossCount > LOSSES_MAX || !needed.getFirst().failures.isEmpty())
                 fail(whatIsMissing(needed.getFirst()));
             else cut();
-        } else if (stalledNanos > PATIENCE_NANOS) {
+        } else if (stalledNanos > (isAnyOpen ? STORE_NANOS : PATIENCE_NANOS)) {
             fail(whatIsMissing(needed.getFirst()));
         } else {
             return true;

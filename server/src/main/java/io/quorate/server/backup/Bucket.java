@@ -1,5 +1,14 @@
 package io.quorate.server.backup;
 
+import static java.net.HttpURLConnection.HTTP_BAD_GATEWAY;
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_CLIENT_TIMEOUT;
+import static java.net.HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+import static java.net.HttpURLConnection.HTTP_NOT_IMPLEMENTED;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
 import io.quorate.server.config.S3Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +31,7 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -45,7 +56,7 @@ public final class Bucket implements AutoCloseable {
     /// Most objects that one request deletes.
     private static final int DELETIONS_MAX = 1_000;
 
-    /// Time for a request with all its retries.
+    /// Time for a request with the library's own retries.
     private static final Duration CALL_MAX = Duration.ofSeconds(60);
 
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
@@ -53,6 +64,17 @@ public final class Bucket implements AutoCloseable {
     private interface Call<T> {
         T on(S3Client client) throws IOException;
     }
+
+    /// The store has refused the only attempt of a request, which so has had no effect.
+    static final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private RefusedException(IOException refusal) {
+            super(refusal.getMessage(), refusal.getCause());
+        }
+    }
+
+    private final Outages outages = new Outages();
 
     /// Null until the first request: most nodes never load the library.
     private @Nullable S3Client client;
@@ -83,8 +105,24 @@ public final class Bucket implements AutoCloseable {
 
     /// Stores an object.
     ///
-    /// @param mustBeNew whether an object of that name makes the request fail
+    /// @param mustBeNew whether an object of that name makes the request fail, if the store has conditional writes
     void put(S3Address place, String name, byte[] content, boolean mustBeNew) throws IOException {
+        try {
+            send(place, name, content, mustBeNew);
+        } catch (IOException failure) {
+            if (!mustBeNew || !isUnsupported(failure)) throw failure;
+            send(place, name, content, false);
+        }
+    }
+
+    /// True for the ways in which stores refuse a part of the protocol that they lack.
+    private static boolean isUnsupported(IOException failure) {
+        return failure.getCause() instanceof S3Exception refusal
+                && Set.of(HTTP_BAD_REQUEST, HTTP_BAD_METHOD, HTTP_NOT_IMPLEMENTED)
+                        .contains(refusal.statusCode());
+    }
+
+    private void send(S3Address place, String name, byte[] content, boolean mustBeNew) throws IOException {
         call(
                 place,
                 s3 -> s3.putObject(
@@ -95,7 +133,7 @@ public final class Bucket implements AutoCloseable {
                         RequestBody.fromBytes(content)));
     }
 
-    /// Passes on the names of the objects below a place that begin with a text.
+    /// Passes on the names of the objects below a place that begin with a text; after an outage, some of them twice.
     void list(S3Address place, String start, Consumer<String> names) throws IOException {
         int length = place.key("").length();
         call(place, s3 -> {
@@ -124,6 +162,26 @@ public final class Bucket implements AutoCloseable {
     }
 
     void delete(S3Address place, List<String> names) throws IOException {
+        try {
+            deleteInBatches(place, names);
+        } catch (IOException failure) {
+            if (!isUnsupported(failure)) throw failure;
+            for (String name : names) deleteOne(place, name);
+        }
+    }
+
+    private void deleteOne(S3Address place, String name) throws IOException {
+        call(place, s3 -> {
+            try {
+                s3.deleteObject(request -> request.bucket(place.bucket()).key(place.key(name)));
+            } catch (NoSuchKeyException _) {
+                // Unlike S3, some stores mind that.
+            }
+            return place;
+        });
+    }
+
+    private void deleteInBatches(S3Address place, List<String> names) throws IOException {
         for (int from = 0; from < names.size(); from += DELETIONS_MAX) {
             List<ObjectIdentifier> some = names.subList(from, Math.min(names.size(), from + DELETIONS_MAX)).stream()
                     .map(name -> ObjectIdentifier.builder().key(place.key(name)).build())
@@ -140,6 +198,41 @@ public final class Bucket implements AutoCloseable {
     }
 
     private <T> T call(S3Address place, Call<T> call) throws IOException {
+        long beganNanos = System.nanoTime();
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                T result = attempt(place, call);
+                outages.answered();
+                return result;
+            } catch (IOException failure) {
+                if (mayPass(failure.getCause())) {
+                    outages.pause(beganNanos, failure);
+                    continue;
+                }
+                boolean isCertain = isFirst
+                        && failure.getCause() instanceof S3Exception refusal
+                        && Objects.requireNonNullElse(refusal.numAttempts(), 1) == 1;
+                throw isCertain ? new RefusedException(failure) : failure;
+            }
+        }
+    }
+
+    private boolean mayPass(@Nullable Throwable failure) {
+        if (failure instanceof S3Exception refusal) {
+            return refusal.isThrottlingException()
+                    || Set.of(
+                                    HTTP_CLIENT_TIMEOUT,
+                                    HTTP_INTERNAL_ERROR,
+                                    HTTP_BAD_GATEWAY,
+                                    HTTP_UNAVAILABLE,
+                                    HTTP_GATEWAY_TIMEOUT)
+                            .contains(refusal.statusCode());
+        }
+        if (failure instanceof IOException || failure instanceof ApiCallTimeoutException) return outages.hasAnswered();
+        return failure != null && mayPass(failure.getCause());
+    }
+
+    private <T> T attempt(S3Address place, Call<T> call) throws IOException {
         try {
             return call.on(client());
         } catch (NoSuchBucketException missing) {

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 /// Called on the shard's thread, except [#close()]. The requests run on threads of their own.
 public final class S3Backups implements ObjectSink, AutoCloseable {
     private static final int THREADS = 4;
+    private static final String LEFT_BEHIND = "; its objects could not be deleted: ";
 
     /// The node whose data, or whose cluster's data, is sent. On the shard's thread.
     public interface Sender {
@@ -125,10 +126,16 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
         private void seal(Inventory inventory, UploadRun.Outcome.Sent sent) {
             aside(
                     () -> {
-                        stored.complete(inventory);
-                        return inventory;
+                        try {
+                            stored.complete(inventory);
+                            return Optional.<String>empty();
+                        } catch (Bucket.RefusedException refused) {
+                            // The refusal may be that of a second request, after the first has arrived.
+                            if (stored.isComplete()) throw refused;
+                            return Optional.of(String.valueOf(refused.getMessage()));
+                        }
                     },
-                    _ -> made(sent),
+                    refusal -> refusal.ifPresentOrElse(this::giveUp, () -> made(sent)),
                     why -> aside(
                             stored::findInventory,
                             found -> {
@@ -145,7 +152,7 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
         }
 
         private void giveUp(String why) {
-            aside(() -> stored.giveUp(id), _ -> refuse(why), _ -> refuse(why));
+            aside(() -> stored.giveUp(id), _ -> refuse(why), cause -> refuse(why + LEFT_BEHIND + cause));
         }
 
         private void made(UploadRun.Outcome.Sent sent) {
@@ -164,6 +171,11 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
         private void refuse(String why) {
             then.accept(new OrderedStore.Outcome.Failed("no backup was made in " + stored.place() + ": " + why));
         }
+    }
+
+    /// True if a backup that has failed for this reason may have left objects.
+    static boolean hasLeftObjects(String why) {
+        return why.startsWith("UNCERTAIN") || why.contains(LEFT_BEHIND);
     }
 
     StoredBackup at(S3Address place) {

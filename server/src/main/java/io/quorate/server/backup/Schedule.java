@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// Makes the scheduled backups, deletes old ones, and raises an alarm if the newest is too old.
 ///
@@ -62,6 +63,9 @@ public final class Schedule {
     private final LongSupplier clock;
     private volatile State state = new State(0, Optional.empty());
 
+    /// The alarm about objects that should be gone, until old backups are deleted again.
+    private volatile Optional<String> litter = Optional.empty();
+
     /// The setting that the fields below are about.
     private String to = "";
 
@@ -83,6 +87,11 @@ public final class Schedule {
         return state;
     }
 
+    /// Any thread may call.
+    public List<String> alarms() {
+        return Stream.concat(state.alarm().stream(), litter.stream()).toList();
+    }
+
     /// To be called once a second.
     public void tick() {
         Configuration configuration = owner.configuration();
@@ -92,6 +101,7 @@ public final class Schedule {
             sinceMillis = now;
             newestMillis = 0;
             lookedMillis = 0;
+            litter = Optional.empty();
             failure = "";
         }
         long every = configuration.get(BackupKeys.EVERY).toMillis();
@@ -130,6 +140,7 @@ public final class Schedule {
                 () -> newest(place, naming.run(), latest),
                 newest -> {
                     newestMillis = newest.millis();
+                    if (!owner.isInCharge()) litter = Optional.empty();
                     long now = clock.getAsLong();
                     if (isDue(now, every) && owner.isInCharge()) make(place, newest.name(), now - now % 1_000);
                     else end("");
@@ -140,15 +151,26 @@ public final class Schedule {
     private void make(S3Address place, String name, long millis) {
         owner.backUp(place.below(folder(millis, name)), outcome -> {
             switch (outcome) {
-                case OrderedStore.Outcome.Failed(String why) -> end(why);
+                case OrderedStore.Outcome.Failed(String why) -> {
+                    if (S3Backups.hasLeftObjects(why))
+                        litter = Optional.of("failed backups leave objects in " + place + ": " + why);
+                    end(why);
+                }
                 case OrderedStore.Outcome.NoSpace(String why) -> end(why);
                 case OrderedStore.Outcome.Done _ -> {
                     newestMillis = millis;
                     long keep = owner.configuration().get(BackupKeys.KEEP);
-                    backups.aside(() -> prune(place, name, millis, keep), _ -> end(""), why -> {
-                        NodeLog.warn("backup.not-removed", "place", place, "why", why);
-                        end("");
-                    });
+                    backups.aside(
+                            () -> prune(place, name, millis, keep),
+                            _ -> {
+                                litter = Optional.empty();
+                                end("");
+                            },
+                            why -> {
+                                litter = Optional.of("old backups in " + place + " cannot be deleted: " + why);
+                                NodeLog.warn("backup.not-removed", "place", place, "why", why);
+                                end("");
+                            });
                 }
             }
         });
