@@ -6,6 +6,8 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.identity.User;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.RowKey;
@@ -19,9 +21,10 @@ import java.util.Optional;
 
 /// A token of `ONCE` in the run of one request. Its row is one of the [KeptRows]:
 ///
-///     | until u64 | slot u16 | table sized | fingerprint u64 | reply | user sized | user's id u64 |
+///     | until u64 | slot u16 | table:key sized | fingerprint u64 | reply | user sized | user's id u64 |
 ///
 /// The user `default` is left out, with its id. A release without ids writes none, and skips those of others.
+/// A release without keys writes only the table, and reads the name up to the colon.
 public final class OnceToken {
 
     /// Largest reply that is kept: it is copied several times on its way into the log.
@@ -29,20 +32,24 @@ public final class OnceToken {
 
     private static final int ROW_BYTES = 48;
 
-    /// The table and the slot of the request's first key. They name the row's partition when a single node's data
-    /// become those of a cluster.
-    public record Home(String table, int slot) {
+    /// The request's first key, which the row follows to other partitions.
+    ///
+    /// @param table that of the key when the token was written
+    /// @param key cut to the longest bound of a range, one byte in each character; empty in an older row
+    public record Home(String table, int slot, Optional<String> key) {
+        public static Home of(String table, byte[] key) {
+            int length = Math.min(key.length, KeySpan.BOUND_BYTES_MAX);
+            return new Home(
+                    table, HashSlot.of(key), Optional.of(new String(key, 0, length, StandardCharsets.ISO_8859_1)));
+        }
+
         /// The home of the row with this value.
         public static Home of(byte[] value) {
             var source = new ByteSource(value);
             source.skip(Long.BYTES);
             int slot = source.getShort();
-            return new Home(source.getText(), slot);
-        }
-
-        /// A key of the table.
-        public byte[] anyKey() {
-            return (table + ':').getBytes(StandardCharsets.US_ASCII);
+            String[] parts = KeySpan.bound(source.getSized()).split(":", 2);
+            return new Home(parts[0], slot, parts.length == 2 ? Optional.of(parts[1]) : Optional.empty());
         }
     }
 
@@ -75,7 +82,7 @@ public final class OnceToken {
         if (value == null || transaction.isPast(KeptRows.untilMillis(value))) return Optional.empty();
         var source = new ByteSource(value);
         source.skip(Long.BYTES + Short.BYTES);
-        source.getText();
+        source.getSized();
         long first = source.getLong();
         Reply reply = ReplyCodec.decode(source);
         String owner = source.remaining() > 0 ? source.getText() : User.DEFAULT.name();
@@ -115,7 +122,8 @@ public final class OnceToken {
         var sink = new ByteSink(ROW_BYTES);
         sink.putLong(transaction.nowMillis() + millis);
         sink.putShort(home.slot());
-        sink.putText(home.table());
+        sink.putSized(
+                KeySpan.bytes(home.table() + home.key().map(key -> ":" + key).orElse("")));
         sink.putLong(fingerprint);
         ReplyCodec.encode(reply, sink);
         if (!sender.user().equals(User.DEFAULT)) {

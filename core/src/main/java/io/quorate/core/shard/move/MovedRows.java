@@ -35,19 +35,26 @@ record MovedRows(KeySpan span, String table, SortedSet<String> named, long pageB
     }
 
     boolean hasKey(byte[] key) {
-        if (!span.contains(key)) return false;
+        return span.contains(key) && isOfTable(key);
+    }
+
+    private boolean isOfTable(byte[] key) {
         if (!table.equals(TableName.DEFAULT)) return table.isEmpty() || ByPrefix.isOf(key, 0, table);
         String start = new String(key, 0, Math.min(key.length, TableName.CHARS_MAX + 1), StandardCharsets.ISO_8859_1);
         return start.indexOf(':') < 0 || !named.contains(start.substring(0, start.indexOf(':')));
     }
 
-    /// True for the locks of the keys, and for all tokens and replies to waiters that may be about them. These name a
-    /// slot at most, so both partitions keep them until they expire.
+    /// True for the locks and tokens of the keys, and for all older tokens and replies to waiters that may be about
+    /// them: these name a slot at most. Both partitions keep tokens and replies until they expire.
     boolean hasState(RowKey row, byte[] value) {
         if (KeptRows.isLock(row)) return hasKey(KeptRows.nameOfLock(row.bytes()));
         if (OrderedStore.isAbsent(value) || row.compareTo(WaiterReplies.FROM) < 0 || row.compareTo(KeptRows.TO) >= 0)
             return false;
-        return !KeptRows.isOnce(row) || span.hasSlot(OnceToken.Home.of(value).slot());
+        if (!KeptRows.isOnce(row)) return true;
+        OnceToken.Home home = OnceToken.Home.of(value);
+        return home.key()
+                .map(key -> span.place(home.slot(), key) == 0 && isOfTable(KeySpan.bytes(key)))
+                .orElse(span.hasSlot(home.slot()));
     }
 
     @Override

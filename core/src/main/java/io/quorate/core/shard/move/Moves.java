@@ -29,6 +29,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +154,11 @@ public final class Moves implements PartitionObserver, PeerService {
         return led.values().stream()
                 .map(mover -> mover.lead.gauge.led(mover.lead.epoch))
                 .toList();
+    }
+
+    /// See [io.quorate.core.table.Distribution#weigh].
+    public void weigh(ObjLongConsumer<String> sizes) {
+        led.values().forEach(mover -> mover.lead.gauge.weigh(sizes));
     }
 
     /// The spans that this node sends.

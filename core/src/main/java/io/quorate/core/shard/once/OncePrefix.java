@@ -8,7 +8,6 @@ import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.once.Fingerprint;
 import io.quorate.core.once.OnceToken;
-import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.blocking.BlockingRequests;
@@ -171,6 +170,6 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
             millis = Math.max(
                     millis, shard.partitions().tableOf(keys.get(i)).once().millis());
         }
-        return new Keeping(new OnceToken.Home(table.name(), HashSlot.of(first)), millis);
+        return new Keeping(OnceToken.Home.of(table.name(), first), millis);
     }
 }

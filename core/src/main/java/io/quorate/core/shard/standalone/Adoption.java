@@ -11,6 +11,7 @@ import io.quorate.core.node.host.Recycling;
 import io.quorate.core.node.host.RowSnapshots;
 import io.quorate.core.once.OnceToken;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.shard.leaderless.StoredCells;
 import io.quorate.core.shard.partition.ApplyQueue;
@@ -29,6 +30,7 @@ import io.quorate.core.store.Records;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Table;
+import io.quorate.core.table.TableName;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -38,6 +40,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Turns the data of a single node into that of a cluster's partitions.
 ///
@@ -142,7 +145,7 @@ public final class Adoption {
     ///
     /// @param first the first metadata of the cluster
     public static void divide(OrderedStore store, Metadata first, Consumer<OrderedStore.Outcome> then) {
-        var dealing = new Dealing(new TableMap(() -> first));
+        var dealing = new Dealing(first);
         new Adoption(store, then).clear(dealing, dealing.parts.keySet().iterator());
     }
 
@@ -150,13 +153,15 @@ public final class Adoption {
     private static final class Dealing {
         final SortedMap<Integer, Part> parts = new TreeMap<>();
         private final SlotMap map;
+        private final List<String> names;
         private final Table defaultTable;
         /// Partitions of the collections outside the partitions of `default`, by generation. Elements come
         /// after all heads, and do not name their table.
         private final SortedMap<Long, Integer> elsewhere = new TreeMap<>();
 
-        Dealing(SlotMap map) {
-            this.map = map;
+        Dealing(Metadata first) {
+            map = new TableMap(() -> first);
+            names = List.copyOf(first.tables().byName().keySet());
             defaultTable = map.tableOf(ANY_KEY);
             for (Layout.Area area : map.partitions()) parts.put(area.partition(), new Part());
         }
@@ -186,16 +191,27 @@ public final class Adoption {
         }
 
         private void takeKept(Page.Row row) {
-            boolean isLock = KeptRows.isLock(row.key());
-            byte[] key = isLock
-                    ? KeptRows.nameOfLock(row.key().bytes())
-                    : OnceToken.Home.of(row.value()).anyKey();
-            int slot =
-                    isLock ? HashSlot.of(key) : OnceToken.Home.of(row.value()).slot();
-            Table table = map.tableOf(key);
-            if (table.quorum().isPresent()) return; // the table has lost its leaders since
-            Part part = Objects.requireNonNull(parts.get(map.partitionOf(table, slot)));
-            part.rows.add(new WriteSet.Change.Put(row.key(), row.value()));
+            if (KeptRows.isLock(row.key())) {
+                byte[] name = KeptRows.nameOfLock(row.key().bytes());
+                keep(row, Stream.of(name), HashSlot.of(name));
+                return;
+            }
+            OnceToken.Home home = OnceToken.Home.of(row.value());
+            // Any table may have adopted the unknown key of a token in `default`.
+            Stream<String> tables = home.table().equals(TableName.DEFAULT) ? names.stream() : Stream.of(home.table());
+            Stream<String> keys = home.key().isPresent() ? home.key().stream() : tables.map(name -> name + ":");
+            keep(row, keys.map(KeySpan::bytes), home.slot());
+        }
+
+        /// Gives a row to the partitions that the tables of some keys have in a slot.
+        private void keep(Page.Row row, Stream<byte[]> keys, int slot) {
+            keys.map(map::tableOf)
+                    .filter(table -> table.quorum().isEmpty())
+                    .map(table -> map.partitionOf(table, slot))
+                    .distinct()
+                    .forEach(partition -> Objects.requireNonNull(parts.get(partition))
+                            .rows
+                            .add(new WriteSet.Change.Put(row.key(), row.value())));
         }
 
         /// Takes a row of a table without leaders, unless the table was dropped while the node was alone.
