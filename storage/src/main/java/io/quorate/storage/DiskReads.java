@@ -105,9 +105,10 @@ final class DiskReads implements AutoCloseable {
 
     /// Rows of a view, as many as fit, and at least one if there is one.
     ///
+    /// @param bound the first key of the database that is not wanted
     /// @param bytesMax size of the page in bytes of keys and values; its last row may exceed it
-    Page page(Run run, RowKey from, int bytesMax, Snapshot view) throws RocksDBException {
-        try (var end = new Slice(run.end());
+    Page page(Run run, RowKey from, byte[] bound, int bytesMax, Snapshot view) throws RocksDBException {
+        try (var end = new Slice(bound);
                 var options = new ReadOptions()
                         .setSnapshot(view)
                         .setIterateUpperBound(end)

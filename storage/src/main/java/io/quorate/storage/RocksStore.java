@@ -365,8 +365,17 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
 
         @Override
         public void read(RowKey from, int bytesMax, Consumer<Fetched<Page>> then) {
+            readBelow(held.mark().run().end(), from, bytesMax, then);
+        }
+
+        @Override
+        public void read(RowKey from, RowKey to, int bytesMax, Consumer<Fetched<Page>> then) {
+            readBelow(held.mark().run().keyOf(to), from, bytesMax, then);
+        }
+
+        private void readBelow(byte[] end, RowKey from, int bytesMax, Consumer<Fetched<Page>> then) {
             Run run = held.mark().run();
-            RocksStore.this.read(viewer, () -> diskReads.page(run, from, bytesMax, held.rows()), fetched -> {
+            RocksStore.this.read(viewer, () -> diskReads.page(run, from, end, bytesMax, held.rows()), fetched -> {
                 if (!isClosed) then.accept(fetched);
             });
         }

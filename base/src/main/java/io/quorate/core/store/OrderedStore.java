@@ -93,6 +93,12 @@ public interface OrderedStore {
         /// @param then not called after the view was closed
         void read(RowKey from, int bytesMax, Consumer<Fetched<Page>> then);
 
+        /// As above, for a reader that wants only the rows below `to`. The page may have others, but a store need not
+        /// step over the deleted rows behind that key, which older views may keep in great numbers.
+        default void read(RowKey from, RowKey to, int bytesMax, Consumer<Fetched<Page>> then) {
+            read(from, bytesMax, then);
+        }
+
         /// Releases the view. Until then, the store keeps rows that were overwritten since it was opened.
         void close();
     }

@@ -101,7 +101,7 @@ final class ViewRows implements RowSource {
         }
 
         void readFrom(RowKey from) {
-            views.read(cut.id(), from, scan.rowCountMax() == 1 ? 1 : READ_BYTES, read -> {
+            views.read(cut.id(), from, scan.to(), scan.rowCountMax() == 1 ? 1 : READ_BYTES, read -> {
                 switch (read) {
                     case OrderedStore.Fetched.Value<Page>(Page page) -> take(page);
                     case OrderedStore.Fetched.Unreadable<Page>(String why) ->

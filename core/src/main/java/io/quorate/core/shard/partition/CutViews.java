@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,13 +77,25 @@ public final class CutViews {
     ///
     /// @param then also runs if there is no such view, or if it is closed meanwhile
     public void read(long cut, RowKey from, int bytesMax, Consumer<OrderedStore.Fetched<Page>> then) {
+        read(cut, (rows, taken) -> rows.read(from, bytesMax, taken), then);
+    }
+
+    /// As above, for a reader that wants only the rows below `to`.
+    public void read(long cut, RowKey from, RowKey to, int bytesMax, Consumer<OrderedStore.Fetched<Page>> then) {
+        read(cut, (rows, taken) -> rows.read(from, to, bytesMax, taken), then);
+    }
+
+    private void read(
+            long cut,
+            BiConsumer<OrderedStore.View, Consumer<OrderedStore.Fetched<Page>>> reading,
+            Consumer<OrderedStore.Fetched<Page>> then) {
         Open open = views.get(cut);
         if (open == null) {
             timers.schedule(0, () -> then.accept(CLOSED));
             return;
         }
         open.reads.add(then);
-        open.rows.read(from, bytesMax, page -> {
+        reading.accept(open.rows, page -> {
             if (open.reads.remove(then)) then.accept(page);
         });
     }
