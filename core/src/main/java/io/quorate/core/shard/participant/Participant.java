@@ -325,7 +325,9 @@ final class Participant {
         // The intent was applied before, unless this leader is deposed and has never seen it.
         long end = leader.end();
         leader.whenConfirmed(held -> {
-            if (held != null && !leader.isOver) leader.whenCommitted(end, finish.ack(), then);
+            if (held == null || leader.isOver) return;
+            if (finish.ack() == Ack.ALL) leader.whenCommitted(end, Ack.ALL, then);
+            else then.accept(held);
         });
     }
 
