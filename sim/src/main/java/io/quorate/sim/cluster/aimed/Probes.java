@@ -82,6 +82,7 @@ public final class Probes {
 
     /// The place of a key; empty while no leader serves it.
     Optional<Home> homeOf(String key) {
+        if (now().index() == 0) return Optional.empty(); // no running node knows the cluster
         PartitionId id;
         try {
             id = PartitionId.of(map.partitionOf(key.getBytes(StandardCharsets.UTF_8)));
