@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
-import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.cli.migration.Export;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
+import io.quorate.cli.rdb.RdbWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
-import io.quorate.cli.migration.Outcome;
 import io.quorate.cli.migration.Databases;
 import io.quorate.cli.migration.FileImport;
 import io.quorate.cli.migration.Following;
 import io.quorate.cli.migration.Migration;
+import io.quorate.cli.migration.Outcome;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
 import io.quorate.server.config.SecretFiles;

@@ -107,6 +107,8 @@ final class NodeCommand implements Runnable {
         /// @param leaving the node that will be removed; empty if there is none
         int carryOut(PrintWriter out, Optional<String> leaving, String... request)
                 throws IOException, InterruptedException {
+            // A new node may take the name as soon as it is free.
+            Optional<String> id = leaving.flatMap(name -> report().flatMap(before -> before.idOf(name)));
             ClientPort asked = request(out, request);
             if (isNotWaiting) return 0;
             int lookCount = 0;
@@ -121,7 +123,8 @@ final class NodeCommand implements Runnable {
                     return 1;
                 }
                 long left = report.outOfPlace();
-                boolean isThere = leaving.filter(report::isMember).isPresent();
+                boolean isThere = id.map(report::hasId)
+                        .orElse(leaving.filter(report::isMember).isPresent());
                 boolean isMoving = left > 0 || report.leaderlessOutOfPlace() > 0;
                 if (isMoving
                         && !isThere

@@ -79,6 +79,9 @@ public final class Node {
     /// A node that finds its cluster running needs less time than this.
     private static final long GREETING_MILLIS = 1_000;
 
+    /// A cluster usually admits a new node in less time.
+    private static final long ADMISSION_SECONDS = 10;
+
     private static final int FAILED = 1;
 
     /// The properties that Netty and Zstandard read when they unpack their native libraries.
@@ -216,7 +219,7 @@ public final class Node {
                     users,
                     terms -> new AloneEngine(data, configuration.get(Keys.PARTITION), terms));
             hosts = alone;
-            facts.alsoWarn(() -> only.backupSchedule().alarm().stream().toList());
+            facts.alsoWarn(only::alarms);
             facts.alsoWarn(only.timekeeper()::alarms); // a cluster's node has them with its own
             only.start(() -> serve(List.of(only.door(Objects.requireNonNull(handshakes))), began));
             return;
@@ -267,12 +270,24 @@ public final class Node {
         var start = new ClusterStart(ports, settled, all, facts, this::bug);
         ClusterNode node = start.makeFirst(users);
         hosts = all;
-        facts.alsoWarn(() -> all.first().backupSchedule().alarm().stream().toList());
+        facts.alsoWarn(all.first()::alarms);
+        node.showAlarms(facts::alarms);
+        loop.schedule(() -> explainWait(ports, node), ADMISSION_SECONDS, TimeUnit.SECONDS);
         facts.alsoWarn(node::clockAlarm);
         facts.alsoWarn(node::memberAlarms);
         damage.introduce(node, settled);
         all.node.watch().also(() -> onLoop(() -> lookForDamage(node)));
         start.begin(users, Objects.requireNonNull(handshakes), doors -> serve(doors, began));
+    }
+
+    /// Only the members know why they do not admit a node.
+    private void explainWait(ClusterPorts ports, ClusterNode node) {
+        if (state.get() != State.STARTING
+                || node.node().metadata().members().find(node.self()).isPresent()) return;
+        String why = "the cluster has not admitted this node yet. That takes a majority; and if a member of this name"
+                + " has lost its folder, `quorate status` at another node names the command that goes on";
+        ports.waitFor(why);
+        NodeLog.warn("cluster.waits", "why", why);
     }
 
     /// Gives clients to some shards. Called again when there are more.
@@ -366,8 +381,7 @@ public final class Node {
     }
 
     private void bug(Throwable thrown) {
-        NodeLog.bug("bug", thrown);
-        failFromAnyShard("bug: " + thrown);
+        failFromAnyShard(Breakdown.report(thrown));
     }
 
     private void failFromAnyShard(String why) {

@@ -20,7 +20,9 @@ final class ShardCounts {
     static int wished(Configuration configuration, boolean isMember) {
         int set = configuration.count(Keys.SHARDS);
         if (set > 0 || isMember) return set;
-        return MemoryPlan.ofThisProcess().shardCount(Runtime.getRuntime().availableProcessors());
+        int cores = Runtime.getRuntime().availableProcessors();
+        int promised = configuration.count(Keys.CORES);
+        return MemoryPlan.ofThisProcess().shardCount(promised == 0 ? cores : Math.min(promised, cores));
     }
 
     /// The number with which a founder's cluster began; 1 for a node that has joined.

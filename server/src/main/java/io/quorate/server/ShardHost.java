@@ -66,6 +66,7 @@ import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.LatencyMonitor;
 import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
+import io.quorate.server.stats.TableUse;
 import io.quorate.server.stats.Traffic;
 import io.quorate.server.tls.Handshakes;
 import io.quorate.server.users.Users;
@@ -81,6 +82,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -111,6 +113,7 @@ final class ShardHost implements Figures {
     private final StoreCheckpoints checkpoints;
     private final Backups backups;
     private final Schedule schedule;
+    private final TableWatch tableWatch = new TableWatch();
     private final ConsoleApi console;
     private final SideThread sideThread;
     private final CommandStats commandStats = new CommandStats();
@@ -219,7 +222,10 @@ final class ShardHost implements Figures {
         commands.addAll(new TableCommands(
                         this::tables,
                         clients.keyByKey()::hint,
-                        name -> shard().caches().usedBytes(name))
+                        name -> shard().caches().usedBytes(name),
+                        (caller, key) -> shard().rights()
+                                .accountOf(caller)
+                                .mayRead(key, shard().rights().tables()))
                 .commands());
         return commands;
     }
@@ -317,9 +323,26 @@ final class ShardHost implements Figures {
             interpreter.begin(); // not before: it would take time from the start
             cacheBlocks.begin();
             if (isFirst()) new MaxMemory(this).configure();
-            if (isFirst()) loop.scheduleAtFixedRate(schedule::tick, 0, 1, TimeUnit.SECONDS);
+            loop.scheduleWithFixedDelay(NodeLog.loggingBugs(this::look), 0, 1, TimeUnit.SECONDS);
         }));
         all.threads.open(number);
+    }
+
+    private void look() {
+        tableWatch.look(tables(), shard().caches());
+        if (!isFirst()) return;
+        schedule.tick();
+        console.tick();
+    }
+
+    /// The alarms about backups and tables. Any thread may call.
+    List<String> alarms() {
+        return Stream.concat(schedule.alarms().stream(), tableWatch.alarms()).toList();
+    }
+
+    @Override
+    public SortedMap<String, TableUse> tableUses() {
+        return tableWatch.uses();
     }
 
     private void sample() {
@@ -454,8 +477,7 @@ final class ShardHost implements Figures {
     }
 
     private void bug(Throwable thrown) {
-        NodeLog.bug("bug", thrown);
-        all.node.failed().accept("bug: " + thrown);
+        all.node.failed().accept(Breakdown.report(thrown));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.server.client.RespClient;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
@@ -120,7 +121,7 @@ class ClusterStartTest {
                 "user=probe on >p +ping",
                 "user=admin on >a +@all");
         assertThat(RunningNode.talk(node.port(), "PING\r\nAUTH probe p\r\nPING\r\nSHUTDOWN\r\nQUIT\r\n"))
-                .startsWith("-NOAUTH Authentication required.\r\n+OK\r\n+PONG\r\n")
+                .startsWith("-NOAUTH Authentication required.\r\n+OK\r\n-LOADING ")
                 .endsWith("-NOPERM User probe has no permissions to run the 'shutdown' command\r\n+OK\r\n");
         RunningNode.talk(node.port(), "AUTH admin a\r\nSHUTDOWN\r\n");
         assertThat(node.awaitEnd()).isZero();
@@ -136,7 +137,7 @@ class ClusterStartTest {
                 "requirepass=00123");
         assertThat(RunningNode.talk(node.port(), "PING\r\nAUTH 123\r\nAUTH 00123\r\nPING\r\nSET k v\r\nQUIT\r\n"))
                 .startsWith("-NOAUTH Authentication required.\r\n-WRONGPASS ")
-                .contains("\r\n+OK\r\n+PONG\r\n-LOADING ")
+                .containsPattern("\r\n\\+OK\r\n-LOADING .*\r\n-LOADING ")
                 .contains("waits for [127.0.0.1:")
                 .endsWith("\r\n+OK\r\n");
         assertThat(RunningNode.talk(node.port(), "AUTH other x\r\n".repeat(50) + "PING\r\n".repeat(300)))
@@ -147,5 +148,28 @@ class ClusterStartTest {
                 .startsWith("%8\r\n")
                 .contains("\r\nloading:1\r\n");
         assertThat(node.awaitEnd()).isZero();
+    }
+
+    @Test
+    void anEarlyConnectionGoesOnWithItsLoginOnceTheNodeServes(@TempDir Path second) throws Exception {
+        int own = FreePorts.next();
+        int other = FreePorts.next();
+        String join = "join=127.0.0.1:" + own + ",127.0.0.1:" + other;
+        List<Node> nodes = new ArrayList<>(List.of(start(join, "peer-port=" + own, "name=n1", "requirepass=p")));
+        try (var client = new RespClient(nodes.getFirst().port());
+                var stranger = new RespClient(nodes.getFirst().port())) {
+            client.call("AUTH", "p");
+            client.call("CLIENT", "SETNAME", "early");
+            assertThat(client.ask("PING")).asString().contains("LOADING");
+            assertThat(stranger.ask("PING")).asString().contains("NOAUTH");
+            nodes.add(start(join, "peer-port=" + other, "name=n2", "requirepass=p", "data=" + second));
+            for (Node node : nodes) node.awaitServing();
+            assertThat(client.ask("PING")).isEqualTo("PONG");
+            assertThat(client.ask("CLIENT", "GETNAME")).isEqualTo("early");
+            assertThat(stranger.ask("PING")).asString().contains("NOAUTH");
+        } finally {
+            nodes.forEach(Node::stop);
+            nodes.forEach(Node::awaitEnd);
+        }
     }
 }

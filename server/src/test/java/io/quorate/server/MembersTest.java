@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -141,6 +142,34 @@ class MembersTest {
             cluster.stop(2);
             while (!report(cluster, 1).toString().contains("suspect")) {}
             assertThat(ask(cluster, 1, "NODE REMOVE n2")).startsWith("-ERR some keys then lie on");
+        }
+    }
+
+    @Test
+    void aNodeWithAnEmptyFolderIsRebuiltOrOneCommandIsNamed() throws Exception {
+        try (var cluster = QuorateCluster.start(3, folder, _ -> List.of("initial-partitions=8"))) {
+            write(cluster, 0, "a");
+            cluster.stop(2);
+            Files.move(folder.resolve("n3"), folder.resolve("lost"));
+            cluster.start(2);
+            awaitInPlace(cluster, 2);
+            assertThat(heldBy(cluster, 2, "n3"))
+                    .isEqualTo(partitions(cluster, 2).size());
+            while (!report(cluster, 0).getStringList("alarms").isEmpty()) {}
+
+            assertThat(ask(cluster, 0, "TABLE CREATE pair n=2")).isEqualTo("+OK\r\n");
+            cluster.stop(2);
+            Files.move(folder.resolve("n3"), folder.resolve("lost-again"));
+            cluster.begin(2);
+            while (report(cluster, 0).getStringList("alarms").stream()
+                    .noneMatch(alarm -> alarm.matches("n3 has returned.*`quorate node remove n3 --force`.*"))) {}
+            assertThat(ask(cluster, 0, "NODE REMOVE n3 FORCE")).doesNotStartWith("-");
+            while (report(cluster, 0).getConfigList("members").stream()
+                            .filter(member -> member.getString("state").equals("member"))
+                            .count()
+                    < 3) {}
+            awaitInPlace(cluster, 0);
+            assertWritten(cluster, 0, "a");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -107,6 +108,20 @@ class RightsClusterTest {
                 var other = logIn(1, "admin")) {
             String id = other.ask("CLIENT ID", 1).substring(1);
             assertThat(admin.ask("CLIENT KILL ID " + id, 1)).isEqualTo(":1");
+        }
+    }
+
+    @Test
+    void noOutputNamesAKeyThatItsUserMayNotRead() throws IOException {
+        grant("first", "+@all ~ledger:t1:*");
+        try (var admin = logIn(0, "admin");
+                var client = new RespClient(cluster.port(0))) {
+            for (int i = 0; i < 20; i++) admin.served("MSET ledger:t2:a 1 ledger:t2:b 2 ledger:t2:c 3");
+            client.call("AUTH", "admin", "any");
+            assertThat(client.call("TABLE", "EXPLAIN", "ledger")).asString().contains("ledger:t2");
+            client.call("AUTH", "first", "any");
+            assertThat(client.call("TABLE", "EXPLAIN", "ledger")).asString().doesNotContain("t2");
+            assertThat(client.ask("TRANSACTIONS")).asString().contains("NOPERM");
         }
     }
 }

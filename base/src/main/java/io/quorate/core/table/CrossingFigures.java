@@ -43,6 +43,10 @@ public final class CrossingFigures {
         prefixLead = -prefixLead;
     }
 
+    void forgetPrefix() {
+        prefix = "";
+    }
+
     public void add(CrossingFigures other) {
         times.add(other.times);
         vote(other.prefix, other.prefixLead);

@@ -4,6 +4,7 @@ import io.quorate.core.partition.KeySpan;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /// Shows where the data and the load of tables are, and splits their partitions. Called on the shard's thread only; no
 /// receiver runs inside a call.
@@ -36,6 +37,10 @@ public interface Distribution {
     ///
     /// @param table empty for all
     void survey(String table, Consumer<View> then);
+
+    /// Passes on the sampled bytes of the partitions that this shard leads, inside the call. Each figure is of the keys
+    /// with one prefix, the part before their first colon.
+    void weigh(ObjLongConsumer<String> sizes);
 
     /// Splits a table in front of a key, or in front of its slot if the table is divided by hash.
     void split(Table table, byte[] key, Consumer<TableCatalog.Outcome> then);

@@ -1,12 +1,14 @@
 package io.quorate.core.table;
 
 import io.quorate.core.time.LatencyBuckets;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Measurements of a table, for `TABLE EXPLAIN`.
 ///
@@ -31,6 +33,16 @@ public record Measured(
     /// As above, without hints.
     public Measured(TableFigures figures, long lostCount, long unlistedCount, List<String> unheard) {
         this(figures, lostCount, unlistedCount, unheard, Collections.emptySortedMap());
+    }
+
+    /// These measurements without the names of keys that a user may not read.
+    public Measured shownTo(Predicate<byte[]> mayRead) {
+        String prefix = figures.crossing().prefix();
+        if (prefix.isEmpty() || mayRead.test(prefix.getBytes(StandardCharsets.UTF_8))) return this;
+        var shown = new TableFigures();
+        shown.add(figures);
+        shown.crossing().forgetPrefix();
+        return new Measured(shown, lostCount, unlistedCount, unheard, hints);
     }
 
     /// Each line has one or two sentences. Missing measurements are named.

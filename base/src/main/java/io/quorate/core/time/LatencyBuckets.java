@@ -19,11 +19,16 @@ public final class LatencyBuckets {
 
     /// Counts a duration.
     public void record(long nanos) {
+        record(nanos, 1);
+    }
+
+    /// Counts a duration that stands for several.
+    public void record(long nanos, long weight) {
         long micros = nanos / 1_000;
         int bucket = micros <= 1 ? 0 : 64 - Long.numberOfLeadingZeros(micros - 1);
-        counts[Math.min(bucket, BUCKET_COUNT - 1)]++;
-        count++;
-        sumNanos += nanos;
+        counts[Math.min(bucket, BUCKET_COUNT - 1)] += weight;
+        count += weight;
+        sumNanos += nanos * weight;
         if (nanos > maxNanos) maxNanos = nanos;
     }
 

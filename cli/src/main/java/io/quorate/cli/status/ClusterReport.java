@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param level the cluster's feature level; empty if the node is too old to report it
 /// @param controller name of the controller, if known
 /// @param hearsMajority whether the node and the members that it hears are a majority
-/// @param alarms the node's alarms about clocks and members
+/// @param alarms the node's alarms
 /// @param leaderlessOutOfPlace number of partitions without a leader whose replicas move, or have yet to move
 public record ClusterReport(
         String cluster,
@@ -45,6 +45,7 @@ public record ClusterReport(
     /// @param phi how unlikely the member's silence is
     /// @param heardBy nodes that hear the member directly
     public record Member(
+            String id,
             String name,
             String zone,
             String state,
@@ -112,9 +113,10 @@ public record ClusterReport(
                 text(said, "level"),
                 text(said, "controller"),
                 said.getBoolean("hears-majority"),
-                Stream.of("clock-alarms", "member-alarms")
+                Stream.of("clock-alarms", "member-alarms", "alarms")
                         .filter(said::hasPath)
                         .flatMap(path -> said.getStringList(path).stream())
+                        .distinct()
                         .toList(),
                 said.getConfigList("members").stream()
                         .map(ClusterReport::member)
@@ -127,6 +129,7 @@ public record ClusterReport(
 
     private static Member member(Config said) {
         return new Member(
+                text(said, "id").orElse(said.getString("name")),
                 said.getString("name"),
                 text(said, "region")
                                 .filter(region -> !region.isEmpty())
@@ -202,9 +205,24 @@ public record ClusterReport(
 
     /// True if a node belongs to the cluster, including one that is leaving.
     public boolean isMember(String name) {
-        return members.stream()
-                .anyMatch(
-                        member -> member.name().equals(name) && !member.state().equals("removed"));
+        return idOf(name).isPresent();
+    }
+
+    /// The identity of the node that has a name now.
+    public Optional<String> idOf(String name) {
+        return present()
+                .filter(member -> member.name().equals(name))
+                .map(Member::id)
+                .findFirst();
+    }
+
+    /// As [#isMember], by identity.
+    public boolean hasId(String id) {
+        return present().anyMatch(member -> member.id().equals(id));
+    }
+
+    private Stream<Member> present() {
+        return members.stream().filter(member -> !member.state().equals("removed"));
     }
 
     /// The tolerance for failures that the cluster loses without a node.

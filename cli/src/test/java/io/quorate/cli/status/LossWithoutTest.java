@@ -14,6 +14,7 @@ class LossWithoutTest {
         List<ClusterReport.Member> members = Stream.of(names)
                 .map(name -> new ClusterReport.Member(
                         name,
+                        name,
                         "default",
                         "member",
                         "fit",

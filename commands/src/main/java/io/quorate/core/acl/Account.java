@@ -231,6 +231,11 @@ public final class Account {
         return Stream.of(selectors).anyMatch(each -> each.commands().allow(name, all));
     }
 
+    /// True if a selector gives read access to a key.
+    public boolean mayRead(byte[] key, NamedTables tables) {
+        return Stream.of(selectors).anyMatch(each -> each.keys().allow(key, KeyPattern.READ, tables));
+    }
+
     /// True if a selector gives any access to a key.
     public boolean mayKnow(byte[] key, NamedTables tables) {
         for (Selector selector : selectors) if (selector.keys().allow(key, 0, tables)) return true;

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
 /// The distribution of data and load in a cluster: shows it to clients and, while this node is the controller, has the
@@ -111,6 +112,11 @@ public final class ClusterLoads implements Distribution {
         metadata.leaderless().forEach((id, _) -> counts[metadata.shardOf(id)]++);
         int own = node.isInUse() ? counts[node.shard().number()] : 0;
         return (double) Math.max(1, own) / Math.max(1, IntStream.of(counts).sum());
+    }
+
+    @Override
+    public void weigh(ObjLongConsumer<String> sizes) {
+        moves.weigh(sizes);
     }
 
     private List<String> ownAlarms() {

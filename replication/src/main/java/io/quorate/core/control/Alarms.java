@@ -51,7 +51,9 @@ public record Alarms(Metadata metadata, ToLongFunction<NodeId> silentNanos, long
         return switch (condition) {
             case FIT, MAINTENANCE -> Optional.empty();
             case SLOW -> Optional.of(" is slow, and gives up its leads: check its processor, disk and network");
-            case DAMAGED -> Optional.of(" has damaged files, and is being rebuilt from the others: check its disk");
+            case DAMAGED ->
+                Optional.of(
+                        " has damaged files, or has lost them, and is being rebuilt from the others: check its disk");
             case DEAD, REPLACED -> isSilent(node) ? ofDead(node) : Optional.empty();
         };
     }

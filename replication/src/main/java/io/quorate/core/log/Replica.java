@@ -535,7 +535,8 @@ public final class Replica {
         // Another candidate has won the epoch that this replica stood for.
         if (leadership.isTakingOver() && electorate != null) leadership.stepDown();
         if (!leadership.isFollowing()) {
-            throw new ReplicaDamage("L1: " + from + " leads in epoch " + append.epoch() + ", and so does " + self);
+            throw new ReplicaDamage(
+                    "L1: " + from + " leads in epoch " + append.epoch() + ", and so does " + self, true);
         }
         leadership.ledBy(from);
         following.heard();

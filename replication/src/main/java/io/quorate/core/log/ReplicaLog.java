@@ -259,7 +259,8 @@ public final class ReplicaLog {
     /// @throws ReplicaDamage if committed entries would be cut
     void cutAfter(long offset) {
         if (offset < committed && rules.hold(Rule.COMMITTED_IS_NOT_CUT)) {
-            throw new ReplicaDamage("asked to cut its log after " + offset + ", but committed it up to " + committed);
+            throw new ReplicaDamage(
+                    "asked to cut its log after " + offset + ", but committed it up to " + committed, true);
         }
         loseAbove(offset);
         journal.record(new JournalRecord.Cut(offset), true);

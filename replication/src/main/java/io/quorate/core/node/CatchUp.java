@@ -58,6 +58,11 @@ record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<
     /// The first condition that is not met, in words for an operator; empty if all are met.
     Optional<String> lack(long nowNanos) {
         Metadata metadata = sight.metadata();
+        if (metadata.members()
+                .find(self.node())
+                .filter(own -> own.start() > self.start())
+                .isPresent())
+            return Optional.of("this node's folder was put back to an older state: start it with an empty one");
         List<String> unreached = new ArrayList<>();
         for (Member member : metadata.members().byId().values()) {
             if (isRunning(member.id()) && !isReached(member.id()))

@@ -57,6 +57,7 @@ public final class Health {
     private final ControlLoop.Messenger messenger;
     private final Consumer<Change> proposer;
     private final Predicate<NodeId> isAlive;
+    private final Namesakes namesakes;
     private final RecentDelays turns = new RecentDelays(TURNS_MAX);
     private volatile Duration ownRepairAfter = USUAL_REPAIR_AFTER;
     private Optional<NodeId> former = Optional.empty();
@@ -82,6 +83,7 @@ public final class Health {
         this.membership = membership;
         this.messenger = messenger;
         this.proposer = proposer;
+        namesakes = new Namesakes(isAlive, this::canDoWithout);
         tickedNanos = env.monotonicNanos();
         reportedNanos = tickedNanos;
     }
@@ -96,6 +98,7 @@ public final class Health {
         for (turns.add(now, Math.max(0, late)); late > periodNanos; late -= periodNanos)
             turns.add(now, late - periodNanos);
         tickedNanos = now;
+        namesakes.tick(system.metadata().members(), now, proposer);
         if (now - reportedNanos < REPORT_NANOS || system.metadata().level() < FeatureLevel.REPAIR) return;
         reportedNanos = now;
         system.leader()
@@ -150,6 +153,9 @@ public final class Health {
                         node -> silences.getOrDefault(node, 0L),
                         repairAfter().toNanos())
                 .all());
+        List<NodeId> voters = system.voters();
+        all.addAll(namesakes.alarms(
+                system.metadata(), 2 * voters.stream().filter(isAlive).count() > voters.size()));
         for (NodeId node : system.fullDisks().keySet())
             all.add("the disk of " + system.metadata().members().nameOf(node)
                     + " is full: make room, since its replicas fall behind, and new data need a majority with room");
@@ -192,6 +198,11 @@ public final class Health {
     Change arrival(Newcomer newcomer) {
         return former.<Change>map(identity -> new Change.Reborn(newcomer, identity))
                 .orElse(new Change.Joined(newcomer));
+    }
+
+    /// See [Namesakes#take].
+    Change serving(Change proposed) {
+        return namesakes.take(proposed, system.metadata(), env.monotonicNanos());
     }
 
     /// True if all partitions and the metadata keep a living majority without a node, whose replicas can so be rebuilt.

@@ -329,16 +329,17 @@ final class Steward implements ClusterSight {
     }
 
     private void proposed(ControlMessage.Proposed proposed) {
+        Change change = health.serving(proposed.change());
         if (system.isServing()) {
             // A change is proposed again until it is seen to be made, so one that the metadata refuses need not be
             // logged.
-            boolean isAllowed = loop.isRead(proposed.change(), system.metadata(), node -> !isAlive(node))
+            boolean isAllowed = loop.isRead(change, system.metadata(), node -> !isAlive(node))
                     && proposed.seen().orElse(membersIndex) >= membersIndex
-                    && isDue(proposed.change())
-                    && system.metadata().apply(proposed.change(), rules) instanceof Metadata.Outcome.Changed;
+                    && isDue(change)
+                    && system.metadata().apply(change, rules) instanceof Metadata.Outcome.Changed;
             // All partitions close at the same time, and these changes do not conflict.
-            boolean isInLine = system.isSettled() || proposed.change() instanceof Change.TableClosed;
-            if (isAllowed && isInLine) system.append(keepingCopies(proposed.change()));
+            boolean isInLine = system.isSettled() || change instanceof Change.TableClosed;
+            if (isAllowed && isInLine) system.append(keepingCopies(change));
         } else if (!proposed.isPassedOn()) {
             system.leader()
                     .filter(leader -> !leader.equals(self.node()))

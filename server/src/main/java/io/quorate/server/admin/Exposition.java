@@ -17,6 +17,8 @@ import io.quorate.server.cluster.ClusterFigures.MemberFigures;
 import io.quorate.server.command.Totals;
 import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
+import io.quorate.server.stats.Pauses;
+import io.quorate.server.stats.TableUse;
 import io.quorate.server.stats.Traffic;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +56,7 @@ public final class Exposition {
         exposition.defences();
         exposition.commitLog();
         exposition.rows();
+        exposition.tables();
         exposition.store();
         exposition.backups();
         cluster.ifPresent(exposition::cluster);
@@ -93,6 +96,13 @@ public final class Exposition {
                 "quorate_processor_seconds",
                 "Processor time of the process.",
                 facts.processorNanos() / NANOS_PER_SECOND);
+        Pauses pauses = Pauses.read();
+        counter("quorate_gc_pauses", "Pauses of the garbage collector.", pauses.count());
+        counter(
+                "quorate_gc_pause_seconds",
+                "Time for which the collector has stopped the node.",
+                pauses.millis() / 1e3);
+        gauge("quorate_heap_max_bytes", "Largest size of the heap.", facts.heapBytesMax());
         var events = CounterSnapshot.builder().name("quorate_events").help("Events, by kind.");
         Map<String, Long> counts = new TreeMap<>();
         for (Figures shard : shards) shard.events().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
@@ -114,6 +124,15 @@ public final class Exposition {
         }
         all.metricSnapshot(runs.build());
         all.metricSnapshot(durations.build());
+        var times = new LatencyBuckets();
+        for (Figures shard : shards)
+            times.add(shard.clients().traffic().history().times());
+        all.metricSnapshot(HistogramSnapshot.builder()
+                .name("quorate_request_duration_seconds")
+                .help(
+                        "Latency that clients see: from reading a request to its reply. Sampled, without blocking commands.")
+                .dataPoint(histogram(times, Labels.EMPTY))
+                .build());
         var errors = CounterSnapshot.builder().name("quorate_error_replies").help("Error replies to clients, by code.");
         totals.traffic()
                 .errorsByCode()
@@ -224,6 +243,28 @@ public final class Exposition {
         gauge("quorate_row_cache_rows", "Number of hot rows in memory.", rows.cachedRowCount());
     }
 
+    private void tables() {
+        tables(
+                "quorate_table_bytes",
+                "Keys and values in the partitions that this node leads, estimated.",
+                TableUse::bytes);
+        tables("quorate_table_max_bytes", "The option max-bytes; 0 for no bound.", TableUse::bytesMax);
+        tables("quorate_table_full", "1 if the table refuses new data.", use -> use.isFull() ? 1 : 0);
+        var evicted =
+                CounterSnapshot.builder().name("quorate_table_evicted_keys").help("Keys that this node has evicted.");
+        totals.tableUses()
+                .forEach((table, use) -> evicted.dataPoint(point(use.evictedCount(), Labels.of("table", table))));
+        all.metricSnapshot(evicted.build());
+    }
+
+    private void tables(String name, String help, ToLongFunction<TableUse> figure) {
+        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        totals.tableUses()
+                .forEach((table, use) -> gauge.dataPoint(
+                        TableMetrics.point((double) figure.applyAsLong(use), Labels.of("table", table))));
+        all.metricSnapshot(gauge.build());
+    }
+
     private void store() {
         node.store().ifPresent(store -> {
             gauge("quorate_store_block_cache_bytes", "Memory of RocksDB's cached blocks.", store.blockCacheBytes());
@@ -303,6 +344,10 @@ public final class Exposition {
 
     private void cluster(ClusterFigures cluster) {
         gauge("quorate_cluster_hears_majority", "1 if this node hears a majority.", cluster.hearsMajority() ? 1 : 0);
+        gauge(
+                "quorate_cluster_upgrade_unfinished",
+                "1 from the first upgraded node until the upgrade is finished.",
+                cluster.isUpgrading() ? 1 : 0);
         gauge("quorate_cluster_controller", "1 if this node is the controller.", cluster.isController() ? 1 : 0);
         counter("quorate_cluster_metadata_changes", "Metadata changes that this node knows.", cluster.metadataIndex());
         counter("quorate_cluster_elections", "Leaders chosen so far, over all partitions.", cluster.epochs());

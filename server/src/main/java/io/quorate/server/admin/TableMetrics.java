@@ -87,7 +87,7 @@ final class TableMetrics {
         all.metricSnapshot(gauge.build());
     }
 
-    private static GaugeSnapshot.GaugeDataPointSnapshot point(double value, Labels labels) {
+    static GaugeSnapshot.GaugeDataPointSnapshot point(double value, Labels labels) {
         return GaugeSnapshot.GaugeDataPointSnapshot.builder()
                 .value(value)
                 .labels(labels)

@@ -116,6 +116,8 @@ public final class ClusterNode implements PeerListener, Membership {
     private final NodeRuntime runtime;
     private final ClockWatch clockWatch;
     private final HealthWatch healthWatch;
+    private Supplier<List<String>> allAlarms = List::of;
+
     private @Nullable Runnable whenServing;
     private final CommandObserver observer;
     private boolean isRemoved;
@@ -156,7 +158,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 new PartitionEvents());
         node = runtime.node();
         clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax(), env.monotonicNanos());
-        healthWatch = new HealthWatch(self(), node, env.monotonicNanos());
+        healthWatch = new HealthWatch(self(), node, parts.standing(), env.monotonicNanos());
         parts.shards().add(parts.shard(), this);
     }
 
@@ -251,6 +253,20 @@ public final class ClusterNode implements PeerListener, Membership {
     /// The alarms about clocks; empty if they agree. Any thread may call.
     public List<String> clockAlarm() {
         return clockWatch.alarms();
+    }
+
+    /// Sets the source of all alarms of the node, for its [ClusterView].
+    public void showAlarms(Supplier<List<String>> all) {
+        allAlarms = all;
+    }
+
+    List<String> allAlarms() {
+        return allAlarms.get();
+    }
+
+    /// True from the first upgraded node until `quorate upgrade finish`.
+    public boolean isUpgrading() {
+        return healthWatch.upgradeAlarm().isPresent();
     }
 
     /// The alarms about members. Any thread may call.

@@ -57,6 +57,7 @@ public final class ClusterView {
         Map<String, Object> all = view.all();
         all.put("clock-alarms", node.clockAlarm());
         all.put("member-alarms", node.memberAlarms());
+        all.put("alarms", node.allAlarms());
         return ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
     }
 

@@ -2,15 +2,21 @@ package io.quorate.server.cluster;
 
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
+import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Standing;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
 import io.quorate.core.node.Node;
 import io.quorate.server.log.NodeLog;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// Keeps the alarms about the cluster's members, and logs their changes.
 final class HealthWatch {
@@ -19,10 +25,19 @@ final class HealthWatch {
     private final NodeId self;
     private final Node node;
     private final Map<NodeId, Condition> logged = new HashMap<>();
+
+    /// The level of the programs that have formed the cluster; this program's if the node was not among them.
+    private final int foundersLevel;
+
     private long lookedNanos;
     private volatile List<String> alarms = List.of();
 
-    HealthWatch(NodeId self, Node node, long nowNanos) {
+    HealthWatch(NodeId self, Node node, Standing standing, long nowNanos) {
+        foundersLevel = standing.cluster().flatMap(Standing.Belonging::founding).stream()
+                .flatMap(formed -> formed.founders().stream())
+                .mapToInt(founder -> founder.description().level())
+                .min()
+                .orElse(FeatureLevel.NEWEST);
         this.self = self;
         this.node = node;
         lookedNanos = nowNanos;
@@ -38,9 +53,27 @@ final class HealthWatch {
         if (nowNanos - lookedNanos < LOOK_NANOS) return;
         lookedNanos = nowNanos;
         node.metadata().members().byId().values().forEach(this::log);
-        List<String> now = node.health().alarms();
+        List<String> now = new ArrayList<>(node.health().alarms());
+        upgradeAlarm().ifPresent(now::add);
         for (String alarm : now) if (!alarms.contains(alarm)) NodeLog.warn("cluster.alarm", "why", alarm);
         alarms = List.copyOf(now);
+    }
+
+    /// A new cluster begins below the newest level, too, but lacks nothing.
+    Optional<String> upgradeAlarm() {
+        Metadata metadata = node.metadata();
+        if (!metadata.members().isPresent(self) || metadata.level() >= FeatureLevel.NEWEST) return Optional.empty();
+        String older = metadata.members().byId().values().stream()
+                .filter(member -> member.is(Member.State.MEMBER) || member.is(Member.State.SPARE))
+                .filter(member ->
+                        !member.id().equals(self) && member.description().level() < FeatureLevel.NEWEST)
+                .map(member -> member.description().name())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (older.isEmpty() && foundersLevel >= FeatureLevel.NEWEST && metadata.level() >= FeatureLevel.SHARDS)
+            return Optional.empty();
+        return Optional.of("an upgrade is not finished: " + (older.isEmpty() ? "" : "upgrade " + older + ", then ")
+                + "run `quorate upgrade finish`, which ends the way back");
     }
 
     private void log(Member member) {

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// `PING HELLO AUTH CLIENT INFO SHUTDOWN QUIT` on a node that waits for its cluster. Any other command is refused
+/// `HELLO AUTH CLIENT INFO SHUTDOWN QUIT` on a node that waits for its cluster. Any other command is refused
 /// with `-LOADING`, as by a Redis that loads its data: clients know that reply and try again.
 ///
 /// A node that has met its cluster and does not know the users yet refuses everything, logins included.
@@ -81,7 +81,6 @@ public final class EarlyCommands implements EarlyClient.Service {
                     + name.toLowerCase(Locale.ROOT) + "' command");
         }
         return switch (name) {
-            case "PING" -> request.length > 1 ? Reply.bulk(request[1]) : new Reply.Simple("PONG");
             case "INFO" -> new Reply.Verbatim("txt", info());
             case "CLIENT" -> client(client, request);
             case "SHUTDOWN" -> {
@@ -119,10 +118,32 @@ public final class EarlyCommands implements EarlyClient.Service {
             case "ID" -> Reply.integer(client.id());
             case "GETNAME" -> Reply.bulk("");
             case "INFO", "LIST" -> new Reply.Verbatim("txt", "id=" + client.id() + " resp=" + client.protocol() + "\n");
-            case "SETNAME", "SETINFO", "NO-EVICT", "NO-TOUCH", "CAPA" -> Reply.OK;
+            case "SETNAME", "NO-EVICT", "NO-TOUCH" -> note(client, request, 3);
+            case "SETINFO" -> note(client, request, 4);
+            case "CAPA" -> Reply.OK;
             case "" -> Reply.error(Errors.wrongArity("client"));
             default -> loading();
         };
+    }
+
+    /// @param count the number of words, of which the last two are an attribute and its value
+    private static Reply note(EarlyClient client, byte[][] request, int count) {
+        boolean isTaken = request.length == count && client.set(word(request, count - 2), text(request[count - 1]));
+        return isTaken ? Reply.OK : Reply.error(Errors.SYNTAX);
+    }
+
+    @Override
+    public Optional<User> logInAgain(EarlyClient client, byte[] password) {
+        return facts.guard()
+                                .check(
+                                        users.accounts(),
+                                        client.origin(),
+                                        Audit.Via.CLIENT,
+                                        client.user().name(),
+                                        password)
+                        instanceof Guard.Verdict.Accepted(Account account)
+                ? Optional.of(account.user())
+                : Optional.empty();
     }
 
     private Reply auth(EarlyClient client, byte[][] request) {
@@ -138,7 +159,7 @@ public final class EarlyCommands implements EarlyClient.Service {
             case Guard.Verdict.Wrong _ -> Reply.error(Password.WRONG);
             case Guard.Verdict.TooEarly early -> Reply.error(early.error());
             case Guard.Verdict.Accepted(Account account) -> {
-                client.authenticate(account.user());
+                client.authenticate(account.user(), password);
                 guard.audit().login(client.origin(), Audit.Via.CLIENT, user);
                 yield Reply.OK;
             }
@@ -156,6 +177,7 @@ public final class EarlyCommands implements EarlyClient.Service {
                 hasLogin = true;
                 i += 3;
             } else if (word(request, i).equals("SETNAME") && i + 1 < request.length) {
+                if (!client.set("SETNAME", text(request[i + 1]))) return Reply.error(Errors.SYNTAX);
                 i += 2;
             } else {
                 return Reply.error(ConnectionCommands.wrongOption(request[i], hasLogin));

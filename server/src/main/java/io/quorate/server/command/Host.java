@@ -13,11 +13,13 @@ import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.LatencyMonitor;
 import io.quorate.server.stats.Rates;
 import io.quorate.server.stats.SlowLog;
+import io.quorate.server.stats.TableUse;
 import io.quorate.server.users.Users;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -127,4 +129,7 @@ public interface Host {
 
     /// Stops the node as SIGTERM does.
     void stop();
+
+    /// The tables with leaders, by their names, as of a moment ago.
+    SortedMap<String, TableUse> tableUses();
 }

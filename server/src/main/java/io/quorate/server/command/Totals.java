@@ -7,8 +7,11 @@ import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
 import io.quorate.server.stats.Rate;
 import io.quorate.server.stats.Rates;
+import io.quorate.server.stats.TableUse;
 import io.quorate.server.stats.Traffic;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -63,5 +66,11 @@ public record Totals(List<? extends Host> shards) {
     /// The sum of a figure of the clients.
     public long ofClients(ToLongFunction<Clients> figure) {
         return sum(host -> figure.applyAsLong(host.clients()));
+    }
+
+    public SortedMap<String, TableUse> tableUses() {
+        SortedMap<String, TableUse> all = new TreeMap<>();
+        for (Host shard : shards) shard.tableUses().forEach((name, use) -> all.merge(name, use, TableUse::plus));
+        return all;
     }
 }

@@ -75,6 +75,10 @@ public final class Keys {
         in a new cluster one for every two cores; on a single node one. More than 1 makes a single node a cluster of one, \
         for good. A cluster gains shards once all its nodes run them, and never loses any.\
         """);
+    public static final Key<Long> CORES = fixed("cores", new Count(0, 4_096), 0L, """
+        The cores that the node can count on, if it sees more, as in a container without a CPU limit. A new cluster gets \
+        its `shards` from them. 0: all that it sees.\
+        """);
     public static final Key<Long> IO_THREADS = fixed("io-threads", new Count(1, 128), 1L, """
         As in Redis: above 1, one less than this number of [threads](../operate/cores.md#a-single-node) serve clients' \
         sockets, TLS and parsing. Unless it is set, a single node takes half its cores, at most 8.\

@@ -2,14 +2,14 @@ package io.quorate.server.config;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.jspecify.annotations.Nullable;
-import java.util.Arrays;
+
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Translates a redis.conf into a settings file. As in Redis, the last line of a directive counts.
 public final class RedisConf {
@@ -83,7 +84,8 @@ public final class RedisConf {
         conf.settings.forEach((name, value) -> lines.add(line(name, value)));
         lines.addAll(conf.users);
         if (conf.binaryPassword != null && conf.users.stream().noneMatch(user -> user.matches("\\S+\\s+default\\s.*")))
-            lines.add(new UserLine("", List.of("default", "on", ">" + conf.binaryPassword, "~*", "&*", "+@all")).asSetting());
+            lines.add(new UserLine("", List.of("default", "on", ">" + conf.binaryPassword, "~*", "&*", "+@all"))
+                    .asSetting());
         if (!conf.notes.isEmpty()) lines.add("\n# Changed:");
         lines.addAll(conf.notes);
         if (!conf.dropped.isEmpty()) lines.add("\n# Without a meaning here:");

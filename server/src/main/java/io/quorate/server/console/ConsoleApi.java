@@ -63,6 +63,7 @@ public final class ConsoleApi {
     private final Overview overview;
 
     private final Latest latest;
+    private final Events events = new Events();
 
     public ConsoleApi(Parts parts) {
         this.parts = parts;
@@ -71,13 +72,22 @@ public final class ConsoleApi {
         latest = new Latest(parts.env());
     }
 
+    /// To be called once a second.
+    public void tick() {
+        long now = System.currentTimeMillis();
+        parts.cluster().ifPresent(cluster -> events.lookAt(cluster.node(), now));
+        events.lookAt(parts.host().facts().alarms(), now);
+    }
+
     /// @param path the steps behind `/api/v1/`
     /// @param answer is completed within two seconds; exceptionally on a bug
     public void answer(List<String> path, Account account, CompletableFuture<Answer> answer) {
         var request = new Request(new Viewer(account, parts.host().shard()), answer);
         request.guarded(() -> {
             switch (path.size() == 1 ? path.getFirst() : "") {
-                case "overview" -> request.ifAllowed(() -> request.surveyed(overview::health), "INFO");
+                case "overview" ->
+                    request.ifAllowed(
+                            () -> request.surveyed(() -> overview.health().put("events", events.asJson())), "INFO");
                 case "history" -> request.ifAllowed(() -> request.surveyed(overview::history), "INFO");
                 case "tables" -> request.ifAllowed(() -> request.end(tables()), "TABLE", "LIST");
                 case "activity" -> request.activity();
@@ -233,9 +243,10 @@ public final class ConsoleApi {
                         Measured measured =
                                 known.value().orElseGet(() -> new Measured(new TableFigures(), 0, 0, List.of()));
                         TableSetting setting = parts.tables().setting();
-                        body.put("explanation", TableExplanation.of(table, setting, measured))
+                        body.put("explanation", TableExplanation.of(table, setting, measured.shownTo(viewer::mayRead)))
                                 .put("measured", known.section(TableViews::measured));
                     });
+            withSurvey(() -> body.put("use", overview.useOf(table.name())));
             // The first watermark would keep a cluster from going back to its first release.
             if (parts.cluster()
                     .filter(its -> its.node().metadata().level() < FeatureLevel.WATERMARKS)

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -44,7 +45,8 @@ record NodeReport(
         List<Lag> lags,
         List<Slow> slow,
         long wallMillis,
-        SortedMap<Long, RequestHistory.Step> steps) {
+        SortedMap<Long, RequestHistory.Step> steps,
+        Optional<Details> details) {
     /// Most slow requests of a node, and most of their arguments.
     private static final int SLOW_MAX = 10;
 
@@ -99,7 +101,8 @@ record NodeReport(
                                 knownStep,
                                 all.shards().stream()
                                         .map(its -> its.clients().traffic().history())
-                                        .toList()));
+                                        .toList()),
+                Optional.ofNullable(all).map(its -> Details.of(facts, its)));
     }
 
     private static List<Lag> lags(ClusterNode cluster) {
@@ -138,7 +141,8 @@ record NodeReport(
                 lags,
                 slow,
                 wallMillis,
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                details);
     }
 
     void encode(ByteSink sink) {
@@ -170,6 +174,7 @@ record NodeReport(
             sink.putVarint(step.getKey());
             step.getValue().encode(sink);
         });
+        details.ifPresent(its -> its.encode(sink));
     }
 
     /// @throws MalformedException if the bytes are no report
@@ -191,7 +196,8 @@ record NodeReport(
                         source,
                         () -> new Slow(source.getVarint(), source.getVarint(), source.getText(), source.getText())),
                 source.getVarint(),
-                steps(source));
+                steps(source),
+                source.remaining() > 0 ? Optional.of(Details.decode(source)) : Optional.empty());
     }
 
     private static SortedMap<Long, RequestHistory.Step> steps(ByteSource source) {

@@ -12,6 +12,7 @@ import io.quorate.server.config.Build;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.stats.RequestHistory;
+import io.quorate.server.stats.TableUse;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -104,6 +105,20 @@ record Overview(ConsoleApi.Parts parts, Survey survey) {
                 .put("nodes", nodes);
     }
 
+    /// The sum of what the nodes have reported lately about a table; empty for one without leaders.
+    Optional<Json> useOf(String table) {
+        return survey.all().values().stream()
+                .filter(heard -> survey.ageMillis(heard) < STALE_MILLIS)
+                .flatMap(heard ->
+                        heard.report().details().map(its -> its.tables().get(table)).stream())
+                .reduce(TableUse::plus)
+                .map(use -> new Json()
+                        .put("bytes", use.bytes())
+                        .put("max-bytes", use.bytesMax())
+                        .put("evicted-keys", use.evictedCount())
+                        .put("full", use.isFull()));
+    }
+
     /// The lags that the leaders have reported lately.
     List<NodeReport.Lag> lags() {
         return survey.all().values().stream()
@@ -155,6 +170,10 @@ record Overview(ConsoleApi.Parts parts, Survey survey) {
                     .put("disk-free-bytes", usage.diskFreeBytes())
                     .put("data-bytes", usage.dataBytes())
                     .put("memory-bytes", usage.memoryBytes())
+                    .put("heap-bytes", report.details().map(Details::heapBytes))
+                    .put("cpu-ms", report.details().map(Details::processorMillis))
+                    .put("gc-pause-ms", report.details().map(Details::pauseMillis))
+                    .put("errors", report.details().map(Details::errorsAsJson))
                     .put("clients", usage.clientCount())
                     .put("requests-per-second", heard.lastStep().rate());
         });

@@ -20,6 +20,10 @@ record Viewer(Account account, Shard shard) {
         return Optional.of("user " + account.name() + " lacks the right to " + String.join(" ", words));
     }
 
+    boolean mayRead(byte[] key) {
+        return account.mayRead(key, shard.rights().tables());
+    }
+
     static byte[][] request(String... words) {
         return Arrays.stream(words)
                 .map(word -> word.getBytes(StandardCharsets.UTF_8))

@@ -523,6 +523,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         else clients.strangers().remove(this);
     }
 
+    /// Takes over the login and the protocol of an [EarlyClient].
+    void goOnAs(Optional<User> proven, int protocol) {
+        if (intake.isStopped()) return;
+        state.protocol(protocol);
+        outlet.beginWith(protocol);
+        proven.filter(user -> !user.equals(state.user)).ifPresent(user -> {
+            String refusal = clients.entrance().userRefusal(state.origin(), user);
+            if (refusal == null) authenticate(user);
+            else closeWith(refusal);
+        });
+    }
+
     public boolean isAuthenticated() {
         return !state.user.equals(User.ANONYMOUS);
     }

@@ -1,9 +1,11 @@
 package io.quorate.server.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
 import io.quorate.server.config.AbuseKeys;
@@ -14,16 +16,32 @@ import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.resp.ReplyEncoder;
 import io.quorate.server.resp.RequestDecoder;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A client of a node that waits for its cluster and has no shard yet.
 ///
-/// The connection closes when the node begins to serve: the client then reconnects, as after any start.
+/// When the node begins to serve, a [ClientConnection] takes the socket over, between two requests.
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome of a write or a close does not matter here
 public final class EarlyClient extends ChannelInboundHandlerAdapter {
     private static final int WRITE_BYTES_MAX = 64 * 1024;
     /// Memory for the unfinished request of a client that has not logged in.
     private static final int STRANGER_REQUEST_BYTES_MAX = 4 * 1024;
+
+    /// The setters of what a client may say about itself.
+    private static final Map<String, BiConsumer<ClientState, String>> ATTRIBUTES = Map.of(
+            "SETNAME", ClientState::name,
+            "LIB-NAME", ClientState::libraryName,
+            "LIB-VER", ClientState::libraryVersion,
+            "NO-EVICT", (state, value) -> state.keepFromEviction(value.equalsIgnoreCase("on")),
+            "NO-TOUCH", (state, value) -> state.touchNothing(value.equalsIgnoreCase("on")));
 
     /// Answers requests that need no data, and refuses all others.
     public interface Service {
@@ -34,6 +52,9 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
 
         /// The user of a new connection.
         User firstUser();
+
+        /// Checks a client's login against the present users, which may have come from the cluster since.
+        Optional<User> logInAgain(EarlyClient client, byte[] password);
     }
 
     private final Service service;
@@ -43,7 +64,16 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     private final Origin origin;
     private final long loginSecondsMax;
     private final long id;
+    private final Map<String, String> attributes = new TreeMap<>();
     private User user;
+
+    /// That of the last login; null if there was none.
+    private byte @Nullable [] password;
+
+    /// Makes the connection that goes on, or refuses the client and gives null. Null until the node serves.
+    private @Nullable Supplier<@Nullable ClientConnection> successor;
+
+    private int unsentCount;
 
     /// Size of the replies before a login.
     private long strangerBytes;
@@ -85,16 +115,61 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     }
 
     /// Notes that the client has logged in.
-    public void authenticate(User proven) {
+    public void authenticate(User proven, byte[] proof) {
         user = proven;
+        password = proof;
         decoder.trust(true);
+    }
+
+    /// Notes an attribute of `CLIENT`, such as `SETNAME`.
+    ///
+    /// @return false if the attribute or the value is not allowed
+    public boolean set(String attribute, String value) {
+        if (!ATTRIBUTES.containsKey(attribute) || !value.matches("[!-~]*")) return false;
+        attributes.put(attribute, value);
+        return true;
+    }
+
+    /// Has another handler take the socket over, as soon as no request and no reply is under way.
+    void handOver(Channel channel, Supplier<@Nullable ClientConnection> admission) {
+        successor = admission;
+        handOverIfIdle(channel.pipeline().context(this));
+    }
+
+    private void handOverIfIdle(ChannelHandlerContext context) {
+        Supplier<@Nullable ClientConnection> admission = successor;
+        if (admission == null || unsentCount > 0 || !decoder.isBetweenRequests()) return;
+        if (encoder.isClosing() || !context.channel().isActive()) return;
+        successor = null;
+        Optional<User> proven = password == null ? Optional.empty() : service.logInAgain(this, password);
+        if (password != null && proven.isEmpty()) {
+            context.close();
+            return;
+        }
+        ClientConnection client = admission.get();
+        if (client == null) return;
+        password = null;
+        context.channel().config().setAutoRead(true);
+        context.pipeline().addLast(client);
+        context.fireChannelActive();
+        context.pipeline().remove(this);
+        attributes.forEach(
+                (name, value) -> Objects.requireNonNull(ATTRIBUTES.get(name)).accept(client.state(), value));
+        client.goOnAs(proven, protocol());
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof ChannelInputShutdownEvent)) return;
+        encoder.add(new Reply.Closing(new Reply.Sequence(List.of())));
+        flush(context);
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         if (isAuthenticated() || loginSecondsMax == 0) return;
         Runnable check = () -> {
-            if (!isAuthenticated()) context.close();
+            if (!isAuthenticated() && !context.isRemoved()) context.close();
         };
         var timer = context.executor().schedule(check, loginSecondsMax, TimeUnit.SECONDS);
         context.channel().closeFuture().addListener(_ -> timer.cancel(false));
@@ -134,7 +209,11 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         while (!encoder.isIdle() && !encoder.isClosing()) {
             ByteBuf out = context.alloc().buffer();
             encoder.write(out, WRITE_BYTES_MAX);
-            var written = context.write(out);
+            unsentCount++;
+            var written = context.write(out).addListener(_ -> {
+                unsentCount--;
+                handOverIfIdle(context);
+            });
             if (encoder.isClosing()) written.addListener(ChannelFutureListener.CLOSE);
         }
         context.flush();

@@ -128,7 +128,14 @@ public final class Listener {
     public void accept(List<Door> open) {
         doors = List.copyOf(open);
         early = null;
-        earlyClients.close();
+        for (Channel child : List.copyOf(earlyClients)) {
+            EarlyClient client = child.pipeline().get(EarlyClient.class);
+            if (client == null) continue; // it has just closed
+            client.handOver(child, () -> {
+                earlyClients.remove(child);
+                return admit(child, open.getFirst(), null);
+            });
+        }
         channel.config().setAutoRead(true);
     }
 

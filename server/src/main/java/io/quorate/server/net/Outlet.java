@@ -72,6 +72,11 @@ final class Outlet {
         return encoder.waitingBytes() - before;
     }
 
+    /// Sets the version of the protocol, before the first reply.
+    void beginWith(int protocol) {
+        encoder.beginWith(protocol);
+    }
+
     /// Adds the reply that ends the connection.
     void addLast(Reply farewell) {
         encoder.add(farewell);

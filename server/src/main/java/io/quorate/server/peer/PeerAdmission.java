@@ -57,7 +57,8 @@ final class PeerAdmission {
     static PeerRefusal olderProcess(Hello newer) {
         return new PeerRefusal(
                 PeerRefusal.Reason.OLDER_PROCESS,
-                "a newer process of the same node is running, " + newer + ": stop the older one");
+                "a newer process of the same node is running, " + newer
+                        + ": stop the older one; if its folder was put back to an older state, start it with an empty one");
     }
 
     static PeerRefusal sameName(Hello one, Hello other) {

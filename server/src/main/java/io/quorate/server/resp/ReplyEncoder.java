@@ -341,4 +341,9 @@ public final class ReplyEncoder {
         for (int i = 0; i < weighed; i++) sum += weight(elements.get(i));
         return REPLY_OVERHEAD_BYTES + sum * elements.size() / weighed;
     }
+
+    /// Sets the version of the protocol, before the first reply.
+    public void beginWith(int version) {
+        protocol = version;
+    }
 }

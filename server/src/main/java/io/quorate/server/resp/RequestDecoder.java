@@ -65,6 +65,11 @@ public final class RequestDecoder {
         isTrusted = trusted;
     }
 
+    /// True if no byte of an unfinished request was read.
+    public boolean isBetweenRequests() {
+        return step == Step.START;
+    }
+
     /// Heap memory of the unfinished request, in bytes.
     public long heldBytes() {
         return argumentBytes + (long) filledCount * RequestLimits.ARGUMENT_OVERHEAD_BYTES + bulk.length;

@@ -76,6 +76,7 @@ public final class RequestHistory {
     /// The steps that are over, by their numbers since 1970.
     private final NavigableMap<Long, Step> past = new TreeMap<>();
 
+    private final LatencyBuckets times = new LatencyBuckets();
     private Step current = new Step();
     private long number;
     private long secondCount;
@@ -104,8 +105,14 @@ public final class RequestHistory {
 
     /// Takes the time from reading a request to its reply.
     public void took(long nanos) {
+        times.record(nanos, weight);
         long micros = Math.max(1, nanos / 1_000);
         current.timed[Math.min(Long.SIZE - Long.numberOfLeadingZeros(micros - 1), current.timed.length - 1)] += weight;
+    }
+
+    /// The times of all requests since the start, estimated.
+    public LatencyBuckets times() {
+        return times;
     }
 
     /// To be called once a second.

@@ -9,14 +9,16 @@
 /**
  * @typedef {{'age-ms': number, version: string, console: string | null, ready: boolean, 'up-ms': number,
  *   'disk-free-bytes': number, 'data-bytes': number, 'memory-bytes': number, clients: number,
- *   'requests-per-second': number}} Report
+ *   'requests-per-second': number, 'cpu-ms': number | null, 'gc-pause-ms': number | null,
+ *   errors: Record<string, number> | null}} Report
+ * @typedef {{'time-ms': number, about: 'member' | 'alarm', tone: import('./parts.js').Tone, what: string}} Change
  * @typedef {{name: string, region: string, zone: string, state: string, condition: string, reach: 'up' | 'down',
  *   'since-ms': number | null, leads: number, 'lag-entries': number, 'clock-offset-ms': number | null,
  *   commit: string | null, report: Report | null}} Member
  * @typedef {{severity: 'critical' | 'warning' | 'notice', what: string, advice: string}} Finding
  * @typedef {{node: string, cluster: string | null, controller: string | null, 'hears-majority': boolean,
  *   status: 'healthy' | 'degraded' | 'unavailable', findings: Finding[], nodes: Member[], partitions: number,
- *   lab: boolean, 'time-ms': number}} Overview
+ *   lab: boolean, 'time-ms': number, events: Change[]}} Overview
  * @typedef {{name: string, state: string, options: string[], leaderless: boolean, ranged: boolean}} Table
  */
 

@@ -2,13 +2,13 @@
 
 import { cluster } from './api.js';
 import { h } from './dom.js';
-import { byName, bytes, clock, count, counted, millis, short, span } from './format.js';
+import { byName, bytes, clock, count, counted, millis, percent, short, span } from './format.js';
 import { badge, card, quiet, sign, table } from './parts.js';
 
 /** @import {Member, Overview, Report} from './api.js' */
 /** @import {Tone} from './parts.js' */
 
-const EVENTS_MAX = 50;
+const EVENTS_MAX = 200;
 const EVENTS_SHOWN = 6;
 
 /** Nodes up to which each has a word beside its sign, and no filter is needed. */
@@ -29,6 +29,32 @@ const reports = new Map();
 /** @type {Overview['status'] | null} */
 let seenStatus = null;
 
+/** The times of the last look: by the clock of the node, and by that of this page. */
+const looked = { nodeMs: 0, ms: 0 };
+
+/** Reports of each node over about the last ten seconds, the oldest first. @type {Map<string, Report[]>} */
+const recent = new Map();
+
+/** Takes the events that the node has kept, unless this page has seen them itself. @param {Overview} now */
+function catchUp(now) {
+  const wasAway = Date.now() - looked.ms > STALE_MS;
+  const missed = now.events.filter(each => each['time-ms'] > looked.nodeMs && (wasAway || each.about === 'alarm'));
+  events.unshift(...missed.map(each => ({ ms: each['time-ms'], tone: each.tone, words: each.what })));
+  if (missed.some(each => each.about === 'member')) {
+    seen.clear();
+    seenStatus = null;
+  }
+  Object.assign(looked, { nodeMs: now['time-ms'], ms: Date.now() });
+}
+
+/** The part of the last seconds that a sum of milliseconds has grown by. @param {string} name @param {'cpu-ms' | 'gc-pause-ms'} sum */
+function share(name, sum) {
+  const all = recent.get(name) ?? [];
+  const [first, last] = [all.length > 1 ? all[0] : undefined, all.at(-1)];
+  const total = last?.[sum];
+  return last && typeof total === 'number' ? (total - (first?.[sum] ?? 0)) / (last['up-ms'] - (first?.['up-ms'] ?? 0)) : null;
+}
+
 /** @param {Member} node @returns {{tone: Tone, words: string}} */
 function stateOf(node) {
   if (cluster.error && !cluster.isBug && node.name === cluster.value?.node) return { tone: 'critical', words: 'down' };
@@ -45,6 +71,7 @@ function stateOf(node) {
 export function watch() {
   const now = cluster.value;
   if (!now) return;
+  catchUp(now);
   const ms = Date.now();
   const note = (/** @type {Tone} */ tone, /** @type {string} */ words) => events.unshift({ ms, tone, words });
   for (const node of now.nodes) {
@@ -52,6 +79,8 @@ export function watch() {
     const last = reports.get(node.name);
     if (!node.report && last) node.report = { ...last.report, 'age-ms': ms - last.ms };
     else if (node.report && !cluster.error) reports.set(node.name, { report: node.report, ms: ms - node.report['age-ms'] });
+    const { report } = node;
+    if (report) recent.set(node.name, [...(recent.get(node.name) ?? []).filter(its => its['up-ms'] < report['up-ms']).slice(-5), report]);
     const { tone, words } = stateOf(node);
     const before = seen.get(node.name);
     if (before?.words === words) continue;
@@ -70,10 +99,12 @@ export function watch() {
 }
 
 export function eventCard() {
-  return card('Events', 'while this page is open', events.length === 0
-    ? quiet('Nothing has changed.')
-    : h('ol.events', {}, events.slice(0, EVENTS_SHOWN).map(({ ms, tone, words }) =>
-      h('li', {}, h('time', {}, clock(ms)), sign(tone), words))));
+  const items = events.map(({ ms, tone, words }) =>
+    h('li', {}, h('time', { title: new Date(ms).toLocaleString('en-GB') }, clock(ms)), sign(tone), words));
+  const rest = items.splice(EVENTS_SHOWN);
+  return card('Events', `since ${cluster.value?.node} started`,
+    items.length === 0 ? quiet('Nothing has changed.') : h('ol.events', {}, items),
+    rest.length > 0 && h('details', {}, h('summary', {}, `${rest.length} more`), h('ol.events', {}, rest)));
 }
 
 /** @param {Member[]} nodes @param {(node: Member) => string} by */
@@ -110,6 +141,9 @@ function row(node) {
     count(node.leads),
     short(isOld ? null : report['requests-per-second']),
     count(node['lag-entries']),
+    percent(isOld ? null : share(node.name, 'cpu-ms')),
+    bytes(report?.['memory-bytes']),
+    percent(isOld ? null : share(node.name, 'gc-pause-ms')),
     bytes(report?.['data-bytes']),
     bytes(report?.['disk-free-bytes']),
     offset === null ? '–' : `${offset >= 0.05 ? '+' : ''}${millis(Math.round(offset * 10) / 10 + 0)}`,
@@ -126,6 +160,6 @@ export function tableCard(now, filter) {
     .sort((a, b) => rank(a) - rank(b) || byName(place(a), place(b)));
   const search = h('input', { type: 'search', 'data-action': 'filter', value: filter, 'aria-label': 'Filter nodes', placeholder: 'Filter' });
   return card('Nodes', now.nodes.length > FEW ? search : counted(now.nodes.length, 'node'), table(
-    ['Node', 'State', 'Place', 'Version', '#Leads', '#Requests/s', '#Lag', '#Data', '#Disk free', '#Clock offset', 'Report'],
+    ['Node', 'State', 'Place', 'Version', '#Leads', '#Requests/s', '#Lag', '#CPU', '#Memory', '#GC pauses', '#Data', '#Disk free', '#Clock offset', 'Report'],
     shown.map(row), i => (shown[i]?.reach === 'down' ? 'old' : '')));
 }

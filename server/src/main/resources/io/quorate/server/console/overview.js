@@ -5,7 +5,7 @@ import { chart, draw } from './chart.js';
 import { h } from './dom.js';
 import { counted, millis, names, short } from './format.js';
 import { eventCard, mapCard, tableCard } from './nodes.js';
-import { card, choice, missing, sign } from './parts.js';
+import { card, choice, missing, quiet, sign } from './parts.js';
 
 /** @import {Overview, Page} from './api.js' */
 /** @typedef {'requests-per-second' | 'errors-per-second' | 'p50-ms' | 'p99-ms'} Series */
@@ -75,7 +75,17 @@ function traffic(now) {
     h('div.plots', {},
       plot('requests', 'Requests', short(last('requests-per-second')), 'a second'),
       plot('latency', 'Latency', millis(last('p99-ms')), last('p50-ms') ? `p99, and ${millis(last('p50-ms'))} p50` : 'no requests'),
-      plot('errors', 'Errors', short(last('errors-per-second')), 'a second')));
+      plot('errors', 'Errors', short(last('errors-per-second')), 'a second')),
+    errorKinds(now));
+}
+
+/** @param {Overview} now */
+function errorKinds(now) {
+  /** @type {Map<string, number>} */
+  const sums = new Map();
+  for (const [code, n] of now.nodes.flatMap(node => Object.entries(node.report?.errors ?? {}))) sums.set(code, n + (sums.get(code) ?? 0));
+  const kinds = [...sums].sort(([, a], [, b]) => b - a).map(([code, n]) => `${code} ${short(n)}`);
+  return kinds.length > 0 && quiet(`Errors since the nodes started: ${names(kinds)}.`);
 }
 
 /** @type {Page} */

@@ -3,7 +3,7 @@
 import { activity, activityCards } from './activity.js';
 import { Feed, catalog, tables } from './api.js';
 import { h } from './dom.js';
-import { clock, count, millis, names, percent, span } from './format.js';
+import { bytes, clock, count, millis, names, percent, span } from './format.js';
 import { badge, card, figure, literal, missing, quiet, section, table } from './parts.js';
 
 /** @import {Page, Section, Table} from './api.js' */
@@ -13,7 +13,8 @@ import { badge, card, figure, literal, missing, quiet, section, table } from './
  * @typedef {{writes: Times, reads: Times, 'lag-entries': number, 'lost-writes': number, 'not-heard': string[],
  *   leaderless: Leaderless | null}} Measured
  * @typedef {{'time-ms': number, 'waits-for': string[]}} Watermark
- * @typedef {{explanation: string[], measured: Section<Measured>, watermark: Section<Watermark>}} Answer
+ * @typedef {{bytes: number, 'max-bytes': number, 'evicted-keys': number, full: boolean}} Use
+ * @typedef {{explanation: string[], use: Use | null, measured: Section<Measured>, watermark: Section<Watermark>}} Answer
  * @typedef {{writes: {key: string, value: string | null, 'time-ms': number}[]}} Losses
  * @typedef {{figures: Feed<Answer>, losses: Feed<{losses: Section<Losses>}> | null}} Feeds
  */
@@ -63,6 +64,7 @@ function watermark({ value, error, 'age-ms': age }) {
 /** @param {Table} of @param {Measured} measured @param {Answer} answer */
 function figures(of, measured, answer) {
   const { leaderless } = measured;
+  const { use } = answer;
   const losses = (/** @type {number} */ n) => (n === 0 ? '0'
     : h('button', { 'data-action': 'losses', value: of.name, 'aria-expanded': `${feedsOf(of.name).losses !== null}` }, `${count(n)}: list`));
   return [
@@ -73,6 +75,8 @@ function figures(of, measured, answer) {
         ? figure('Staleness', percent(leaderless['stale-share']), `of reads miss a new write; 99.9 % find it after ${millis(leaderless['found-after-ms'])}`)
         : figure('Staleness', count(measured['lag-entries']), 'log entries that a follower lacks'),
       watermark(answer.watermark),
+      use && figure('Size', bytes(use.bytes), [use.full && badge('warning', 'full'), use['max-bytes'] ? ` of ${bytes(use['max-bytes'])}` : 'estimated']),
+      use && figure('Evicted keys', count(use['evicted-keys']), 'since the nodes started'),
       figure('Lost writes', losses(measured['lost-writes']), 'cut off by failovers'),
       figure('Discarded writes', losses(leaderless?.['discarded-writes'] ?? 0), 'by last write wins')),
     measured['not-heard'].length > 0 && h('p.stale', {}, badge('warning', 'Partial'), ` without the figures of ${names(measured['not-heard'])}.`),

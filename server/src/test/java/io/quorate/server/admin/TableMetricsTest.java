@@ -22,8 +22,8 @@ class TableMetricsTest {
     private static final NodeId THREE = new NodeId(3);
 
     private static String text(SortedMap<String, LeaderlessFigures> tables) throws IOException {
-        var cluster =
-                new ClusterFigures(List.of(), true, true, 1, 1, 0, 0, 0, 1, 1, Map.of(), tables, Map.of(THREE, "n3"));
+        var cluster = new ClusterFigures(
+                List.of(), true, true, false, 1, 1, 0, 0, 0, 1, 1, Map.of(), tables, Map.of(THREE, "n3"));
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         new TableMetrics(all, cluster).add();
         var bytes = new ByteArrayOutputStream();

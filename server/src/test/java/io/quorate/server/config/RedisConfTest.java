@@ -78,7 +78,8 @@ class RedisConfTest {
 
     @Test
     void aPasswordKeepsItsBytes() throws IOException {
-        assertThat(translated("requirepass \"p\\xc3\\xa4ss\"").get(Keys.REQUIREPASS)).isEqualTo("päss");
+        assertThat(translated("requirepass \"p\\xc3\\xa4ss\"").get(Keys.REQUIREPASS))
+                .isEqualTo("päss");
         assertThat(translated("requirepass 'p\\xc3'").get(Keys.REQUIREPASS)).isEqualTo("p\\xc3");
         assertThat(translated("requirepass \"p\\xe4ss\"").userLines().getFirst().words())
                 .contains("default", ">päss");
@@ -93,7 +94,10 @@ class RedisConfTest {
 
     @Test
     void aUserWithSomeDatabasesIsSwitchedOff() throws IOException {
-        assertThat(translated("user app on nopass db=0,1 +@all").userLines().getFirst().words())
+        assertThat(translated("user app on nopass db=0,1 +@all")
+                        .userLines()
+                        .getFirst()
+                        .words())
                 .containsExactly("app", "on", "nopass", "alldbs", "+@all", "off");
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,38 @@ class ConsoleApiTest {
                     "/api/v1/tables/none",
                     "/api/v1/",
                     "/api/v1/lab")) assertThat(get(path, "")).as(path).startsWith("HTTP/1.1 404 ");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void fullTablesSizesEvictionsAndPastAlarmsAreShown() throws Exception {
+        try (var node = start("disk.alarm-free-bytes=0", "durability=buffered");
+                var client = new RespClient(node.port())) {
+            client.call("TABLE", "CREATE", "quota", "max-bytes=20kb", "evict=none");
+            client.call("TABLE", "CREATE", "cache", "max-bytes=20kb", "evict=lru");
+            client.call("TABLE", "CREATE", "plain");
+            for (int i = 0; i < 50; i++)
+                for (String table : List.of("quota:", "cache:", "plain:"))
+                    client.ask("SET", table + i, "v".repeat(1_000));
+            while (api("overview", "").getString("status").equals("healthy")) {}
+            while (api("tables/plain", "").getLong("use.bytes") < 45_000) {}
+            assertThat(api("tables/cache", "").getLong("use.evicted-keys")).isPositive();
+            Config report =
+                    api("overview", "").getConfigList("nodes").getFirst().getConfig("report");
+            assertThat(report.getLong("errors.OOM")).isPositive();
+            assertThat(report.getLong("cpu-ms")).isPositive();
+            assertThat(get("/metrics", ""))
+                    .contains(
+                            "quorate_table_full{table=\"quota\"} 1",
+                            "quorate_table_full{table=\"cache\"} 0",
+                            "quorate_gc_pause_seconds_total")
+                    .containsPattern("quorate_request_duration_seconds_count [1-9]");
+            client.call("FLUSHALL");
+            while (!api("overview", "").getString("status").equals("healthy")) {}
+            assertThat(api("overview", "").getConfigList("events"))
+                    .extracting(event -> event.getString("what"))
+                    .contains("table quota is full, and refuses new data");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.core.command.string;
 
-import io.quorate.core.command.Refusal;
 import static io.quorate.core.command.Command.Flag.DENYOOM;
 import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.MAY_REPLICATE;
@@ -16,6 +15,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;

@@ -3,6 +3,7 @@ package io.quorate.core.command.table;
 import static io.quorate.core.command.Command.Flag.ADMIN;
 import static io.quorate.core.command.Command.Flag.NO_MULTI;
 
+import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -69,6 +71,7 @@ public final class TableCommands {
 
     private final Hints hints;
     private final ToLongFunction<String> usedBytes;
+    private final BiPredicate<Caller, byte[]> mayRead;
 
     /// Advice on the way in which clients use a table.
     public interface Hints {
@@ -78,13 +81,19 @@ public final class TableCommands {
 
     /// @param catalog the tables; requested whenever a command runs
     public TableCommands(Supplier<TableCatalog> catalog) {
-        this(catalog, _ -> Optional.empty(), _ -> 0);
+        this(catalog, _ -> Optional.empty(), _ -> 0, (_, _) -> true);
     }
 
     /// As above, with hints for `TABLE EXPLAIN`.
     ///
     /// @param usedBytes the size of a table with `max-bytes`, by its name
-    public TableCommands(Supplier<TableCatalog> catalog, Hints hints, ToLongFunction<String> usedBytes) {
+    /// @param mayRead whether a client may read a key
+    public TableCommands(
+            Supplier<TableCatalog> catalog,
+            Hints hints,
+            ToLongFunction<String> usedBytes,
+            BiPredicate<Caller, byte[]> mayRead) {
+        this.mayRead = mayRead;
         this.usedBytes = usedBytes;
         this.hints = hints;
         this.catalog = catalog;
@@ -385,6 +394,8 @@ public final class TableCommands {
     private Reply explain(Execution execution) {
         Table table = find(execution).table();
         TableSetting setting = catalog.get().setting();
+        Caller caller = execution.caller();
+        Predicate<byte[]> isShown = key -> mayRead.test(caller, key);
         var reply = new Reply.Later();
         execution.effect(() -> catalog.get()
                 .measure(
@@ -397,7 +408,11 @@ public final class TableCommands {
                                                 .locate(
                                                         table,
                                                         regions -> reply.complete(() -> explanation(
-                                                                table, setting, measured, view, regions))))));
+                                                                table,
+                                                                setting,
+                                                                measured.shownTo(isShown),
+                                                                view,
+                                                                regions))))));
         return reply;
     }
 

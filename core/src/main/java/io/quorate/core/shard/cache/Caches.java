@@ -69,6 +69,7 @@ public final class Caches {
     private final long rankCountMax;
     private final SortedMap<String, Budget> budgets = new TreeMap<>();
     private final SortedMap<Integer, Meter> meters = new TreeMap<>();
+    private final SortedMap<String, Long> evictedCounts = new TreeMap<>();
 
     /// The names of all tables but `default`.
     private ByPrefix<String> names = new ByPrefix<>();
@@ -83,7 +84,14 @@ public final class Caches {
     /// @param isWatched true for the heads that a client's transaction watches
     public Caches(ShardContext shard, PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched) {
         this.shard = shard;
-        evictor = new Evictor(storage, counts, isWatched, this::followTables);
+        evictor = new Evictor(
+                storage,
+                (table, count) -> {
+                    counts.countEvicted(count);
+                    evictedCounts.merge(table.name(), (long) count, Long::sum);
+                },
+                isWatched,
+                this::followTables);
         rankCountMax = storage.memory().readBytesMax() / RANK_BYTES;
     }
 
@@ -96,6 +104,23 @@ public final class Caches {
     public long usedBytes(String table) {
         Budget budget = budgets.get(table);
         return budget == null ? 0 : budget.bytes();
+    }
+
+    /// The part of [#usedBytes] in the partitions that this shard leads.
+    public long ledBytes(String table) {
+        Budget budget = budgets.get(table);
+        return budget == null ? 0 : budget.ownBytes();
+    }
+
+    /// True if a table refuses new data.
+    public boolean isFull(String table) {
+        Budget budget = budgets.get(table);
+        return budget != null && budget.admit() == Budget.Answer.REFUSE;
+    }
+
+    /// The keys of a table that this shard has evicted.
+    public long evictedCount(String table) {
+        return evictedCounts.getOrDefault(table, 0L);
     }
 
     private @Nullable Budget budgetOf(byte[] key) {
@@ -218,6 +243,7 @@ public final class Caches {
             Optional.ofNullable(budgets.get(TableName.DEFAULT))
                     .ifPresent(budget -> List.copyOf(budget.shares.keySet()).forEach(budget::leave));
         known = all;
+        evictedCounts.keySet().retainAll(all);
         budgets.forEach((name, budget) -> {
             if (!bounded.contains(name)) budget.shares.clear();
         });

@@ -3,7 +3,6 @@ package io.quorate.core.shard.cache;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.LockTable;
-import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.OwnRun;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
@@ -29,13 +28,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /// Deletes the coldest keys of tables that are over their budgets, in rounds over the partitions of a shard.
 ///
 /// @param isWatched true for the heads that a client's transaction watches
 /// @param followTables takes from the budgets what the newest tables no longer allow
-record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey> isWatched, Runnable followTables) {
+record Evictor(
+        PartitionContext storage, ObjIntConsumer<Table> counter, Predicate<RowKey> isWatched, Runnable followTables) {
     /// Most keys of a round: some hundred microseconds of the shard's time.
     private static final int KEYS_MAX = 256;
 
@@ -184,7 +185,7 @@ record Evictor(PartitionContext storage, KeyspaceCounts counts, Predicate<RowKey
     private boolean append(Table table, Partition partition, WriteSet writeSet, List<Key> evicted) {
         if (storage.backpressure().room(writeSet) != Room.READY) return false;
         partition.append(writeSet, new Demand(Ack.MAJORITY, table.durability() == Durability.FSYNC, true));
-        counts.countEvicted(evicted.size());
+        counter.accept(table, evicted.size());
         for (Key key : evicted) storage.keyEvents().happened(KeyEvents.Type.EVICTED, "evicted", key);
         return true;
     }

@@ -8,8 +8,11 @@ import io.quorate.core.shard.partition.Traffic;
 import io.quorate.core.table.LoadReport;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The size and the load of a partition while this node leads it.
@@ -47,6 +50,9 @@ public final class Gauge {
     /// The bytes of an average key, by the last sample of any span.
     private double keyBytes;
 
+    /// The share of each prefix in the bytes of the last sample; empty until it is asked for.
+    private final Map<String, Double> shares = new TreeMap<>();
+
     /// True if the last two samples agree: the writes only replace values.
     private boolean isSteady;
 
@@ -83,6 +89,7 @@ public final class Gauge {
             if (taken.isEmpty() || !partition.ownership().isClean()) return;
             isSteady = sample != null && sample.resembles(taken.get());
             sample = taken.get();
+            shares.clear();
             sampledWrittenBytes = written;
             if (sample.keyCount() > 0) keyBytes = (double) sample.bytes() / (double) sample.keyCount();
         });
@@ -121,6 +128,19 @@ public final class Gauge {
     /// The size of the keys and their values, estimated.
     public long bytes() {
         return Math.round(keyBytes * (double) partition.rows().keyCount());
+    }
+
+    /// Divides the [#bytes] among the prefixes of the keys: see [io.quorate.core.table.Distribution#weigh].
+    public void weigh(ObjLongConsumer<String> sizes) {
+        if (shares.isEmpty()) {
+            double all = (double) Sample.bytesOf(stored());
+            for (Sample.Entry entry : stored()) {
+                String key = KeySpan.bound(entry.key());
+                shares.merge(
+                        key.substring(0, Math.max(0, key.indexOf(':'))), (double) entry.bytes() / all, Double::sum);
+            }
+        }
+        shares.forEach((prefix, share) -> sizes.accept(prefix, Math.round(share * (double) bytes())));
     }
 
     /// True if [#stored] is a sample of the present span.

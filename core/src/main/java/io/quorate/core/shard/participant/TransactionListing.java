@@ -5,6 +5,7 @@ import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
@@ -52,6 +53,7 @@ public record TransactionListing(ShardContext shard, Participants participants) 
                                 "Lists the transactions over several partitions that wait, and for what. `SETTLE` commits or"
                                         + " aborts one that is in doubt, and returns the number of its partitions.")
                         .syntax("[SETTLE id <COMMIT | ABORT>]")
+                        .reach(_ -> new Reach(Reach.Need.READ, "", new byte[] {'*'}))
                         .apart((arguments, layout, _) -> new Gathering(checked(arguments), layout))
                         .does(execution -> result(checked(execution.arguments()), List.of())),
                 Command.named(PART).arity(-1).internal().does(new Shortcut(this::answer)));

@@ -14,6 +14,7 @@ import io.quorate.core.table.TableCatalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /// The one partition of a single node, as `TABLE PARTITIONS` and `TABLE HOTKEYS` show it.
 final class StandaloneLoads implements Distribution {
@@ -53,5 +54,11 @@ final class StandaloneLoads implements Distribution {
                 () -> then.accept(
                         new TableCatalog.Outcome.Refused(
                                 "a single node keeps all keys in one partition, whatever their number: only a cluster splits")));
+    }
+
+    @Override
+    public void weigh(ObjLongConsumer<String> sizes) {
+        gauge.tick(() -> Long.MAX_VALUE);
+        gauge.weigh(sizes);
     }
 }

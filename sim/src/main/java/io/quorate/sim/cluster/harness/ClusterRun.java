@@ -111,6 +111,8 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final FaultPoints faults;
     private final Map<Integer, LogOracle> oracles = new TreeMap<>();
     private final Map<NodeId, Integer> levels = new TreeMap<>();
+
+    private final Map<NodeId, NodeId> namesakes = new TreeMap<>();
     private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
     private BiConsumer<PartitionId, Assignment> onServing = (_, _) -> {};
     private BiConsumer<Metadata, Metadata> onMetadata = (_, _) -> {};
@@ -368,6 +370,16 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     @Override
     public int moveCount() {
         return moveCount;
+    }
+
+    /// Gives a node that has yet to start the name of another one.
+    public void nameAfter(NodeId node, NodeId former) {
+        namesakes.put(node, former);
+    }
+
+    @Override
+    public NodeId namesake(NodeId node) {
+        return namesakes.getOrDefault(node, node);
     }
 
     @Override

@@ -100,8 +100,13 @@ public final class Draws {
 
     /// As above, after all nodes have been given new addresses so many times.
     public static Newcomer newcomer(NodeId id, long start, int level, int moveCount) {
+        return newcomer(id, id, start, level, moveCount);
+    }
+
+    /// As above, under the name of another node.
+    public static Newcomer newcomer(NodeId id, NodeId namesake, long start, int level, int moveCount) {
         var description = Description.ofThisProgram(
-                id.toString(), SimArrival.addresses(id, moveCount), "zone" + id.value() % 3, 1);
+                namesake.toString(), SimArrival.addresses(id, moveCount), "zone" + id.value() % 3, 1);
         return new Newcomer(new ProcessId(id, start), description.at(level));
     }
 

@@ -70,4 +70,9 @@ public interface Surroundings {
     void count(String rare);
 
     long nowNanos();
+
+    /// The node whose name a node has.
+    default NodeId namesake(NodeId node) {
+        return node;
+    }
 }

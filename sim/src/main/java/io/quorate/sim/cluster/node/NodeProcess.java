@@ -167,6 +167,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         Newcomer newcomer = Draws.inRegion(
                         Draws.newcomer(
                                 self().node(),
+                                env.around().namesake(self().node()),
                                 self().start(),
                                 env.level(self().node()),
                                 env.around().moveCount()),

@@ -301,6 +301,29 @@ class RepairStoryTest {
         assertThat(Replies.toString(story.ask("GET key"))).isEqualTo("value");
     }
 
+    @Test
+    @Tag("slow")
+    void aNodeWithAnEmptyFolderIsRebuiltUnderItsNameOnceThatIsSafe() {
+        var story = new Story(Rules.ALL, run -> Draws.founding(run.chance(), 3, 8), NodeConfig.DEFAULT);
+        story.ask("SET key value");
+        SimNode<NodeProcess> former = story.node(3);
+        story.run.loseFolder(former);
+        story.run.fleet().remove(former);
+        story.node(2).running().life().pauseUntil(story.run.nowNanos() + 12 * SECOND);
+        story.run.nameAfter(new NodeId(4), former.id());
+        NodeId successor = story.cluster.join();
+        story.pass(8);
+        assertThat(story.now().members().present()).doesNotContain(successor);
+        assertThat(story.node(1).running().node().health().alarms())
+                .anyMatch(alarm -> alarm.startsWith("n3 has returned with an empty folder"));
+        story.await(() -> story.now().members().takesPart(successor));
+        story.awaitRest();
+        assertThat(story.now().members().present()).doesNotContain(former.id());
+        assertThat(story.now().members().nameOf(successor)).isEqualTo("n3");
+        assertThat(story.replicaSets("default")).allMatch(set -> set.size() == 3 && set.contains(successor));
+        assertThat(Replies.toString(story.ask("GET key"))).isEqualTo("value");
+    }
+
     /// A cluster with the default settings, but for a short `repair-after`.
     private static Story story(int nodeCount, Rules rules) {
         var story = new Story(rules, run -> Draws.founding(run.chance(), nodeCount, 8), NodeConfig.DEFAULT);
