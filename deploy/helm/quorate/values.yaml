@@ -31,7 +31,8 @@ tls:
 # Any setting of docs/reference/configuration.md that the chart does not set itself, such as `repair-after: 30m`.
 settings: {}
 
-# A node divides its memory limit between heap and caches. It needs at least 512Mi.
+# A node divides its memory limit between heap and caches. It needs at least 512Mi. A new cluster gets a shard for
+# every two cores that are requested.
 resources:
   requests:
     cpu: 500m
@@ -91,6 +92,11 @@ readinessProbe:
 
 # A node hands over its partitions and flushes before it exits.
 terminationGracePeriodSeconds: 60
+# Before that, a pod that is to stop serves on for up to so long while another pod is not ready.
+awaitOthersSeconds: 3600
+
+# The pods run no node, so that `kubectl exec` can run `quorate recover` or `restore` on their volumes.
+standby: false
 
 # For the node's container, such as QUORATE_JAVA_OPTS, or the AWS_* variables of backups to S3.
 extraEnv: []

@@ -3,6 +3,11 @@
 host = "0.0.0.0"
 data = "/var/lib/quorate/data"
 peer-port = 16379
+{{- $cpu := dig "requests" "cpu" "" .Values.resources | toString }}
+{{- if and $cpu (not (hasKey .Values.settings "cores")) }}
+# A pod sees all cores of its machine, and a cluster never loses shards.
+cores = {{ divf (trimSuffix "m" $cpu) (ternary 1000 1 (hasSuffix "m" $cpu)) | ceil | int | max 1 }}
+{{- end }}
 requirepass-file = "/etc/quorate/auth/password"
 cluster-secret-file = "/etc/quorate/auth/cluster.secret"
 aclfile = "/etc/quorate/auth/users.acl"

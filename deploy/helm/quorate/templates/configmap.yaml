@@ -15,6 +15,10 @@ data:
     {{- include "quorate.settings" . | nindent 4 }}
     # Names, because a certificate cannot know the addresses of pods. A new list restarts no node.
     join = {{ join "," $nodes | quote }}
+  hosts: |
+    {{- join "\n" $nodes | nindent 4 }}
+  await-others: |
+    {{- .Files.Get "files/await-others" | trim | nindent 4 }}
   {{- if eq (include "quorate.zoneFrom" .) "node" }}
   find-zone: |
     {{- .Files.Get "files/find-zone" | trim | nindent 4 }}

@@ -1,5 +1,6 @@
 {{- $zoneFrom := include "quorate.zoneFrom" . -}}
 {{- $probePort := ternary "admin" "probes" (empty .Values.tls.secret) -}}
+{{- $awaitSeconds := ternary .Values.awaitOthersSeconds 3600 (hasKey .Values "awaitOthersSeconds") -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -10,7 +11,7 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ include "quorate.name" . }}-nodes
-  # No node is ready without a majority, so all start at once. Updates still go one by one, and wait for /readyz.
+  # No node is ready without a majority, so all start at once. Updates go one by one: see the preStop hook.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -34,7 +35,7 @@ spec:
       serviceAccountName: {{ include "quorate.name" . }}
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      terminationGracePeriodSeconds: {{ add .Values.terminationGracePeriodSeconds $awaitSeconds }}
       securityContext:
         {{- toYaml .Values.podSecurityContext | nindent 8 }}
       {{- with .Values.image.pullSecrets }}
@@ -86,6 +87,19 @@ spec:
         - name: quorate
           image: {{ include "quorate.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- if .Values.standby }}
+          command: [sh, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
+          {{- else }}
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /etc/quorate/conf/await-others
+                  - /etc/quorate/conf/hosts
+                  - {{ include "quorate.domain" . }}
+                  - {{ ternary "8379" "8378" (empty .Values.tls.secret) | quote }}
+                  - {{ int $awaitSeconds | quote }}
           args:
             - start
             - --config=/etc/quorate/conf/quorate.conf
@@ -94,6 +108,7 @@ spec:
             {{- if eq $zoneFrom "pod" }}
             - --zone=$(POD_ZONE)
             {{- end }}
+          {{- end }}
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -119,12 +134,14 @@ spec:
             {{- if .Values.tls.secret }}
             - {name: probes, containerPort: 8378}
             {{- end }}
+          {{- if not .Values.standby }}
           {{- range $probe, $path := dict "startupProbe" "/healthz" "livenessProbe" "/healthz" "readinessProbe" "/readyz" }}
           {{ $probe }}:
             httpGet: {path: {{ $path }}, port: {{ $probePort }}}
             {{- with get $.Values $probe }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+          {{- end }}
           {{- end }}
           # A failed start ends with one line that says what to do. `kubectl describe pod` then shows it.
           terminationMessagePolicy: FallbackToLogsOnError

@@ -100,6 +100,44 @@ class ChartTest {
     }
 
     @Test
+    void theShardsFollowTheRequestedCores() throws Exception {
+        assertThat(settings(Manifests.render())).contains("\ncores = 1\n");
+        assertThat(settings(Manifests.render("--set", "resources.requests.cpu=8")))
+                .contains("\ncores = 8\n");
+    }
+
+    private static String settings(Manifests release) {
+        return release.only("ConfigMap").getString("data.\"quorate.conf\"");
+    }
+
+    @Test
+    void podsOnStandbyRunNoNodeAndNoProbe() throws Exception {
+        assertThat(Manifests.render("--set", "standby=true").container().root())
+                .containsKeys("command", "volumeMounts")
+                .doesNotContainKeys("args", "startupProbe", "livenessProbe", "lifecycle");
+    }
+
+    @Test
+    void aPodStopsOnlyOnceTheOthersAreReady(@TempDir Path folder) throws Exception {
+        var release = Manifests.render();
+        for (String name : List.of("hosts", "await-others"))
+            Files.writeString(folder.resolve(name), release.only("ConfigMap").getString("data." + name));
+        // Stands for a first pod that is ready at the third question.
+        Path curl = Files.writeString(folder.resolve("curl"), """
+            #!/bin/sh
+            case "$*" in *//db-quorate-0.*:8379/readyz) echo >>"$0.asked" && [ "$(wc -l <"$0.asked")" -ge 3 ] ;; esac
+            """);
+        assertThat(curl.toFile().setExecutable(true)).isTrue();
+        List<String> hook = release.container().getStringList("lifecycle.preStop.exec.command").stream()
+                .map(word -> word.replace("/etc/quorate/conf", folder.toString()))
+                .toList();
+        Program.of("env", "POD_NAME=db-quorate-2", "PATH=" + folder + ":" + System.getenv("PATH"))
+                .and(hook)
+                .output();
+        assertThat(Files.readAllLines(folder.resolve("curl.asked"))).hasSize(3);
+    }
+
+    @Test
     void aSettingRestartsThePodsButScalingDoesNot() throws Exception {
         Config before = template(Manifests.render());
 

@@ -75,6 +75,8 @@ class ImageTest {
 
             Container first = nodes.getFirst();
             Container last = nodes.getLast();
+            for (String tool : List.of("plan", "scenario", "verify"))
+                assertThat(first.entry(List.of(tool, "--help")).output()).contains("quorate " + tool);
             first.await(() -> assertThat(redis(first, "SET greeting hello")).isEqualTo("OK"));
             assertThat(first.stop()).isZero();
             last.await(() -> assertThat(redis(last, "GET greeting")).isEqualTo("hello"));
