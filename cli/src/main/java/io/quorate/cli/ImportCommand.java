@@ -217,7 +217,7 @@ final class ImportCommand implements Callable<Integer> {
         Hangup.onEach(() -> {}); // a closed terminal is no switch
         int outcome = 1;
         try {
-            outcome = statusOf(following.run(isOverwriting));
+            outcome = statusOf(following.run(isOverwriting, skipsRefused));
         } catch (IOException failure) {
             spec.commandLine().getErr().println("quorate import: " + failure.getMessage());
         } finally {

@@ -133,7 +133,8 @@ final class Comparison {
             if (reason.isEmpty() && inPages.isEmpty() && there.get(2 * i) instanceof String payload)
                 reason = Optional.ofNullable(Dump.foreign(Export.bytes(payload)));
             if (reason.isPresent()) {
-                missing.add(reason.get(), key);
+                boolean isAbsent = here.get(2 * i + 1) instanceof Long left && left == Expiry.GONE;
+                missing.add(reason.get() + (isAbsent ? "" : "; another value is here"), key);
                 Objects.requireNonNull(present).doubt(database, key);
                 continue;
             }

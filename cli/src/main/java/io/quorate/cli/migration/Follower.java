@@ -27,6 +27,9 @@ final class Follower implements AutoCloseable {
     private static final String COPYING = "copying:";
 
     private static final long IDLE_MILLIS = 100;
+    /// Clients may have deleted so many of a master's keys since its restart.
+    private static final int GONE_PERCENT_MAX = 25;
+
     private static final long RETRY_MILLIS = 1_000;
 
     /// The shared state of an import's followers.
@@ -208,10 +211,13 @@ final class Follower implements AutoCloseable {
 
     /// A master with another history may have restarted without its data. The target then has the only copy.
     private void refuseLoss(RespClient source) throws IOException {
-        if (!journal.areMostGoneFrom(source, targets)) return;
-        throw new MigrationException(master.server()
-                + " has restarted or was replaced, and lacks most of the keys that came from it. They are still here."
-                + " To delete them and follow it anyway, run again with --overwrite");
+        long percent = (long) Math.ceil(100 * journal.shareGoneFrom(source, targets));
+        String loss = master.server() + " has restarted or was replaced, and lacks " + percent
+                + " % of the keys that came from it.";
+        if (percent > GONE_PERCENT_MAX)
+            throw new MigrationException(
+                    loss + " They are still here. To delete them and follow it anyway, run again with --overwrite");
+        if (percent > 0) shared.news().accept(loss + " They are deleted here, too");
     }
 
     /// A master sends empty lines while it prepares.

@@ -87,7 +87,8 @@ public final class Following {
     }
 
     /// @param isOverwriting whether to go on after a switch, or with a source that has lost its keys
-    public Outcome run(boolean isOverwriting) throws IOException {
+    /// @param skipsRefused whether the import is over even if the target has refused keys
+    public Outcome run(boolean isOverwriting, boolean skipsRefused) throws IOException {
         Ledger.prepare(shared.folder());
         try (var lock = FileChannel.open(
                 shared.folder().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -107,7 +108,7 @@ public final class Following {
             Files.deleteIfExists(switched());
             arrange(isOverwriting);
             while (!switching.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) look();
-            return finish();
+            return finish(skipsRefused);
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             return Outcome.FAILED;
@@ -274,7 +275,7 @@ public final class Following {
         say("caught up. To switch, stop the writers, then press Ctrl-C or send SIGTERM");
     }
 
-    private Outcome finish() throws IOException, InterruptedException {
+    private Outcome finish(boolean skipsRefused) throws IOException, InterruptedException {
         Optional<String> obstacle = catchUp();
         if (obstacle.isPresent()) {
             say("not switched: " + obstacle.get() + ". Then run the same command again to go on");
@@ -296,9 +297,11 @@ public final class Following {
                     + " differ anew, and compares again");
             return Outcome.FAILED;
         }
-        for (Follower follower : followers.values()) follower.forget(false);
-        if (outcome == Outcome.WITHOUT_REFUSED)
+        if (outcome == Outcome.WHOLE || skipsRefused) {
+            for (Follower follower : followers.values()) follower.forget(false);
+        } else {
             say("the switch is done, and clients may write here. Another run needs --overwrite");
+        }
         return outcome;
     }
 

@@ -9,15 +9,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
-/// The keys that a replay has written or may have written. They are deleted when it begins anew, and when the source
-/// flushes a database; no other key of the target ever is.
 import org.jspecify.annotations.Nullable;
 
+/// The keys that a replay has written or may have written. They are deleted when it begins anew, and when the source
+/// flushes a database; no other key of the target ever is.
 final class KeyJournal implements Closeable {
     private static final int KEYS_AT_ONCE = 1_000;
 
@@ -57,9 +58,9 @@ final class KeyJournal implements Closeable {
         return filter.mayHave(database + ":" + key);
     }
 
-    /// True if a source lacks more than half of these keys that the target has.
-    boolean areMostGoneFrom(RespClient source, Targets targets) throws IOException {
-        long[] surplus = {0};
+    /// The share that a source lacks of those of these keys that the target has, from 0 to 1.
+    double shareGoneFrom(RespClient source, Targets targets) throws IOException {
+        var gone = new IntSummaryStatistics();
         forEach((database, keys) -> {
             List<String[]> requests =
                     keys.stream().map(key -> new String[] {"EXISTS", key}).toList();
@@ -70,10 +71,10 @@ final class KeyJournal implements Closeable {
                 if (there.get(i) instanceof RespClient.Refused(String why) && why.startsWith("CLUSTERDOWN"))
                     throw new IOException(why);
                 if (Long.valueOf(1).equals(here.get(i)))
-                    surplus[0] += Long.valueOf(1).equals(there.get(i)) ? -1 : 1;
+                    gone.accept(Long.valueOf(1).equals(there.get(i)) ? 0 : 1);
             }
         });
-        return surplus[0] > 0;
+        return gone.getAverage();
     }
 
     void flush() throws IOException {

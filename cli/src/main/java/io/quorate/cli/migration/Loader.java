@@ -166,6 +166,7 @@ final class Loader implements RdbReader.Listener {
     /// @return the reason if the target refuses it; null if it is written
     private @Nullable String build(String key, long deadlineMillis, Pieces pieces) throws IOException {
         Target target = targets.of(database);
+        boolean hasReplaced = Long.valueOf(1).equals(target.ask("EXISTS", key));
         for (long began = System.nanoTime(); ; ) {
             target.ask("DEL", key);
             try {
@@ -186,7 +187,7 @@ final class Loader implements RdbReader.Listener {
                 target.await(began, String.valueOf(broken.getMessage()));
             } catch (MalformedException | IllegalArgumentException refused) {
                 target.ask("DEL", key);
-                return String.valueOf(refused.getMessage());
+                return refused.getMessage() + (hasReplaced ? "; the value that it was to replace is deleted" : "");
             }
         }
     }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param slots stands for its slots in a Redis Cluster; empty for a single server
 record Master(Server server, String slots) {
+    /// A master pings its replicas every ten seconds.
+    private static final long SILENCE_NANOS = 15_000_000_000L;
+
     /// Stands behind the name of a server.
     static final String IS_ORPHAN = " is a replica that has lost its master: import from the master, or if that is"
             + " gone for good, run REPLICAOF NO ONE at the replica";
@@ -61,6 +64,23 @@ record Master(Server server, String slots) {
                 && ("master".equals(parts.getFirst()) ? parts.get(1) : parts.getLast()) instanceof Long offset)
             return offset;
         throw new MigrationException("the source has refused ROLE: " + role);
+    }
+
+    /// Waits while a replica comes closer to the writes that clients have made so far.
+    static boolean catchesUp(Server server) throws IOException {
+        try (RespClient client = server.connect(0)) {
+            if (client.ask("ROLE") instanceof RespClient.Refused) return true;
+        }
+        var replica = new Master(server, "");
+        long goal = replica.finalOffset();
+        long offset = replica.offset();
+        for (long since = System.nanoTime(); offset < goal && System.nanoTime() - since < SILENCE_NANOS; ) {
+            Target.pause();
+            long before = offset;
+            offset = replica.offset();
+            if (offset > before) since = System.nanoTime();
+        }
+        return offset >= goal;
     }
 
     /// The present offset of the replication stream.

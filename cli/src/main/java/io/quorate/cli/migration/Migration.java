@@ -56,6 +56,7 @@ public record Migration(
             about = text(source.ask("INFO"));
             databases = Databases.of(source, about, choice);
         }
+        boolean isBehind = find(about, "master_link_status").equals("up") && !Master.catchesUp(from);
         String process = find(about, "run_id");
         Way way;
         try (var target = new Target(to, 0)) {
@@ -95,7 +96,7 @@ public record Migration(
         if (!databases.others().isEmpty()) {
             out.println("not copied, as asked: " + databases.others());
         }
-        Optional<String> gap = gapOfSource();
+        Optional<String> gap = isBehind ? Optional.of(from + Master.IS_ORPHAN) : gapOfSource();
         gap.ifPresent(why -> out.println("keys may be missing, because " + why));
         return isSame && gap.isEmpty() ? leftovers.outcome() : Outcome.FAILED;
     }

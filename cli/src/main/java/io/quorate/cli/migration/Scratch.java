@@ -42,6 +42,10 @@ final class Scratch implements Closeable {
                         "--port=" + server.port(),
                         "--admin-port=-1",
                         "--set=durability=buffered",
+                        // Only the limits of the target count.
+                        "--set=proto-max-bulk-len=512MiB",
+                        "--set=limits.request-bytes=2GiB",
+                        "--set=limits.arguments=16777216",
                         "--set=requirepass-file=" + Files.writeString(folder.resolve("password"), server.password())),
                 folder.resolve("log"));
         node = started;

@@ -147,7 +147,7 @@ class SuccessTest {
             try (var following = follow(source)) {
                 // As a restart does, this drops the keys, the history and the replicas.
                 source.run("REPLICAOF", "127.0.0.1", "" + empty.port());
-                assertThat(end(following, 1)).contains("lacks most of the keys", "--overwrite");
+                assertThat(end(following, 1)).contains("lacks 100 % of the keys", "--overwrite");
             }
             end(importing(source, "--follow"), 1);
             assertThat(ask(port, "GET key")).isEqualTo("only");
