@@ -138,7 +138,7 @@ final class ColumnSurvey {
         boolean hasPoint = number.contains(".");
         boolean hasComma = number.contains(",");
         if (hasComma && withComma == null) withComma = new Example(line, number);
-        hasNoList = hasNoList || !isDigits(number) && !LIST.matcher(number).matches();
+        hasNoList = hasNoList || (hasPoint || hasComma) && !LIST.matcher(number).matches();
         hasUnevenList = hasUnevenList || hasComma && !EVEN_LIST.matcher(number).matches();
         hasBothMarks |= hasPoint && hasComma;
         hasMeasure =

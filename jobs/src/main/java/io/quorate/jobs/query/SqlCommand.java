@@ -106,6 +106,7 @@ public final class SqlCommand implements Callable<Integer> {
         checkOptions();
         OutputFile file = output == null ? null : new OutputFile(output, overwrites);
         if (file != null && dropsFormulaGuard) file.dropFormulaGuard();
+        boolean isKindGuessed = rowKind == null;
         if (into != null) {
             try (QuorateClient client = inputs.store.connect()) { // fails before the work, not after it
                 if (rowKind == null) rowKind = overwrites ? StoredRows.kindOf(client, into) : RowKind.HASH;
@@ -120,6 +121,9 @@ public final class SqlCommand implements Callable<Integer> {
             sources.refuseUnusedOptions();
             var guessed = new GuessedColumns(rows);
             guessed.refuseDoubtfulUse();
+            if (isKindGuessed && rowKind == RowKind.JSON)
+                run.note("the rows stay JSON (--row decides). Members that are null are left out, and those of mixed"
+                        + " types and empty objects become strings");
             guessed.notes(into != null).forEach(note -> run.note(TextTable.printable(note)));
             if (file != null) run.report(file.write(rows, run).line());
             else if (into != null) run.report(store(rows, into, Objects.requireNonNull(keyColumn)));

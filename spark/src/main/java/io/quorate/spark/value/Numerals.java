@@ -29,12 +29,14 @@ public final class Numerals implements Serializable {
 
     private boolean isComplete = true;
 
+    /// A bit for each number of places with which a numeral ends in a zero. The first of each is always kept.
+    private int paddedScales;
     /// Whether a value is certainly no version: -2.5, 0.05, 100.00, 0.125, 250.50, or 1,5.
     private boolean hasAmount;
 
     /// Adds a value of the column.
     public void add(String text) {
-        if (hasAmount && !isComplete) return;
+        if (hasAmount && !isComplete && !text.endsWith("0")) return;
         if (!Numbers.isShortAndPlain(text)) {
             hasAmount = true;
             isComplete = false;
@@ -60,7 +62,9 @@ public final class Numerals implements Serializable {
         int place = -1 - Arrays.binarySearch(codes, code);
         if (place < 0) return;
         isComplete &= codes.length < COUNT_MAX;
-        if (codes.length >= COUNT_MAX && !isSection(code, SECTION_MAX)) return;
+        int before = paddedScales;
+        if ((code >> SCALE_BITS) % 10 == 0) paddedScales |= 1 << (int) (code & (1 << SCALE_BITS) - 1);
+        if (codes.length >= COUNT_MAX && paddedScales == before && !isSection(code, SECTION_MAX)) return;
         codes = Arrays.copyOf(codes, codes.length + 1);
         System.arraycopy(codes, place, codes, place + 1, codes.length - 1 - place);
         codes[place] = code;
