@@ -138,6 +138,10 @@ spec:
           {{- range $probe, $path := dict "startupProbe" "/healthz" "livenessProbe" "/healthz" "readinessProbe" "/readyz" }}
           {{ $probe }}:
             httpGet: {path: {{ $path }}, port: {{ $probePort }}}
+            {{- if and (ne $probe "readinessProbe") (not (hasKey (get $.Values $probe | default dict) "terminationGracePeriodSeconds")) }}
+            # A node that hangs does not wait for the others.
+            terminationGracePeriodSeconds: {{ max 1 $.Values.terminationGracePeriodSeconds }}
+            {{- end }}
             {{- with get $.Values $probe }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
