@@ -180,6 +180,11 @@ public final class Operator<P extends GovernedProcess> {
             boolean isCounted = metadata.members().isPresent(lost) || metadata.isInvolved(lost) || votes(lost);
             if (isCounted) return false;
         }
+        boolean isOneOfTwoVoters = run.fleet()
+                .processes()
+                .map(process -> process.node().voters())
+                .anyMatch(voters -> voters.contains(node) && voters.size() < 3);
+        if (isOneOfTwoVoters) return false;
         return metadata.placements().byId().values().stream()
                 .flatMap(placement -> placement.partitions().stream())
                 .filter(state -> state.involves(node))
