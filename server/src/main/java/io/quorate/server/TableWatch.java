@@ -9,11 +9,11 @@ import io.quorate.server.stats.TableUse;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-/// Keeps a shard's figures of the tables with leaders, and the alarms about full ones.
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+/// Keeps a shard's figures of the tables with leaders, and the alarms about full ones.
 final class TableWatch {
     private volatile SortedMap<String, TableUse> uses = Collections.emptySortedMap();
 

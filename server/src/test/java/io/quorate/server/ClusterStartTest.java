@@ -157,7 +157,10 @@ class ClusterStartTest {
         String join = "join=127.0.0.1:" + own + ",127.0.0.1:" + other;
         List<Node> nodes = new ArrayList<>(List.of(start(join, "peer-port=" + own, "name=n1", "requirepass=p")));
         try (var client = new RespClient(nodes.getFirst().port());
+                var selecting = new RespClient(nodes.getFirst().port());
                 var stranger = new RespClient(nodes.getFirst().port())) {
+            selecting.call("AUTH", "p");
+            assertThat(selecting.ask("SELECT", "3")).asString().contains("LOADING");
             client.call("AUTH", "p");
             client.call("CLIENT", "SETNAME", "early");
             assertThat(client.ask("PING")).asString().contains("LOADING");
@@ -166,6 +169,7 @@ class ClusterStartTest {
             for (Node node : nodes) node.awaitServing();
             assertThat(client.ask("PING")).isEqualTo("PONG");
             assertThat(client.ask("CLIENT", "GETNAME")).isEqualTo("early");
+            assertThatThrownBy(() -> selecting.ask("SET", "k", "v")).isInstanceOf(IOException.class);
             assertThat(stranger.ask("PING")).asString().contains("NOAUTH");
         } finally {
             nodes.forEach(Node::stop);

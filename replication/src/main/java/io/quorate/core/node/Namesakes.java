@@ -9,15 +9,15 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-/// New nodes that ask to join under the name of a silent member, as a pod does that has lost its volume.
-///
-/// Such a node has an identity of its own, and so none of the member's votes. It takes the member's place if every
-/// partition can do without that one. Otherwise it waits, so that the member can still return with its folder.
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+/// New nodes that ask to join under the name of a silent member, as a pod does that has lost its volume.
+///
+/// Such a node has an identity of its own, and so none of the member's votes. It takes the member's place if every
+/// partition can do without that one. Otherwise it waits, so that the member can still return with its folder.
 final class Namesakes {
     /// A controller that has just started must have time to hear the member.
     private static final long WAIT_NANOS = 3_000_000_000L;
@@ -81,10 +81,16 @@ final class Namesakes {
         List<String> alarms = new ArrayList<>();
         for (Waiting its : waiting.values()) {
             Member former = its.former();
-            if (its.lastNanos() - its.firstNanos() < WAIT_NANOS
-                    || !metadata.members().isPresent(former.id())
-                    || mayReplace(former, metadata)) continue;
+            // A controller of an older release replaces nobody.
+            long patienceNanos = mayReplace(former, metadata) ? GONE_NANOS : WAIT_NANOS;
+            if (its.lastNanos() - its.firstNanos() < patienceNanos
+                    || !metadata.members().isPresent(former.id())) continue;
             String name = former.description().name();
+            if (isDispensable.test(former.id())) {
+                alarms.add(name + " has returned with an empty folder, and the other nodes have all its data: run"
+                        + " `quorate node remove " + name + " --force`");
+                continue;
+            }
             alarms.add(name + " has returned with an empty folder, and cannot be rebuilt safely: give it its folder"
                     + " back, and start all other nodes. If the folder is lost, "
                     + (hasMajority

@@ -53,6 +53,9 @@ import software.amazon.awssdk.utils.Md5Utils;
 /// The objects in S3, or in a store with the same protocol. Endpoint, region and credentials come from where the AWS
 /// tools have them. All methods block, and any thread may call.
 public final class Bucket implements AutoCloseable {
+    /// Errors that pass, although their status blames the request.
+    private static final Set<String> PASSING_CODES = Set.of("RequestTimeout", "ConditionalRequestConflict");
+
     /// Most objects that one request deletes.
     private static final int DELETIONS_MAX = 1_000;
 
@@ -118,8 +121,15 @@ public final class Bucket implements AutoCloseable {
     /// True for the ways in which stores refuse a part of the protocol that they lack.
     private static boolean isUnsupported(IOException failure) {
         return failure.getCause() instanceof S3Exception refusal
+                && !PASSING_CODES.contains(codeOf(refusal))
+                && !codeOf(refusal).contains("Token")
                 && Set.of(HTTP_BAD_REQUEST, HTTP_BAD_METHOD, HTTP_NOT_IMPLEMENTED)
                         .contains(refusal.statusCode());
+    }
+
+    private static String codeOf(S3Exception refusal) {
+        AwsErrorDetails details = refusal.awsErrorDetails();
+        return details == null ? "" : Objects.requireNonNullElse(details.errorCode(), "");
     }
 
     private void send(S3Address place, String name, byte[] content, boolean mustBeNew) throws IOException {
@@ -219,7 +229,9 @@ public final class Bucket implements AutoCloseable {
 
     private boolean mayPass(@Nullable Throwable failure) {
         if (failure instanceof S3Exception refusal) {
+            outages.reached();
             return refusal.isThrottlingException()
+                    || PASSING_CODES.contains(codeOf(refusal))
                     || Set.of(
                                     HTTP_CLIENT_TIMEOUT,
                                     HTTP_INTERNAL_ERROR,

@@ -2,11 +2,11 @@ package io.quorate.server.backup;
 
 import io.quorate.server.log.NodeLog;
 import java.io.IOException;
-/// Waits out the outages of an object store. Any thread may call.
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+/// Waits out the outages of an object store. Any thread may call.
 final class Outages {
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -22,8 +22,13 @@ final class Outages {
     private volatile long resignedUntilNanos = System.nanoTime();
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
-    void answered() {
+    /// Notes any answer, even a refusal.
+    void reached() {
         hasAnswered = true;
+    }
+
+    void answered() {
+        reached();
         if (isLogged.getAndSet(false)) NodeLog.info("s3.answers");
     }
 

@@ -54,6 +54,7 @@ public final class EarlyCommands implements EarlyClient.Service {
     @Override
     public Reply answer(EarlyClient client, byte[][] request) {
         String name = word(request, 0);
+        if (changesLaterRequests(name, request)) client.forbidHandOver();
         if (users.known().isEmpty() && !name.equals("QUIT")) return USERS_UNKNOWN;
         switch (name) {
             case "HELLO" -> {
@@ -91,6 +92,17 @@ public final class EarlyCommands implements EarlyClient.Service {
                 yield new Reply.Closing(new Reply.Sequence(List.of()));
             }
             default -> loading();
+        };
+    }
+
+    /// Redis takes these commands while it loads, so a client may overlook their refusal.
+    private static boolean changesLaterRequests(String name, byte[][] request) {
+        String argument = request.length > 1 ? word(request, 1) : "";
+        return switch (name) {
+            case "MULTI", "WATCH", "RESET", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE" -> true;
+            case "SELECT" -> !argument.equals("0");
+            case "CLIENT" -> argument.equals("TRACKING") || argument.equals("REPLY");
+            default -> false;
         };
     }
 

@@ -7,15 +7,15 @@ import io.quorate.server.command.Totals;
 import io.quorate.server.stats.Pauses;
 import io.quorate.server.stats.TableUse;
 import java.util.Map;
-/// The part of a [NodeReport] that earlier releases do not send. Counts and times are since the node's start.
-///
-/// @param errors the error replies, by their codes
-/// @param tables by their names
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
+/// The part of a [NodeReport] that earlier releases do not send. Counts and times are since the node's start.
+///
+/// @param errors the error replies, by their codes
+/// @param tables by their names
 record Details(
         long processorMillis,
         long pauseMillis,

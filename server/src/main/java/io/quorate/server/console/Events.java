@@ -8,11 +8,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-/// The latest changes of members and alarms that this node has seen, whether or not a console was open.
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
+/// The latest changes of members and alarms that this node has seen, whether or not a console was open.
 final class Events {
     private static final int KEPT_MAX = 200;
     private static final String UP = "up";

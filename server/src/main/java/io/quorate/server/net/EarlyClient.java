@@ -73,8 +73,8 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     /// Makes the connection that goes on, or refuses the client and gives null. Null until the node serves.
     private @Nullable Supplier<@Nullable ClientConnection> successor;
 
+    private boolean mayGoOn = true;
     private int unsentCount;
-
     /// Size of the replies before a login.
     private long strangerBytes;
 
@@ -130,6 +130,11 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         return true;
     }
 
+    /// Has the connection closed when the node begins to serve.
+    public void forbidHandOver() {
+        mayGoOn = false;
+    }
+
     /// Has another handler take the socket over, as soon as no request and no reply is under way.
     void handOver(Channel channel, Supplier<@Nullable ClientConnection> admission) {
         successor = admission;
@@ -142,7 +147,7 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         if (encoder.isClosing() || !context.channel().isActive()) return;
         successor = null;
         Optional<User> proven = password == null ? Optional.empty() : service.logInAgain(this, password);
-        if (password != null && proven.isEmpty()) {
+        if (!mayGoOn || password != null && proven.isEmpty()) {
             context.close();
             return;
         }
