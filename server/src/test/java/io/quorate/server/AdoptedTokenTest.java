@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.client.RespClient;
 import java.nio.file.Path;
-/// A token of `ONCE` whose key has changed its table, when a single node's data are divided.
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// A token of `ONCE` whose key has changed its table, when a single node's data are divided.
 @Tag("slow")
 class AdoptedTokenTest {
     @Test

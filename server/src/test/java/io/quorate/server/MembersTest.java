@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Adds, replaces and removes nodes of a real cluster while it serves.
-@Tag("slow")
 class MembersTest {
     private static final int KEYS = 200;
     private static final long LOOK_NANOS = 50_000_000;
@@ -67,6 +66,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("slow")
     void aDeadNodeIsReplacedByAnEmptyOneAndTheOldOneNeverReturns() throws Exception {
         try (var cluster = QuorateCluster.start(3, folder)) {
             write(cluster, 0, "a");
@@ -86,6 +86,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("slow")
     void theOnlyMemberServesAfterARestartThoughASpareIsDown() throws Exception {
         try (var cluster = QuorateCluster.start(1, folder)) {
             write(cluster, 0, "a");
@@ -110,6 +111,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("slow")
     void theDataOfANodeThatStoodAloneBecomeTheClusters() throws Exception {
         writeAlone();
         try (var cluster = QuorateCluster.start(3, folder)) {
@@ -127,6 +129,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterGrowsAndANodeThatIsRemovedHandsOverAndEnds() throws Exception {
         try (var cluster = QuorateCluster.start(3, folder)) {
             write(cluster, 0, "a");
@@ -146,6 +149,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("faults")
     void aNodeWithAnEmptyFolderIsRebuiltOrOneCommandIsNamed() throws Exception {
         try (var cluster = QuorateCluster.start(3, folder, _ -> List.of("initial-partitions=8"))) {
             write(cluster, 0, "a");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tables with few copies, and a node that is lost for good.
-@Tag("slow")
+@Tag("faults")
 @Timeout(600)
 class OutageClusterTest {
     private static final int KEYS = 30;

@@ -35,6 +35,17 @@ class RocksStoreTest {
     private Path folder;
 
     @Test
+    void aReadOfAViewEndsAtItsBound() throws UnusableStoreException {
+        fill(1_000);
+        try (var driver = new StoreDriver(folder)) {
+            OrderedStore.View view = driver.await(then -> driver.store.open(0, then));
+            OrderedStore.Fetched<Page> page = driver.await(then -> view.read(key("k500"), key("k502"), 1 << 20, then));
+            assertThat(answerOf(page).rows()).extracting(Page.Row::key).containsExactly(key("k500"), key("k501"));
+            view.close();
+        }
+    }
+
+    @Test
     void aColdRowIsNotResidentUntilItIsFetched() throws UnusableStoreException {
         fill(1_000);
         try (var driver = new StoreDriver(folder)) {

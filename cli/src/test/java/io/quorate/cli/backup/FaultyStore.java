@@ -2,7 +2,6 @@ package io.quorate.cli.backup;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
-/// Stands in front of an S3 server, and answers some requests with errors. Each connection carries one request.
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -13,6 +12,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// Stands in front of an S3 server, and answers some requests with errors. Each connection carries one request.
 final class FaultyStore implements AutoCloseable {
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: (\\d+)");
 

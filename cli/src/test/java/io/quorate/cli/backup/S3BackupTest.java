@@ -245,7 +245,7 @@ class S3BackupTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void aScheduleKeepsTheNewestBackupsAndRaisesAnAlarmWhenItFails() throws Exception {
         List<String> foreign = List.of("nightly/2001-01-01T00-00-00Z-5f3a/rows/1", "nightly/notes.txt");
         foreign.forEach(key -> s3.put(key, new byte[] {1}));

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Kills and pauses nodes of a real cluster under load: the replies to clients must be linearizable, and clients must
 /// be served once there is a majority.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("faults")
 class ClusterFaultsTest {
@@ -28,6 +27,7 @@ class ClusterFaultsTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void acknowledgedWritesSurviveKilledNodes() throws Exception {
         long seed = Soak.seed();
         var random = new SplittableRandom(seed);
@@ -59,6 +59,7 @@ class ClusterFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatStandsStillIsReplacedAndAnswersNothingStaleWhenItGoesOn() throws Exception {
         long seed = Soak.seed();
         var random = new SplittableRandom(seed);

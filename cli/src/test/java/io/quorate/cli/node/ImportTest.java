@@ -54,7 +54,7 @@ class ImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void keysThatTheSourceHasDroppedAreListedAndPruned() throws Exception {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -101,7 +101,7 @@ class ImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void librariesOfFunctionsAreCopiedAndRefusedOnesNamed() throws Exception {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
@@ -130,7 +130,7 @@ class ImportTest {
 
     /// From another node: the Redis of most machines is older than such fields.
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void fieldsComeWithTheirDeadlines() throws Exception {
         try (var from = NodeProcess.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
@@ -222,7 +222,7 @@ class ImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void eachDatabaseIsCopiedToThatOfTheSameNumber() throws Exception {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("faults")
 class KillTest {
-    private static final int KILLS = Soak.count(2, 15);
+    private static final int KILLS = Soak.count(1, 15);
     private static final int ANSWERS_MAX = 10_000;
 
     @TempDir

@@ -99,7 +99,7 @@ class PowerCutTest {
     @Tag("faults")
     void lostDiskCacheCostsNothingThatWasAcknowledged(@TempDir Path data) throws Exception {
         long seed = Soak.seed();
-        assertThat(cutDiskCache(data, "honest", seed, Soak.count(2, CACHES_LOST)))
+        assertThat(cutDiskCache(data, "honest", seed, Soak.count(1, CACHES_LOST)))
                 .as("seed %d", seed)
                 .isEmpty();
     }

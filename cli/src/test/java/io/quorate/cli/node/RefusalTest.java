@@ -23,13 +23,13 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A node that cannot start gives the reason and the way out in one line, and exits with status 1.
-@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class RefusalTest {
     @TempDir
     private Path data;
 
     @Test
+    @Tag("faults")
     void readOnlyFolderIsRefused() throws Exception {
         try (var disk = Privileged.open(() -> MountedDisk.memory(1, "ro"))) {
             assertThat(refusal(disk.folder().resolve("data")))
@@ -39,12 +39,14 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("slow")
     void folderOfANewerVersionIsRefused() throws Exception {
         Files.writeString(data.resolve("FORMAT"), "quorate data 99\n");
         assertThat(refusal(data)).contains("99").contains("version");
     }
 
     @Test
+    @Tag("faults")
     void folderOfSomethingElseIsRefused() throws Exception {
         Files.writeString(data.resolve("thesis.tex"), "precious");
         assertThat(refusal(data)).contains("thesis.tex", "--data");
@@ -52,6 +54,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("faults")
     void secondProcessOnAFolderIsRefused() throws Exception {
         try (var first = NodeProcess.start(data, List.of())) {
             assertThat(refusal(data)).contains(data.toString(), "in use", "--data");
@@ -62,6 +65,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedSegmentIsRefused() throws Exception {
         writeAndKill();
         // The first segment is the oldest, so its beginning is known to be synced.
@@ -72,6 +76,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("faults")
     void damagedFileOfRowsIsRefused() throws Exception {
         writeAndStop();
         Path rows = largest(data.resolve("rows"), ".sst");
@@ -81,6 +86,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("faults")
     void takenPortIsRefused() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
@@ -89,12 +95,14 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("slow")
     void hostThatOthersReachIsRefusedWithoutAPassword() throws Exception {
         assertThat(refusal(data, "--host", "0.0.0.0")).contains("0.0.0.0", "requirepass", "--no-protected-mode");
         assertThat(data).isEmptyDirectory();
     }
 
     @Test
+    @Tag("faults")
     void hostThatOthersReachIsServedIfItIsAskedFor() throws Exception {
         try (var node = NodeProcess.start(data, List.of(), "--host", "0.0.0.0", "--no-protected-mode");
                 var client = new RespClient(node.port())) {
@@ -103,6 +111,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("faults")
     void unknownAndWrongSettingsAreRefused() throws Exception {
         assertThat(refusal(data, "--set", "durabilty=fsync")).contains("durabilty", "durability");
         assertThat(refusal(data, "--set", "durability=never")).contains("never", "fsync or buffered");

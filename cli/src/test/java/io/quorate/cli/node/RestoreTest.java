@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Makes a backup while clients write, and starts a node with the restored data.
-@Tag("slow")
+@Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 class RestoreTest {
     private static final int ANSWERS = 2_000;

@@ -89,7 +89,7 @@ class ReleasedDataTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void aBackupInS3FoundsACluster() throws Exception {
         Listing written = Released.unpack("format-9/s3-backup", folder);
         HttpServer objects = SimpleFileServer.createFileServer(
@@ -171,7 +171,7 @@ class ReleasedDataTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void restoreCountsTheKeysOfTablesWithoutLeaders() throws Exception {
         Listing written = Released.unpack("format-6/cluster-backup", folder);
         String backup = folder.resolve("data").toString();

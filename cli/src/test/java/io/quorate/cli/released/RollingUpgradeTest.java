@@ -6,6 +6,7 @@ import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
 import io.quorate.cli.node.NodeProcess;
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.core.Soak;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Upgrades a cluster of an earlier release node by node, with a downgrade in between, while clients work.
+/// Upgrades a cluster of an earlier release node by node, while clients work. The soak adds downgrades in between.
 @Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeTest {
     private static final int NODES = 3;
@@ -45,7 +46,8 @@ class RollingUpgradeTest {
 
     @Test
     @Tag("slow")
-    void clientsWorkWhileTheNewestReleaseIsUpgradedAndTakenBack() throws Exception {
+    @Tag("faults")
+    void clientsWorkWhileTheNewestReleaseIsUpgraded() throws Exception {
         upgrade(Released.NEWEST);
     }
 
@@ -83,36 +85,45 @@ class RollingUpgradeTest {
                 run(cluster, workload, 1, Released.today());
                 mixture.check("two new");
                 if (level >= FeatureLevel.MOVES) mixture.checkMoves("second");
-                run(cluster, workload, 0, old);
-                mixture.check("one taken back");
-                if (level >= FeatureLevel.SESSIONS) mixture.checkServices("one taken back");
-                run(cluster, workload, 2, Released.today());
-                run(cluster, workload, 0, Released.today());
-                mixture.check("new");
-                replace(cluster, 1, old);
-                workload.awaitAnswers(ANSWERS);
-                mixture.check("one replaced by an old one");
+                if (Soak.isOn()) takeBack(cluster, workload, mixture, level);
                 if (level < FeatureLevel.TRANSACTIONS)
                     assertThat(ask(cluster, 0, "MSET", "from", "1", "to", "2"))
                             .asString()
                             .contains("CROSSSLOT", "upgrade finish");
-                if (level < FeatureLevel.NEWEST) finishUpgrade(cluster, workload);
+                if (level < FeatureLevel.NEWEST) finishUpgrade(cluster, workload, Soak.isOn() ? NODES : 2);
+                if (!Soak.isOn()) mixture.check("new");
             }
             assertThat(workload.violations()).isEmpty();
         }
     }
 
-    /// The successor of the second node still runs the old program.
-    private static void finishUpgrade(ClusterProcesses cluster, ClusterWorkload workload) throws Exception {
+    /// Downgrades a node, upgrades all, and replaces the second one by an old one.
+    private void takeBack(ClusterProcesses cluster, ClusterWorkload workload, Mixture mixture, int level)
+            throws Exception {
+        String old = Released.classPath(level);
+        run(cluster, workload, 0, old);
+        mixture.check("one taken back");
+        if (level >= FeatureLevel.SESSIONS) mixture.checkServices("one taken back");
+        run(cluster, workload, 2, Released.today());
+        run(cluster, workload, 0, Released.today());
+        mixture.check("new");
+        replace(cluster, 1, old);
+        workload.awaitAnswers(ANSWERS);
+        mixture.check("one replaced by an old one");
+    }
+
+    /// @param last the node that still runs the old program
+    private static void finishUpgrade(ClusterProcesses cluster, ClusterWorkload workload, int last) throws Exception {
         String[] finish = {"upgrade", "finish", "--yes", "--port", Integer.toString(cluster.port(0))};
         try (var early = NodeProcess.run(List.of(), finish)) {
             assertThat(early.awaitEnd()).isEqualTo(1);
             assertThat(early.output()).contains("Upgrade all nodes first");
         }
-        cluster.use(NODES, Released.today());
-        assertThat(cluster.stop(NODES)).as(cluster::output).isZero();
-        cluster.launch(NODES);
-        cluster.awaitReady(NODES);
+        awaitAlarm(cluster, true);
+        cluster.use(last, Released.today());
+        assertThat(cluster.stop(last)).as(cluster::output).isZero();
+        cluster.launch(last);
+        cluster.awaitReady(last);
         workload.awaitAnswers(ANSWERS);
         try (var client = new RespClient(cluster.port(0))) {
             long began = System.nanoTime();
@@ -126,6 +137,15 @@ class RollingUpgradeTest {
         }
         try (var repeated = NodeProcess.run(List.of(), finish)) {
             assertThat(repeated.awaitEnd()).as(repeated::output).isZero();
+        }
+        awaitAlarm(cluster, false);
+    }
+
+    private static void awaitAlarm(ClusterProcesses cluster, boolean isExpected) throws Exception {
+        long began = System.nanoTime();
+        while (ask(cluster, 0, "NODE", "REPORT").toString().contains("an upgrade is not finished") != isExpected) {
+            if (System.nanoTime() - began > WHOLE_WITHIN_NANOS) throw new IOException(cluster.output());
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 

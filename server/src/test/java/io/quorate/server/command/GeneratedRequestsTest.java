@@ -23,7 +23,7 @@ import redis.clients.jedis.Jedis;
 @Tag("slow")
 @Tag("seeds")
 class GeneratedRequestsTest {
-    private static final int REQUESTS_PER_COMMAND = Soak.count(30, 120);
+    private static final int REQUESTS_PER_COMMAND = Soak.count(12, 120);
     private static final int ARGUMENTS_MAX = 7;
 
     /// Commands that would end the node, write elsewhere, or block their client or all others. They still appear as

@@ -124,7 +124,7 @@ class PlanTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void aRunningClusterIsAskedForItsPlacement(@TempDir Path folder) throws Exception {
         try (var cluster = QuorateCluster.start(3, folder);
                 var client = new RespClient(cluster.port(0))) {

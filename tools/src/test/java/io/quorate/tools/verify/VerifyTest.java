@@ -159,7 +159,7 @@ class VerifyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void twoPrimariesBreakLinearizabilityAndTransactions() throws Exception {
         try (var one = RedisServer.startFromPath(folder, "--repl-diskless-sync-delay", "0");
                 var other = RedisServer.startFromPath(folder, "--replicaof", "127.0.0.1", "" + one.port())) {
@@ -183,7 +183,7 @@ class VerifyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void addressesOfTwoStoresAreRefusedBeforeAnyWrite() throws Exception {
         try (var one = QuorateCluster.start(1, folder.resolve("a"));
                 var other = QuorateCluster.start(1, folder.resolve("b"))) {
@@ -199,7 +199,7 @@ class VerifyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void tooFewOperationsAreUndecided() throws Exception {
         try (var redis = RedisServer.startFromPath(folder)) {
             Path page = folder.resolve("report.html");
