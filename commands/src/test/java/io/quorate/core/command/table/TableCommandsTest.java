@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +97,9 @@ class TableCommandsTest {
         public void survey(String table, Consumer<View> then) {
             then.accept(new View(List.of(), LoadReport.Hot.NONE, List.of(), List.of()));
         }
+
+        @Override
+        public void weigh(ObjLongConsumer<String> each) {}
 
         @Override
         public void split(Table table, byte[] key, Consumer<Outcome> then) {
