@@ -80,7 +80,7 @@ summarize() {
 
 # A commit whose sources are all formatted. Move it on with the version of the formatter, and whenever the check of the
 # files that differ from it gets slow.
-formatted=0cbb46b0
+formatted=437fc7d7
 
 # Prints the option that spares the formatter the files which are as in that commit; nothing without that commit.
 only_changed() {
