@@ -156,6 +156,12 @@ class GuessedNumbersTest {
     }
 
     @Test
+    void aNegativeNumberDoesNotHideAList() throws IOException {
+        String input = file("in.csv", "k,rooms\n0,\"101,102\"\n1,\"201,202,203\"\n2,-1\n");
+        assertThat(run("sql", "SELECT rooms FROM " + input).refusal()).contains("may be a list");
+    }
+
+    @Test
     void codesDoNotMergeButStillHaveASum() throws IOException {
         String table = table("codes", "250", "250.0", "250.00", "0.05");
         for (String input : new String[] {table, file("in.csv", "k,v\n0,250\n1,250.0\n2,250.00\n3,0.05\n")}) {
