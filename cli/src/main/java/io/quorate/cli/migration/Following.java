@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -117,10 +116,9 @@ public final class Following {
         }
     }
 
-    /// The file that exists from a switch on. Other databases of the source may still be followed.
+    /// The file that exists from a switch on. Other sources and databases may still be followed.
     private Path switched() {
-        OptionalInt database = shared.choice().number();
-        return shared.folder().resolve(database.isEmpty() ? "switched" : "switched-" + database.getAsInt());
+        return shared.folder().resolve(prefix + ".switched");
     }
 
     /// A supervisor starts a process again that has ended.

@@ -106,6 +106,18 @@ class SuccessTest {
     }
 
     @Test
+    void aSwitchConcernsOnlyItsOwnSource() throws Exception {
+        try (var first = redis();
+                var second = redis()) {
+            first.run("SET", "a", "1");
+            second.run("SET", "b", "1");
+            switchOver(follow(first), 0);
+            switchOver(follow(second), 0);
+            assertThat(end(importing(first, "--follow"), 1)).contains("has switched");
+        }
+    }
+
+    @Test
     void keysThatTheSourceRefusesAreCounted() throws Exception {
         try (var source = redis()) {
             ask(source.port(), "MSET open 1 hidden 2 secret 3");
