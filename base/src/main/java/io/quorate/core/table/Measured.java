@@ -35,7 +35,7 @@ public record Measured(
         this(figures, lostCount, unlistedCount, unheard, Collections.emptySortedMap());
     }
 
-    /// These measurements without the names of keys that a user may not read.
+    /// A copy without the names of keys that a user may not read.
     public Measured shownTo(Predicate<byte[]> mayRead) {
         String prefix = figures.crossing().prefix();
         if (prefix.isEmpty() || mayRead.test(prefix.getBytes(StandardCharsets.UTF_8))) return this;

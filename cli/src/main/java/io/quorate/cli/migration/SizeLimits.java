@@ -13,7 +13,7 @@ final class SizeLimits {
     /// No node's limits in bytes are lower.
     private static final int BYTES_MIN = 1 << 20;
 
-    /// What a node counts for each argument beside its bytes.
+    /// The overhead that a node counts for each argument, in bytes.
     private static final int ARGUMENT_BYTES = 32;
 
     private final Server server;

@@ -76,7 +76,7 @@ final class Namesakes {
         });
     }
 
-    /// One sentence for each node that has to wait, with the way out.
+    /// An alarm for each node that has to wait, with the way out.
     List<String> alarms(Metadata metadata, boolean hasMajority) {
         List<String> alarms = new ArrayList<>();
         for (Waiting its : waiting.values()) {

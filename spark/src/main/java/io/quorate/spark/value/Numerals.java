@@ -92,7 +92,7 @@ public final class Numerals implements Serializable {
                 .orElse(List.of());
     }
 
-    /// One number in three or more forms, as codes have them. Amounts seldom have more than two.
+    /// The spellings of a number that has three or more, as codes do. Amounts seldom have more than two.
     public Optional<String> codes() {
         return Optional.of(forms()).filter(all -> all.size() > 2).map(all -> String.join(" and ", all));
     }

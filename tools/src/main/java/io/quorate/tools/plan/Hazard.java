@@ -29,8 +29,8 @@ record Hazard(
     static final int ALL = Integer.MAX_VALUE;
 
     /// The source names no lengths for machines and disks, and none that fits all faults of routers: these are ours.
-    /// Its thousands of failed disks are of machines with many disks each. A node has one, and of these 1.57 %
-    /// failed in 2024 by Backblaze's Drive Stats: 28 of 1,800.
+    /// The rate of disks is from Backblaze's Drive Stats for 2024: 1.57 %, or 28 of 1,800 nodes with one disk each.
+    /// The first source counts machines with many disks.
     static final List<Hazard> USUAL = List.of(
             new Hazard("machine", 1_000, 1, 1, 5 * MINUTE, 2 * HOUR, 1, false),
             new Hazard("disk", 28, 1, 1, HOUR, 12 * HOUR, 1, true),
