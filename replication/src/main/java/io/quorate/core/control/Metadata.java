@@ -329,6 +329,7 @@ public record Metadata(
         int known = founders.level() >= FeatureLevel.TRANSACTIONS
                 ? Math.min(founders.level(), FeatureLevel.SHARDS)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
+        if (founders.level() >= FeatureLevel.ONE_REDIS) known = FeatureLevel.ONE_REDIS;
         int shardCount = known < FeatureLevel.SHARDS
                 ? 1
                 : formed.founders().stream()

@@ -158,7 +158,7 @@ public final class ClusterNode implements PeerListener, Membership {
                 new PartitionEvents());
         node = runtime.node();
         clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax(), env.monotonicNanos());
-        healthWatch = new HealthWatch(self(), node, parts.standing(), env.monotonicNanos());
+        healthWatch = new HealthWatch(self(), node, env.monotonicNanos());
         parts.shards().add(parts.shard(), this);
     }
 

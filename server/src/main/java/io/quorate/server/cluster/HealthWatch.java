@@ -3,7 +3,6 @@ package io.quorate.server.cluster;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Standing;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
@@ -27,17 +26,11 @@ final class HealthWatch {
     private final Map<NodeId, Condition> logged = new HashMap<>();
 
     /// The level of the programs that have formed the cluster; this program's if the node was not among them.
-    private final int foundersLevel;
 
     private long lookedNanos;
     private volatile List<String> alarms = List.of();
 
-    HealthWatch(NodeId self, Node node, Standing standing, long nowNanos) {
-        foundersLevel = standing.cluster().flatMap(Standing.Belonging::founding).stream()
-                .flatMap(formed -> formed.founders().stream())
-                .mapToInt(founder -> founder.description().level())
-                .min()
-                .orElse(FeatureLevel.NEWEST);
+    HealthWatch(NodeId self, Node node, long nowNanos) {
         this.self = self;
         this.node = node;
         lookedNanos = nowNanos;
@@ -59,7 +52,6 @@ final class HealthWatch {
         alarms = List.copyOf(now);
     }
 
-    /// A new cluster begins below the newest level, too, but lacks nothing.
     Optional<String> upgradeAlarm() {
         Metadata metadata = node.metadata();
         if (!metadata.members().isPresent(self) || metadata.level() >= FeatureLevel.NEWEST) return Optional.empty();
@@ -70,8 +62,6 @@ final class HealthWatch {
                 .map(member -> member.description().name())
                 .sorted()
                 .collect(Collectors.joining(", "));
-        if (older.isEmpty() && foundersLevel >= FeatureLevel.NEWEST && metadata.level() >= FeatureLevel.SHARDS)
-            return Optional.empty();
         return Optional.of("an upgrade is not finished: " + (older.isEmpty() ? "" : "upgrade " + older + ", then ")
                 + "run `quorate upgrade finish`, which ends the way back");
     }

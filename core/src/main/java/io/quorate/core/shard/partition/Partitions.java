@@ -85,6 +85,11 @@ public interface Partitions {
         return false;
     }
 
+    /// See [SlotMap#hasLevel]. A single node has every level.
+    default boolean hasLevel(int level) {
+        return true;
+    }
+
     /// True if one partition has all keys of all tables.
     default boolean isUndivided() {
         return true;

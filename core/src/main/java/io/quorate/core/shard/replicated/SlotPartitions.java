@@ -152,6 +152,11 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public boolean hasLevel(int level) {
+        return map.hasLevel(level);
+    }
+
+    @Override
     public boolean isUndivided() {
         return map.partitions().size() == 1;
     }

@@ -181,6 +181,11 @@ public interface SlotMap {
         return false;
     }
 
+    /// True if the cluster is raised to a [FeatureLevel]. Does not ask for that level.
+    default boolean hasLevel(int level) {
+        return true;
+    }
+
     /// True if a key's table is not `default`, and the cluster is raised to [FeatureLevel#ARRIVALS]. Does not ask for
     /// that level, so ordinary writes leave the way back to the previous release open.
     default boolean keepsArrivals(byte[] key) {

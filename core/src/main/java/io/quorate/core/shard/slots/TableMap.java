@@ -103,7 +103,12 @@ public final class TableMap implements SlotMap {
 
     @Override
     public boolean hasTransactions() {
-        return newest.get().level() >= FeatureLevel.TRANSACTIONS;
+        return hasLevel(FeatureLevel.TRANSACTIONS);
+    }
+
+    @Override
+    public boolean hasLevel(int level) {
+        return newest.get().level() >= level;
     }
 
     @Override
