@@ -1,11 +1,8 @@
 package io.quorate.core.shard;
 
-import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
-
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.CutShort;
-import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.PartObserver;
 import io.quorate.core.command.Refusal;
@@ -15,7 +12,6 @@ import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.Target;
-import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RowSource;
@@ -26,7 +22,6 @@ import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowGate;
-import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import java.util.List;
@@ -41,14 +36,10 @@ import org.jspecify.annotations.Nullable;
 /// follows the same rules. A script that takes longer than a turn is dropped as well, and runs again beside the shard's
 /// thread ([LongScript]).
 final class CommandExecutor {
-    private static final Tag<Boolean> HAS_AWAITED = new Tag<>();
-
-    /// Interval at which a request looks whether its partition has followed a move.
-    private static final long SETTLE_NANOS = 2_000_000;
-
     private final ShardContext shard;
     private final Features features;
     private final LongScript longScript;
+    private final RequestRouter router;
     private final LookAhead lookAhead;
     private final Committer committer;
     /// True for the keys whose values are stamped with their arrival.
@@ -58,10 +49,15 @@ final class CommandExecutor {
     private final PartObserver aside;
 
     CommandExecutor(
-            ShardContext shard, Features features, LookAhead lookAhead, Committer committer, CommandObserver observer) {
+            ShardContext shard,
+            Features features,
+            RequestRouter router,
+            Committer committer,
+            CommandObserver observer) {
         this.shard = shard;
         this.features = features;
-        this.lookAhead = lookAhead;
+        this.router = router;
+        lookAhead = new LookAhead(features.parser, router);
         this.committer = committer;
         longScript = features.longScript;
         stamped = key -> shard.partitions().keepsArrivals(key.bytes());
@@ -73,54 +69,19 @@ final class CommandExecutor {
     Verdict execute(Request request) {
         boolean isAside = longScript.isOf(request.connection());
         if (isAside && longScript.isUnderWay()) return new Verdict.Wait(WaitReason.ASIDE);
-        Verdict verdict = features.spanning.requests.hold(request);
+        Verdict verdict = router.chooseRun(request).begin(request);
         if (!verdict.goesOn()) return verdict;
         if (isAside) return resumeAside(request);
-        verdict = features.snapshots.open(request);
-        if (verdict.goesOn() && request.source() == null) verdict = holdUp(request);
-
-        if (!verdict.goesOn()) return verdict;
         long beganNanos = shard.env().monotonicNanos();
         Execution execution = executionOf(request, inTurn);
         return runAndCommit(request, execution, null, beganNanos);
-    }
-
-    /// Has a request wait for others that use its partition.
-    private Verdict holdUp(Request request) {
-        Verdict verdict = longScript.holdUp(request);
-        if (verdict.goesOn()) verdict = awaitSpan(request);
-        if (verdict.goesOn()) verdict = awaitIntents(request);
-        if (verdict.goesOn()) verdict = features.pieces.holdUp(request);
-        if (verdict.goesOn()) verdict = features.blocking.holdUp(request);
-        return verdict;
-    }
-
-    /// Has a command about all keys wait until their numbers are those of the partition's span.
-    private Verdict awaitSpan(Request request) {
-        boolean waits = request.command().isAboutAllKeys()
-                && !request.target().partition().ownership().isSettled();
-        return waits ? shard.scheduler().delay(request, WaitReason.LEADER, SETTLE_NANOS) : CONTINUE;
-    }
-
-    /// Has a read of all keys wait once for the transactions that are prepared now: their homes may show them already.
-    /// It does not wait for later ones, or it might never run.
-    private Verdict awaitIntents(Request request) {
-        if (!isReadOfAll(request) || !request.target().demand().isLinearizable() || request.find(HAS_AWAITED) != null)
-            return CONTINUE;
-        request.state(HAS_AWAITED, () -> true);
-        List<RowKey> prepared = request.target().partition().locks().preparedRows();
-        return prepared.isEmpty() ? CONTINUE : awaitRows(request, new NotResidentException(prepared, List.of()));
-    }
-
-    private static boolean isReadOfAll(Request request) {
-        return request.command().isAboutAllKeys() && !request.target().mayWrite();
     }
 
     private static LockTable.Access accessOf(Request request) {
         Target target = request.target();
         if (target.mayWrite()) return LockTable.Access.WRITE;
         boolean isWeak = !target.demand().isLinearizable() && target.mayBeStale();
-        return isWeak || isReadOfAll(request) ? LockTable.Access.STALE : LockTable.Access.READ;
+        return isWeak || LocalRun.isReadOfAll(request) ? LockTable.Access.STALE : LockTable.Access.READ;
     }
 
     private Execution executionOf(Request request, PartObserver parts) {
@@ -220,20 +181,16 @@ final class CommandExecutor {
             boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
             if (waits) return features.firstUses.awaitLevel(request);
         } catch (TooLargeException tooLarge) {
-            if (request.target().spans())
-                return features.spanning.requests.tooLarge(request, String.valueOf(tooLarge.getMessage()));
-            features.transactions.takeBack(request, execution);
-            reply = Reply.error(Errors.tooLarge(request.command().name(), String.valueOf(tooLarge.getMessage())));
+            return request.run().tooLarge(request, execution, String.valueOf(tooLarge.getMessage()), beganNanos);
         } catch (NotResidentException missing) {
             if (!missing.isElsewhere()) return awaitRows(request, missing);
-            longScript.leave(request.connection());
-            features.spanning.requests.widen(request);
+            router.widen(request);
             return execute(request);
         } catch (CutShort cut) {
             request.requireLeader();
             if (!request.readsNewest()) return shard.scheduler().delay(request, WaitReason.TURN, 0);
             if (longScript.take(request, cut)) return beginAside(request);
-            features.spanning.requests.release(request); // the script that has the place may wait for these holds
+            request.run().release(request); // the script that has the place may wait for these holds
             return new Verdict.Wait(WaitReason.SCRIPT);
         }
         if (reply instanceof Reply.Blocked && !request.readsNewest()) { // only a leader's writes wake a request
@@ -251,7 +208,7 @@ final class CommandExecutor {
     private Verdict awaitRows(Request request, NotResidentException missing) {
         if (longScript.isOf(request.connection())) longScript.startAnew();
         return new Verdict.Wait(WaitReason.ROWS, () -> {
-            request.fetch(missing, error -> shard.scheduler().wake(request, error == null ? null : Reply.error(error)));
+            shard.scheduler().fetch(request, missing);
             lookBehind(request);
         });
     }

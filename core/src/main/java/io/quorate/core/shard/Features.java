@@ -156,11 +156,8 @@ final class Features {
             if (connection.waitsFor() == WaitReason.ROOM) room.forget(connection);
             if (connection.waitsFor() == WaitReason.PARTS) scatter.forget(connection);
             Request parked = connection.parked();
-            if (parked != null) shard.scheduler().release(parked);
+            if (parked != null) shard.scheduler().end(parked);
             else shard.scheduler().unpark(connection);
-            longScript.forget(connection);
-            pieces.forget(connection);
-            spanning.requests.leave(connection);
             blocking.forget(connection);
         }
         if (!goesOn || !MultiState.isOpen(connection)) transactions.end(connection);

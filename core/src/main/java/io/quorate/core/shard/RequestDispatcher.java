@@ -44,11 +44,11 @@ record RequestDispatcher(
             KeyspaceCounts counts,
             CommandObserver observer) {
         var admission = new Admission(shard.lifecycle(), features.authorizer);
-        var router = new RequestRouter(shard, features, resolver, backpressure);
         var responder = new Responder(shard, features, counts, observer);
-        var committer = new Committer(backpressure, features, responder);
-        var executor =
-                new CommandExecutor(shard, features, new LookAhead(features.parser, router), committer, observer);
+        var local = new LocalRun(shard, features, backpressure, responder);
+        var distributed = new DistributedRun(shard, features, responder);
+        var router = new RequestRouter(shard, features, resolver, backpressure, local, distributed);
+        var executor = new CommandExecutor(shard, features, router, new Committer(features, responder), observer);
         return new RequestDispatcher(shard, features, admission, router, executor, responder);
     }
 
@@ -127,7 +127,7 @@ record RequestDispatcher(
         Reply killed = features.longScript.killed(request);
         if (request.connection().isClosed() && !goesOnAlone(request)) {
             features.transactions.end(request.connection());
-            responder.leave(request);
+            shard.scheduler().end(request);
             return null;
         }
         if (shard.lifecycle().hasStopped()) return settle(request, new Verdict.Refuse(stopped(request)));

@@ -18,17 +18,26 @@ import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Run;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.TargetResolver;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.session.CausalRequests;
 import io.quorate.core.shard.watermark.Watermarks;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.Demand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The stage *route*: finds the partition of a request and, at each attempt, the replica that carries it out.
-record RequestRouter(ShardContext shard, Features features, TargetResolver resolver, Backpressure backpressure) {
+record RequestRouter(
+        ShardContext shard,
+        Features features,
+        TargetResolver resolver,
+        Backpressure backpressure,
+        Run local,
+        Run distributed) {
     private static final Reply ANOTHER_EPOCH =
             Reply.error("TRYAGAIN another reign has begun since this was asked: nothing was done");
     private static final Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another table: nothing was done");
@@ -54,6 +63,22 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
         if (verdict.goesOn()) verdict = features.causal.awaitSession(request);
         if (verdict.goesOn()) verdict = features.spanning.scripts.precede(request);
         return verdict.goesOn() ? ROUTED : verdict;
+    }
+
+    /// Gives an attempt that stays on this shard its run.
+    Run chooseRun(Request request) {
+        request.runWith(request.target().spans() ? distributed : local);
+        return request.run();
+    }
+
+    /// Has a request start again over several partitions, because its script has reached beyond its own.
+    void widen(Request request) {
+        Target own = request.target();
+        Demand demand = own.number() < 0 ? new Demand(Ack.LEADER, false, false, true) : own.demand();
+        request.endAttempt();
+        request.routeTo(shard.partitions().several(own.with(demand, MultiState.mayWrite(request), false)));
+        request.show(PartitionLog.NEWEST);
+        Forwarding.spans(request);
     }
 
     /// @throws Refusal as [TargetResolver#targetOf]
@@ -154,10 +179,8 @@ record RequestRouter(ShardContext shard, Features features, TargetResolver resol
                 return new Verdict.Refuse(MOVED);
             request.routeTo(now);
             if (!hasMoved) return CONTINUE;
-            request.forgetRows();
+            request.endAttempt();
             request.show(PartitionLog.NEWEST);
-            features.pieces.startAnew(request);
-            features.longScript.leave(request.connection());
             return features.blocking.forwarded().moved(request, before).orElseGet(() -> followEarlier(request));
         } catch (Refusal refused) {
             return new Verdict.Refuse(refused.reply());

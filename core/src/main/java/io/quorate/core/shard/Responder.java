@@ -10,7 +10,6 @@ import io.quorate.core.shard.blocking.RemoteWaiters;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.Traffic;
-import io.quorate.core.shard.request.AcknowledgingLog;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.Request;
@@ -33,11 +32,6 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
             counts.ran(execution.transaction());
             return features.blocking.block(request, blocked);
         }
-        boolean hasOwnTime = done > 0 || request.target().spans();
-        request.stamp(
-                hasOwnTime
-                        ? execution.transaction().time()
-                        : request.target().partition().writtenTime());
         shard.scheduler().release(request);
         Reply reply = takeEffect(request, execution, result, done);
         counts.ran(execution.transaction());
@@ -45,7 +39,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
             request.connection().select(execution.database());
         request.spend(shard.env().monotonicNanos() - beganNanos);
         if (reply instanceof Reply.Continued(Continuation rest)) return features.pieces.goOn(request, rest);
-        leavePlaces(request.connection());
+        request.endAttempt();
         Reply counted = counted(request, reply, done);
         if (counted instanceof Reply.Later later) answerLater(request, later, seen, done);
         else answer(request, counted, seen, done);
@@ -76,10 +70,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
 
     private void answer(Request request, Reply reply, long seen, long done) {
         features.commitWait.delayReply(request);
-        if (request.log() instanceof AcknowledgingLog log) log.answer(request, reply, seen, done);
-        else if (request.target().spans())
-            shard.gate().answer(request.connection(), features.spanning.requests.pending(request, reply));
-        else shard.gate().answer(request.connection(), PendingReply.released(reply)); // the request names no key
+        request.run().answer(request, reply, seen, done);
     }
 
     private void answerLater(Request request, Reply.Later later, long seen, long done) {
@@ -113,20 +104,8 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
     void finish(Request request, PendingReply reply) {
         // Inside a transaction only EXEC reads, and it ends the transaction whatever its outcome.
         if (MultiState.isOpen(request.connection())) features.transactions.end(request.connection());
-        leave(request);
+        shard.scheduler().end(request);
         shard.gate().answer(request.connection(), reply);
-    }
-
-    /// Frees everything that a request holds.
-    void leave(Request request) {
-        shard.scheduler().release(request);
-        leavePlaces(request.connection());
-    }
-
-    private void leavePlaces(Connection connection) {
-        features.pieces.leave(connection);
-        features.longScript.leave(connection);
-        features.spanning.requests.leave(connection);
     }
 
     /// Reports a request to the observer. The end of a wait is no command of a user.

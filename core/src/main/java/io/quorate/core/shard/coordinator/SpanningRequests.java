@@ -1,20 +1,17 @@
 package io.quorate.core.shard.coordinator;
 
-import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
-
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.lock.LockCommands;
 import io.quorate.core.log.Position;
 import io.quorate.core.shard.blocking.BlockingRequests;
-import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionContext;
-import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.Receipt;
@@ -32,7 +29,6 @@ import io.quorate.core.store.RowMemory;
 import io.quorate.core.store.Rows;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.table.Ack;
-import io.quorate.core.table.Demand;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.txn.TxnLimits;
 import io.quorate.core.txn.TxnMessage;
@@ -52,7 +48,7 @@ import java.util.function.Supplier;
 
 /// Attaches transactions over several partitions to the request path. Such a request runs like any other, on rows that
 /// its [SpanningRequest] has read under holds; only its commit differs.
-public final class SpanningRequests {
+public final class SpanningRequests implements Holder {
     private static final String LOCKS = TxnLimits.APART
             + "such a request cannot contain LOCK, RENEW or UNLOCK: nothing was done (send them alone, and put FENCED before EXEC)";
 
@@ -122,9 +118,8 @@ public final class SpanningRequests {
 
     // ---- The stage execute ----
 
-    /// Lets a request run once its keys are held, or if it has only one partition.
+    /// Lets a request run once its keys are held.
     public Verdict hold(Request request) {
-        if (!request.target().spans()) return CONTINUE;
         if (request.source() == null) {
             for (Invocation part : MultiState.partsOf(request)) {
                 if (LockCommands.changesLock(part.command())) return new Verdict.Refuse(Reply.error(LOCKS));
@@ -136,23 +131,14 @@ public final class SpanningRequests {
             var its = new SpanningRequest(this, shard, request);
             open.put(request.connection(), its);
             request.readFrom(its);
+            request.heldBy(this);
         }
         return of(request).proceed();
     }
 
-    /// Has a request start again over several partitions, because its script has reached beyond its own.
-    public void widen(Request request) {
-        Target own = request.target();
-        Demand demand = own.number() < 0 ? new Demand(Ack.LEADER, false, false, true) : own.demand();
-        request.releaseRows();
-        request.routeTo(shard.partitions().several(own.with(demand, MultiState.mayWrite(request), false)));
-        request.show(PartitionLog.NEWEST);
-        Forwarding.spans(request);
-    }
-
     /// Gives up the holds of a request that waits for something else.
     public void release(Request request) {
-        if (request.target().spans()) of(request).release();
+        of(request).release();
     }
 
     /// Ends a request that reads or writes too much.
@@ -226,9 +212,10 @@ public final class SpanningRequests {
         return new Receipt(terms.tables(), ReadLevel.LINEARIZABLE, position, OptionalLong.of(0), leader, holders);
     }
 
-    /// Forgets the request of a connection, which has ended or whose client has left.
-    public void leave(Connection connection) {
-        SpanningRequest its = open.isEmpty() ? null : open.remove(connection);
+    /// Forgets a request that has ended, or whose client has left.
+    @Override
+    public void free(Request request) {
+        SpanningRequest its = open.remove(request.connection());
         if (its != null) its.leave();
     }
 

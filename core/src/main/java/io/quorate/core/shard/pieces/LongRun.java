@@ -121,7 +121,7 @@ final class LongRun implements PartitionObserver {
         return holder == null ? List.of() : List.of(holder);
     }
 
-    /// Removes the connection of a disconnected client from the place and from the line.
+    /// Removes a connection from the place and from the line.
     ///
     /// @return as [#leave]
     List<Connection> forget(Connection connection) {

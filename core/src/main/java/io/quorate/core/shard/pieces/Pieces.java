@@ -8,6 +8,7 @@ import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Requests with more work than fits into one turn. Each does one piece a turn.
 ///
 /// Those that need much memory, or keys that stand still, run one at a time: see [LongRun].
-public final class Pieces {
+public final class Pieces implements Holder {
     private static final Tag<Progress> STATE = new Tag<>();
     /// The state of a request that runs in pieces beside others.
     private static final class Progress {
@@ -41,7 +42,9 @@ public final class Pieces {
     public Verdict holdUp(Request request) {
         if (!longRun.isUnderWay()) return CONTINUE;
         boolean isHeld = longRun.holdsUp(request.connection(), () -> MultiState.writtenKeys(request));
-        return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
+        if (!isHeld) return CONTINUE;
+        request.heldBy(this);
+        return new Verdict.Wait(WaitReason.KEYS);
     }
 
     /// The rest of a request; null if its first piece is still to be done.
@@ -56,32 +59,26 @@ public final class Pieces {
     /// Drops the first piece of a request that must run alone, unless the place is free.
     public Verdict takePlace(Request request, Reply reply) {
         boolean isExclusive = reply instanceof Reply.Continued(Continuation rest) && rest.isExclusive();
-        return isExclusive && !longRun.take(request.connection()) ? new Verdict.Wait(WaitReason.PLACE) : CONTINUE;
+        if (!isExclusive) return CONTINUE;
+        request.heldBy(this);
+        return longRun.take(request.connection()) ? CONTINUE : new Verdict.Wait(WaitReason.PLACE);
     }
 
     /// Keeps the rest of a request for the next turn.
     public Verdict goOn(Request request, Continuation rest) {
+        request.heldBy(this);
         if (rest.isExclusive()) longRun.goOn(rest, request.log().epoch());
         else request.state(STATE, Progress::new).rest = rest;
         request.reader().forgetOvertaking(); // the next piece reads something else
         return shard.scheduler().delay(request, WaitReason.TURN, 0);
     }
 
-    /// Forgets the pieces that a request has done.
-    public void startAnew(Request request) {
+    /// Forgets the pieces that a request has done, frees its place, and wakes the requests that it has held up.
+    @Override
+    public void free(Request request) {
         Progress progress = request.find(STATE);
         if (progress != null) progress.rest = null;
-        leave(request.connection());
-    }
-
-    /// Frees the place if a connection has it, and wakes the requests that it has held up.
-    public void leave(Connection connection) {
-        wake(longRun.leave(connection));
-    }
-
-    /// Forgets a disconnected client.
-    public void forget(Connection connection) {
-        wake(longRun.forget(connection));
+        wake(longRun.forget(request.connection()));
     }
 
     private void wake(List<Connection> next) {

@@ -7,6 +7,7 @@ import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -33,6 +34,8 @@ public final class Request {
     private byte[][] arguments;
     private @Nullable Ticket ticket;
     private @Nullable Target target;
+    private @Nullable Run run;
+    private @Nullable List<Holder> holders;
     private Attachments attachments = Attachments.NONE;
     private long shownOffset = PartitionLog.NEWEST;
     private @Nullable Confirmed confirmed;
@@ -146,6 +149,15 @@ public final class Request {
         target = found;
     }
 
+    /// The run of the present attempt.
+    public Run run() {
+        return Objects.requireNonNull(run);
+    }
+
+    public void runWith(Run chosen) {
+        run = chosen;
+    }
+
     /// The log of the target's partition.
     public PartitionLog log() {
         return target().partition().log();
@@ -221,13 +233,22 @@ public final class Request {
         return source != null ? source.version() : log().epoch();
     }
 
-    /// Forgets all that was read, because the keys have moved to another partition.
-    public void forgetRows() {
-        releaseRows();
-        reader = null;
+    /// Notes that a feature keeps something for the request.
+    public void heldBy(Holder holder) {
+        if (holders == null) holders = new ArrayList<>(2);
+        if (!holders.contains(holder)) holders.add(holder);
     }
 
-    /// Gives up these rows.
+    /// Frees all that the request holds, and forgets all that it has read. Its next attempt, if any, begins anew.
+    public void endAttempt() {
+        releaseRows();
+        reader = null;
+        List<Holder> former = holders;
+        holders = null;
+        if (former != null) for (Holder holder : former) holder.free(this);
+    }
+
+    /// Gives up the rows that were fetched.
     public void releaseRows() {
         if (reader != null) reader.release();
     }

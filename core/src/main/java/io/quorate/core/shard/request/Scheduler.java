@@ -3,6 +3,7 @@ package io.quorate.core.shard.request;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.env.InternalErrors;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.store.NotResidentException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,11 @@ public final class Scheduler {
         return new Verdict.Wait(reason, () -> env.schedule(nanos, () -> wake(request, null)));
     }
 
+    /// Fetches the rows that a parked request has missed, and then wakes it.
+    public void fetch(Request request, NotResidentException missing) {
+        request.fetch(missing, error -> wake(request, error == null ? null : Reply.error(error)));
+    }
+
     /// Has the later requests of a connection wait for a reply.
     ///
     /// @param answer runs when the reply is complete
@@ -167,6 +173,12 @@ public final class Scheduler {
         request.releaseRows();
         unpark(request.connection());
         stages.get().waits(request, null);
+    }
+
+    /// Ends a request: it gives up its wait, and all that it holds.
+    public void end(Request request) {
+        release(request);
+        request.endAttempt();
     }
 
     /// Ends the wait of a connection. Its next requests are not started.

@@ -12,6 +12,7 @@ import io.quorate.core.shard.env.ScriptExecutor;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The run starts again if its state is not the newest any more, or if rows are missing that it cannot [wait
 /// for][#awaitRows].
-public final class LongScript implements PartitionObserver {
+public final class LongScript implements PartitionObserver, Holder {
     /// A script that runs.
     ///
     /// @param isFunction whether it is a function of a library
@@ -129,6 +130,7 @@ public final class LongScript implements PartitionObserver {
     ///
     /// @param cut ended the request's last run
     public boolean take(Request its, CutShort cut) {
+        its.heldBy(this);
         if (request == null) {
             request = its;
             sinceNanos = env.monotonicNanos();
@@ -229,9 +231,11 @@ public final class LongScript implements PartitionObserver {
                 && its.fetched == request.fetched(); // else the fetched rows were given up, and may be too old
     }
 
-    /// Ends a connection's request, and wakes those that it has held up.
-    public void leave(Connection connection) {
-        if (!isOf(connection)) return;
+    /// Frees the place if a request has it, and wakes those that it has held up.
+    @Override
+    public void free(Request its) {
+        heldUp.remove(its);
+        if (!isOf(its.connection())) return;
         Attempt last = attempt;
 
         request = null;
@@ -266,6 +270,7 @@ public final class LongScript implements PartitionObserver {
     /// Holds a request up if it needs the newest state of the partition that the script keeps.
     public Verdict holdUp(Request its) {
         if (!isInTheWayOf(its) || !its.readsNewest()) return CONTINUE;
+        its.heldBy(this);
         heldUp.add(its);
         return new Verdict.Wait(WaitReason.SCRIPT);
     }
@@ -299,11 +304,6 @@ public final class LongScript implements PartitionObserver {
                 heldUp.stream().filter(its -> !BlockingRequests.hasWaited(its)).toList();
         late.forEach(heldUp::remove);
         for (Request its : late) wake(its, refusal(its));
-    }
-
-    /// Forgets the connection of a disconnected client. Its own script goes on.
-    public void forget(Connection connection) {
-        heldUp.removeIf(its -> its.connection().equals(connection));
     }
 
     // ---- What users ask for ----

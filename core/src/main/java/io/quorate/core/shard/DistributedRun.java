@@ -1,0 +1,43 @@
+package io.quorate.core.shard;
+
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.Reply;
+import io.quorate.core.shard.coordinator.SpanningRequests;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Run;
+import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Verdict;
+
+/// Runs a request as a transaction over several partitions, which this shard coordinates: see [SpanningRequests].
+record DistributedRun(ShardContext shard, Features features, Responder responder) implements Run {
+    @Override
+    public Verdict begin(Request request) {
+        return features.spanning.requests.hold(request);
+    }
+
+    @Override
+    public Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
+        features.longScript.free(request); // the script has ended, and its commit needs no place
+        long done = execution.transaction().isReadOnly() ? 0 : 1;
+        Reply its = features.spanning.requests.replyOf(request, reply);
+        return features.spanning.requests.commit(request, execution, its, () -> {
+            request.stamp(execution.transaction().time());
+            return responder.reply(request, execution, its, done, beganNanos);
+        });
+    }
+
+    @Override
+    public void release(Request request) {
+        features.spanning.requests.release(request);
+    }
+
+    @Override
+    public Verdict tooLarge(Request request, Execution execution, String bound, long beganNanos) {
+        return features.spanning.requests.tooLarge(request, bound);
+    }
+
+    @Override
+    public void answer(Request request, Reply reply, long seen, long done) {
+        shard.gate().answer(request.connection(), features.spanning.requests.pending(request, reply));
+    }
+}
