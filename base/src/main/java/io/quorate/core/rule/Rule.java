@@ -339,6 +339,9 @@ public enum Rule {
     /// A session has the position of each write that was acknowledged to it.
     SESSION_HAS_WRITES(Part.SESSION, "leave writes out of a session"),
 
+    /// An eventual read goes to the leader if a copy may lack a write of its connection.
+    READ_SEES_OWN_WRITES(Part.SESSION, "read a copy that lacks a write of the same connection"),
+
     /// A session has the position of each state that it has read.
     SESSION_HAS_READS(Part.SESSION, "leave reads out of a session"),
 

@@ -10,6 +10,6 @@ public enum ReadLevel {
     /// Every write that its session has seen or made.
     CAUSAL,
 
-    /// The writes of some past state; replicas converge.
+    /// Some past state, with the writes of its own connection while no leader fails; replicas converge.
     EVENTUAL
 }

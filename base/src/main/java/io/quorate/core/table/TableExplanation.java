@@ -75,7 +75,7 @@ public final class TableExplanation {
                             : ".");
         }
         if (table.read() != ReadLevel.LINEARIZABLE) {
-            return "it sees some past state; at the leader, every write that the leader has executed. Replicas"
+            return "it sees some past state, with the writes of its own connection while no leader fails. Replicas"
                     + " converge.";
         }
         return table.reads() == LeaderProof.LEASE

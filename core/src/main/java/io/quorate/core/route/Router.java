@@ -141,6 +141,19 @@ public final class Router implements RemoteLeaders, PeerService {
     }
 
     @Override
+    public boolean isLeaderHeard(int partition) {
+        return leaders.of(partition)
+                .map(Leaders.Leadership::process)
+                .filter(process -> !isLost(process) && !seemsEnded(process))
+                .isPresent();
+    }
+
+    @Override
+    public Optional<NodeId> nodeOfNearerCopy(int partition) {
+        return nearerCopy(partition).map(copy -> copy.process().node());
+    }
+
+    @Override
     public Optional<String> outage() {
         return leaders.outage();
     }

@@ -71,7 +71,7 @@ record RequestRouter(
         return request.run();
     }
 
-    /// Has a request start again over several partitions, because its script has reached beyond its own.
+    /// Has a request start again over several partitions, because it cannot run in its own alone.
     void widen(Request request) {
         Target own = request.target();
         Demand demand = own.number() < 0 ? new Demand(Ack.LEADER, false, false, true) : own.demand();
@@ -115,6 +115,7 @@ record RequestRouter(
     Verdict followEarlier(Request request) {
         if (request.target().spans() && TransactionCommands.isWatch(request.command()))
             return features.forwarding.watchApart(request);
+        features.forwarding.ownWrites().admit(request);
         if (!Forwarding.mustFollow(request)) return CONTINUE;
         return forward(request, Forwarding.NOT_YET);
     }
@@ -201,11 +202,18 @@ record RequestRouter(
         Reply refusal = features.causal.refusal(request);
         boolean isPassed =
                 CausalRequests.BEHIND.equals(refusal) && !request.command().is(Command.Flag.BLOCKING);
-        return isPassed ? features.forwarding.pass(request, CausalRequests.BEHIND) : Verdict.refuseIf(refusal);
+        if (!isPassed) return Verdict.refuseIf(refusal);
+        return request.connection().isNode()
+                ? features.forwarding.sendBack(request, CausalRequests.BEHIND)
+                : forward(request, CausalRequests.BEHIND);
     }
 
     /// @param refusal the reply if no other node carries the request out, either
     private Verdict forward(Request request, Reply refusal) {
+        if (MultiState.needsOwnShard(request) && shard.partitions().hasTransactions()) {
+            widen(request); // the keys come here instead
+            return CONTINUE;
+        }
         return request.command().is(Command.Flag.BLOCKING)
                 ? features.blocking.forwarded().forward(request, refusal)
                 : features.forwarding.forward(request, refusal);

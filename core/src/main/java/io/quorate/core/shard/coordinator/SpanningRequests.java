@@ -195,7 +195,10 @@ public final class SpanningRequests implements Holder {
         }
         SessionState state = SessionState.of(request.connection());
         receipts.forEach((partition, receipt) -> state.saw(
-                partition, receipt, isSafe || !receipt.acknowledgedBy().isEmpty()));
+                partition,
+                receipt,
+                isSafe || !receipt.acknowledgedBy().isEmpty(),
+                request.target().mayWrite()));
         // Another node takes the main receipt for that of the partition which it has asked.
         Receipt main = request.connection().isNode()
                 ? receipts.get(request.partition())

@@ -98,6 +98,10 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
 
     // ---- Decisions ----
 
+    public OwnWriteReads ownWrites() {
+        return new OwnWriteReads(shard, leaders);
+    }
+
     /// Refuses the next request of another node if an earlier one was sent back, or if it was routed by another span.
     ///
     /// @return whether the request was refused
@@ -166,7 +170,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     public static boolean mustFollow(Request request) {
         Route route = routeOf(request.connection());
         Target target = request.target();
-        if (route == null || target.number() < 0 || target.mayBeStale()) return false;
+        if (route == null || target.number() < 0 || request.mayBeStale()) return false;
         return route.isUnderWay(target.number())
                 || request.isExec() && MultiState.of(request.connection()).watchesElsewhere();
     }
@@ -285,7 +289,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 refusal,
                 then,
                 shard.partitions().spanVersion(target.number()),
-                target.mayBeStale(),
+                request.mayBeStale(),
                 shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of()));
         return new Verdict.Answer(held);
     }
@@ -343,6 +347,10 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     /// The words for another node: with the prefixes, and the database, level and session of the connection.
     public byte[][] wordsOf(Request request) {
         int partition = request.target().number();
+        byte[][] checked = request.mayBeStale() && !request.target().isCausal()
+                ? ownWrites().withPosition(request, partition, request.arguments())
+                : null;
+        if (checked != null) return request.options().forwarded(checked);
         // Leaderless tables have no levels, and the token of a bulk read has its own.
         boolean hasLevel = !PartitionId.of(partition).isLeaderless() && !BulkRequests.hasToken(request.command());
         byte[][] words = LevelCommands.at(request, hasLevel ? levelOf(request) : Optional.empty(), request.arguments());
@@ -373,12 +381,12 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         Receipt receipt = answered.receipt().orElse(null);
         held.replaceWith(answered.reply());
         if (receipt != null) held.got(receipt, Receipts.isWanted(request));
-        state.wrote(target.number(), receipt, target.demand().isSynced());
+        state.wrote(target.number(), receipt, target.demand().isSynced(), target.mayWrite());
         if (receipt != null && !receipt.parts().isEmpty()) {
             spans(request);
             receipt.parts()
                     .forEach((partition, part) ->
-                            state.saw(partition, part, !part.acknowledgedBy().isEmpty()));
+                            state.saw(partition, part, !part.acknowledgedBy().isEmpty(), target.mayWrite()));
         }
         ClientSession session = state.session();
         if (session == null || !hasRun) return;

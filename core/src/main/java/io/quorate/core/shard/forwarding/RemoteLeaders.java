@@ -1,5 +1,6 @@
 package io.quorate.core.shard.forwarding;
 
+import io.quorate.core.identity.NodeId;
 import java.util.Optional;
 
 /// Access to the other nodes of a cluster, for requests whose partitions they lead.
@@ -23,6 +24,16 @@ public interface RemoteLeaders {
     /// The newest epoch of a partition that this node has heard of; 0 if there is none.
     default long epochOf(int partition) {
         return 0;
+    }
+
+    /// True if a partition has a leader that does not seem to have failed.
+    default boolean isLeaderHeard(int partition) {
+        return true;
+    }
+
+    /// The node whose copy gets the forwarded reads that may be stale; empty if the leader gets them.
+    default Optional<NodeId> nodeOfNearerCopy(int partition) {
+        return Optional.empty();
     }
 
     /// The tables that have too few living replicas, and the ways out; empty if there are none.

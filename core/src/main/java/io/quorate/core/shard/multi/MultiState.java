@@ -3,6 +3,7 @@ package io.quorate.core.shard.multi;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Databases;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
@@ -26,6 +27,8 @@ public final class MultiState {
     private static final Tag<MultiState> STATE = new Tag<>();
     private static final byte[][] UNWATCH = {"UNWATCH".getBytes(StandardCharsets.US_ASCII)};
     private static final byte[][] MULTI = {"MULTI".getBytes(StandardCharsets.US_ASCII)};
+
+    private static final List<String> SAME_ANYWHERE = List.of("echo", "ping", "script|exists", "script|load", "time");
 
     /// Commands queued since `MULTI`; null outside a transaction.
     @Nullable
@@ -109,6 +112,23 @@ public final class MultiState {
     public static boolean mayWrite(Request request) {
         if (!request.isExec()) return request.command().mayWrite();
         return partsOf(request).stream().anyMatch(part -> part.command().mayWrite());
+    }
+
+    /// True for an `EXEC` with a command about its connection or its node, such as `CLIENT` or `INFO`. It is never
+    /// forwarded.
+    public static boolean needsOwnShard(Request request) {
+        return request.isExec() && !partsOf(request).stream().allMatch(part -> runsAnywhere(part.command()));
+    }
+
+    /// True if a command does the same at the leader of a transaction's keys as on its client's shard.
+    public static boolean runsAnywhere(Command command) {
+        return !command.keys().isEmpty()
+                || command.is(Command.Flag.WRITE)
+                || command.is(Command.Flag.READONLY)
+                || command.is(Command.Flag.PUBSUB) && !command.is(Command.Flag.NOSCRIPT)
+                || Databases.isSelect(command)
+                || TransactionCommands.isOwn(command)
+                || SAME_ANYWHERE.contains(command.name());
     }
 
     /// All keys of a request's commands if it could write; else none.

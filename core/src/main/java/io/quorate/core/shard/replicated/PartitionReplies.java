@@ -198,7 +198,7 @@ final class PartitionReplies {
         boolean isSynced = target.demand().isSynced();
         List<NodeId> holders = reply.done() == 0 || reign == null ? List.of() : reign.holders(reply.done(), isSynced);
         got(reply.request(), reply, reply.seen(), holders);
-        SessionState.of(reply.connection()).wrote(partition, reply.receipt(), isSynced);
+        SessionState.of(reply.connection()).wrote(partition, reply.receipt(), isSynced, target.mayWrite());
         figures.answered(target, reply.done() > 0, reply.sinceNanos());
         if (reply.reply() instanceof Reply.Later later) {
             releaseAfter(later, reply);

@@ -359,7 +359,7 @@ public final class ScatterGather {
             Course.Part part = parts.get(i);
             int place = i;
             Consumer<Reply> then = reply -> round.answered(place, reply);
-            if (run.command().mayWrite() || !run.split().readsCopies(part)) {
+            if (!readsCopies(run, part)) {
                 ask(run, route, part, then);
                 continue;
             }
@@ -367,6 +367,11 @@ public final class ScatterGather {
             readCopy(run, part, reply -> shard.env().schedule(0, () -> read.accept(reply)));
         }
         return null;
+    }
+
+    private boolean readsCopies(Run run, Course.Part part) {
+        if (run.command().mayWrite() || !run.split().readsCopies(part)) return false;
+        return run.split().isCausal() || !forwarding.ownWrites().needsLeader(run.connection(), part.partition());
     }
 
     /// Has this node's copy of a partition answer a read at level `eventual` or `causal`, whichever node leads.
@@ -400,7 +405,7 @@ public final class ScatterGather {
                     Receipt receipt = answered.receipt().orElse(null);
                     // The strictest table of the partition decides, so that no write counts as synced that is only
                     // written.
-                    state.wrote(partition, receipt, partitions.isSynced(partition));
+                    state.wrote(partition, receipt, partitions.isSynced(partition), mayWrite);
                     ClientSession session = state.session();
                     if (session != null) {
                         session.answered(
@@ -409,7 +414,7 @@ public final class ScatterGather {
                     then.accept(answered.reply());
                 })
                 .inSpan(run.split().map().spanVersion(partition))
-                .ofAnyCopy(!mayWrite && run.split().readsCopies(part)));
+                .ofAnyCopy(readsCopies(run, part)));
     }
 
     private void redo(Run run, Course.Part part, Consumer<Reply> then) {
@@ -431,7 +436,10 @@ public final class ScatterGather {
 
     /// A part with its database, its level and its share of the session.
     private byte[][] request(Run run, Course.Part part, @Nullable SessionMark needs) {
-        byte[][] words = LevelCommands.at(run.request(), run.split().level(part), part.request());
+        byte[][] words = needs == null && readsCopies(run, part)
+                ? forwarding.ownWrites().withPosition(run.request(), part.partition(), part.request())
+                : null;
+        if (words == null) words = LevelCommands.at(run.request(), run.split().level(part), part.request());
         if (needs != null) words = SessionCommands.after(partitions.origin(), part.partition(), needs, words);
         return run.request().options().forwarded(words);
     }

@@ -84,7 +84,10 @@ public final class LevelCommands {
     public static byte[][] at(Request request, Optional<ReadLevel> level, byte[][] words) {
         Count count = request.options().find(COUNT);
         if (count == null && level.isEmpty()) return words;
-        String word = count != null ? count.word() : Levels.word(level.get());
+        return at(count != null ? count.word() : Levels.word(level.get()), words);
+    }
+
+    static byte[][] at(String word, byte[][] words) {
         return RequestOptions.prepend(words, AT, word.getBytes(StandardCharsets.US_ASCII));
     }
 

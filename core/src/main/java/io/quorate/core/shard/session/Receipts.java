@@ -77,8 +77,9 @@ public record Receipts(Partitions partitions, Function<String, Optional<Leaderle
         if (session != null && !pending.isNotDone()) session.told(reply, pending.seen());
         Receipt receipt = pending.receipt();
         // An error is answered without its receipt, because clients read how an error begins.
+        // Another node still gets the receipt: a script may write before it fails.
         if (reply instanceof Reply.Error || pending.isWithoutReceipt()) {
-            state.receipt = null;
+            state.receipt = connection.isNode() && !pending.isNotDone() ? receipt : null;
         } else if (receipt != null) {
             state.receipt = receipt;
             if (pending.isWithReceipt()) reply = Reply.array(List.of(reply, shown(state, receipt)));

@@ -6,7 +6,9 @@ import static io.quorate.core.command.Command.Flag.NO_MULTI;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Levels;
 import io.quorate.core.command.Reply;
+import io.quorate.core.log.Position;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
@@ -15,9 +17,11 @@ import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RequestOptions;
 import io.quorate.core.shard.request.Shortcut;
 import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.table.ReadLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// `SESSION` and `AFTER`: take a session from one connection to another.
 public final class SessionCommands {
@@ -52,6 +56,32 @@ public final class SessionCommands {
     public static byte[][] after(long origin, int partition, SessionMark needs, byte[][] words) {
         return RequestOptions.prepend(
                 words, AFTER, SessionToken.of(origin, partition, needs).encoded());
+    }
+
+    /// Makes a read eventual, on a copy that shows a write. Unlike a causal read, it is not refused if a failover has
+    /// cut
+    /// the write off, or if the leader is not heard.
+    public static byte[][] afterWrite(long origin, int partition, Position write, byte[][] read) {
+        SessionMark needs = SessionMark.NONE.with(new SessionMark.Point(write, false));
+        return LevelCommands.at(Levels.word(ReadLevel.EVENTUAL), after(origin, partition, needs, read));
+    }
+
+    /// True for a request of [#afterWrite]. A client's own `AFTER` is always forwarded with a stricter level.
+    static boolean namesWrite(Request request) {
+        return request.connection().isNode() && request.options().find(LevelCommands.LEVEL) == ReadLevel.EVENTUAL;
+    }
+
+    /// The position in a request of [#afterWrite]; null for any other request.
+    public static @Nullable Position writeNamedBy(Request request) {
+        byte[] token = request.options().find(TOKEN);
+        if (token == null || !namesWrite(request)) return null;
+        SessionMark mark = SessionToken.decode(token)
+                .getFirst()
+                .marks()
+                .get(request.target().number());
+        return mark == null || mark.points().isEmpty()
+                ? null
+                : mark.points().getLast().position();
     }
 
     /// `SESSION` covers the requests before it. With arguments it waits for their replies.

@@ -26,10 +26,13 @@ public final class SessionState {
 
     private final boolean isNode;
     private final OwnWrites writes;
+    private final UnseenWrites unseen;
     private final AwayCounts away = new AwayCounts();
     private boolean readsCopies;
 
-    private SessionState(Connection connection, @Nullable ClientSession session, OwnWrites writes) {
+    private SessionState(
+            Connection connection, @Nullable ClientSession session, OwnWrites writes, UnseenWrites unseen) {
+        this.unseen = unseen;
         this.writes = writes;
         this.session = session;
         isNode = connection.isNode();
@@ -40,17 +43,18 @@ public final class SessionState {
         var session = connection.isNode()
                 ? null
                 : new ClientSession(shard.partitions(), connection::heldCount, shard.rules());
-        connection.state(STATE, () -> new SessionState(connection, session, new OwnWrites()));
+        connection.state(
+                STATE, () -> new SessionState(connection, session, new OwnWrites(), new UnseenWrites(shard.env())));
     }
 
     /// Gives its state to a connection that reads for this one: the client sees what its reader sees.
     public void shareWith(Connection reader) {
-        reader.state(STATE, () -> new SessionState(reader, session, new OwnWrites()));
+        reader.state(STATE, () -> new SessionState(reader, session, new OwnWrites(), unseen));
     }
 
     /// Gives its session and its writes to a connection that carries requests out again for this one.
     public void lendTo(Connection standIn) {
-        standIn.state(STATE, () -> new SessionState(standIn, session, writes));
+        standIn.state(STATE, () -> new SessionState(standIn, session, writes, unseen));
     }
 
     /// Sets the level of later commands that name none.
@@ -87,7 +91,8 @@ public final class SessionState {
 
     /// True if a request depends on its session, whatever the tables of its keys say.
     public static boolean asksForCausal(Request request) {
-        return hasToken(request) || levelOf(request).orElse(null) == ReadLevel.CAUSAL;
+        return hasToken(request) && !SessionCommands.namesWrite(request)
+                || levelOf(request).orElse(null) == ReadLevel.CAUSAL;
     }
 
     /// Sets whether replicas that do not lead may answer reads, as `READONLY` asks.
@@ -133,6 +138,11 @@ public final class SessionState {
         return writes;
     }
 
+    /// The writes that eventual reads have to see.
+    public UnseenWrites unseen() {
+        return unseen;
+    }
+
     /// The requests whose positions the session still lacks.
     public AwayCounts away() {
         return away;
@@ -143,16 +153,19 @@ public final class SessionState {
     ///
     /// @param got null if there is no receipt
     /// @param isSynced whether the tables ask for more than that a write is handed to the operating system
-    public void wrote(int partition, @Nullable Receipt got, boolean isSynced) {
-        if (got != null && !isNode) writes.note(partition, got, isSynced);
+    public void wrote(int partition, @Nullable Receipt got, boolean isSynced, boolean mayWrite) {
+        if (got == null || isNode) return;
+        writes.note(partition, got, isSynced);
+        unseen.note(partition, got, mayWrite);
     }
 
     /// Takes note of one partition of a transaction over several, unless another node has sent that.
     ///
     /// @param isCommitted false if a failover may cut the position off
-    public void saw(int partition, Receipt got, boolean isCommitted) {
+    public void saw(int partition, Receipt got, boolean isCommitted, boolean mayWrite) {
         if (isNode || session == null) return;
         writes.note(partition, got, true);
+        if (mayWrite) unseen.note(partition, got, true);
         session.saw(partition, got, isCommitted, null);
     }
 

@@ -23,7 +23,8 @@ public final class SessionSimulation {
     public static final List<Rule> RULES = Rule.of(Rule.Part.SESSION);
 
     /// Rules that storms do not show to be needed soon enough: none.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.emptyMap();
+    public static final Map<Rule, String> UNIT_TESTED =
+            Collections.singletonMap(Rule.READ_SEES_OWN_WRITES, "OwnWritesStoryTest.aStoryFailsWithoutItsRule");
 
     private SessionSimulation() {}
 

@@ -33,7 +33,9 @@ class SessionSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return SessionSimulation.RULES.stream().filter(KnownSeeds::isSought);
+        return SessionSimulation.RULES.stream()
+                .filter(rule -> !SessionSimulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
     }
 
     @ParameterizedTest
