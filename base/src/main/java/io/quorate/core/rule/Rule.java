@@ -423,6 +423,12 @@ public enum Rule {
     TRANSACTION_KEEPS_ORDER(Part.TRANSACTION, "a transaction overtakes a forwarded request"),
     /// Watches are checked under the hold (T20).
     WATCH_IS_CHECKED_UNDER_HOLD(Part.TRANSACTION, "ignore the watches in other partitions"),
+    /// A change of a reserved key makes its build start again (B1).
+    CHANGE_RESTARTS_BUILD(Part.TRANSACTION, "go on with a value whose source has changed, or whose rows were flushed"),
+    /// The partition of a value that was built in pieces is the home of the transaction that installs it (B2).
+    BUILT_AT_HOME(Part.TRANSACTION, "an intent names pieces, which the next leader sweeps"),
+    /// Writers of a reserved key wait (B3).
+    WRITER_AWAITS_BUILD(Part.TRANSACTION, "writes make a build start again and again"),
     /// A cut marks its partitions only when all of them pause (C1).
     CUT_PAUSES_ALL(Part.TRANSACTION, "let writes go on while a cut is taken"),
     /// A view of a cut has no record behind its marker (C2).

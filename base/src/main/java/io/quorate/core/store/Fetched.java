@@ -59,6 +59,13 @@ public final class Fetched {
         else pages.put(scan, page);
     }
 
+    /// Drops the elements of all collections.
+    public void dropElements() {
+        rows.keySet().removeIf(row -> row.kind() == RowKey.ELEMENT_SPACE);
+        pages.keySet().removeIf(scan -> scan.from().kind() == RowKey.ELEMENT_SPACE);
+        bytes = rows.values().stream().mapToLong(value -> value.length).sum();
+    }
+
     /// True if more was fetched than a transaction may read. The command then needs no further fetches.
     public boolean isTooLarge() {
         return bytes > bytesMax;

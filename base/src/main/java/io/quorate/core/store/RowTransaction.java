@@ -79,9 +79,14 @@ abstract sealed class RowTransaction permits Transaction {
         return time;
     }
 
-    /// True if the transaction is over several partitions. It then runs in one piece, and lists no keys.
+    /// True if the transaction is over several partitions. It then lists no keys.
     public final boolean spansPartitions() {
         return span != null;
+    }
+
+    /// False over the partitions of a cluster that cannot build a large value in pieces yet.
+    public final boolean takesPieces() {
+        return span == null || span.takesPieces();
     }
 
     /// Drops the run if a row is held.
@@ -409,7 +414,7 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     private long firstGeneration() {
-        return span == null ? time : span.firstNewGeneration();
+        return span == null ? time : span.offeredGeneration();
     }
 
     /// True if the row's generation was created by this transaction, so that only its own writes are there. The row

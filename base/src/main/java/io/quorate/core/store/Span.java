@@ -5,6 +5,13 @@ public interface Span {
     /// The first generation for new collections. It stands for one that the collection's partition gives out later.
     long firstNewGeneration();
 
+    /// The generation that the run's first new collection gets: [#firstNewGeneration], or one that is given out
+    /// already.
+    long offeredGeneration();
+
+    /// True if a command may build a large value in pieces.
+    boolean takesPieces();
+
     /// True if two keys lie in the same partition.
     boolean isTogether(Key one, Key other);
 

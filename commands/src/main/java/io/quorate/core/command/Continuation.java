@@ -3,6 +3,7 @@ package io.quorate.core.command;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
+import org.jspecify.annotations.Nullable;
 
 /// The rest of a command that works in pieces, one per turn, so that other commands need not wait for all of it.
 ///
@@ -33,6 +34,11 @@ public interface Continuation {
     /// True if other commands must not write to this key.
     default boolean holds(Key key) {
         return false;
+    }
+
+    /// The key whose value is being built; null if there is none.
+    default @Nullable Key destination() {
+        return null;
     }
 
     /// True if the elements of a buried generation are being built here, and so must not be swept.

@@ -98,8 +98,9 @@ final class Features {
         followerReads = new FollowerReads(shard, storage.keyEvents(), blocking::isAnyTaking);
         locks = new Locks(shard, blocking);
         commitWait = new CommitWait(shard);
-        spanning = new Transactions(shard, storage, watches, blocking, scatter, commitWait, observer::prepareFor);
         pieces = new Pieces(shard);
+        spanning = new Transactions(
+                shard, storage, watches, pieces.reservations(), blocking, scatter, commitWait, observer::prepareFor);
         longScript = new LongScript(shard);
         bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos));
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
@@ -112,7 +113,14 @@ final class Features {
         parser = new RequestParser(commands(given, storage), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());
         storage.observers()
-                .addAll(List.of(watches, blocking, locks, pieces.observer(), longScript, spanning.participants));
+                .addAll(List.of(
+                        watches,
+                        blocking,
+                        locks,
+                        pieces.observer(),
+                        pieces.reservations(),
+                        longScript,
+                        spanning.participants));
     }
 
     private List<Command> commands(List<Command> given, PartitionContext storage) {

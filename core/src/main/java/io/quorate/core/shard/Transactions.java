@@ -13,6 +13,7 @@ import io.quorate.core.shard.participant.TransactionListing;
 import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.pieces.Reservations;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.scatter.ScatterGather;
 import io.quorate.core.shard.stamp.CommitWait;
@@ -39,6 +40,7 @@ public final class Transactions {
             ShardContext shard,
             PartitionContext storage,
             Watches watches,
+            Reservations reservations,
             BlockingRequests blocking,
             ScatterGather scatter,
             CommitWait commitWait,
@@ -53,6 +55,7 @@ public final class Transactions {
                         shard.partitions(),
                         storage.backpressure(),
                         watches,
+                        reservations,
                         commitWait,
                         forms,
                         blocking::serveKeys),

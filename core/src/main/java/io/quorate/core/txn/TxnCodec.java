@@ -33,6 +33,8 @@ public final class TxnCodec {
     private static final int REFUSED = 15;
     private static final int CHANGED = 16;
     private static final int SIZED = 17;
+    private static final int RESERVE = 30;
+    private static final int PIECE = 31;
 
     private static final List<Hold.Kind> KINDS = List.of(Hold.Kind.READ, Hold.Kind.WRITE, Hold.Kind.PAUSE);
     private static final List<Ack> ACKS = List.of(Ack.LEADER, Ack.MAJORITY, Ack.ALL);
@@ -81,6 +83,16 @@ public final class TxnCodec {
                 put(MARK, header, sink);
                 mark.grant().encode(sink);
                 sink.putLong(mark.cut());
+            }
+            case TxnMessage.Reserve reserve -> {
+                put(RESERVE, header, sink);
+                reserve.grant().encode(sink);
+                sink.putLong(reserve.token());
+            }
+            case TxnMessage.Piece piece -> {
+                put(PIECE, header, sink);
+                piece.grant().encode(sink);
+                piece.share().encode(sink);
             }
             case TxnMessage.Abort _ -> put(ABORT, header, sink);
             case TxnMessage.Renew _ -> put(RENEW, header, sink);
@@ -183,6 +195,8 @@ public final class TxnCodec {
                         Share.decode(source));
             case FINISH -> new TxnMessage.Finish(header, Lists.number(source), oneOf(ACKS, source));
             case MARK -> new TxnMessage.Mark(header, Grant.decode(source), source.getLong());
+            case RESERVE -> new TxnMessage.Reserve(header, Grant.decode(source), source.getLong());
+            case PIECE -> new TxnMessage.Piece(header, Grant.decode(source), Share.decode(source));
             case ABORT -> new TxnMessage.Abort(header);
             case RENEW -> new TxnMessage.Renew(header);
             case ASK -> new TxnMessage.Ask(header, Lists.number(source), source.getVarint());

@@ -65,6 +65,15 @@ public sealed interface TxnMessage {
     /// Appends the marker of a cut, and ends the pause. Answered by [Done].
     record Mark(Header header, Grant grant, long cut) implements ToLeader {}
 
+    /// Replaces a hold by a reservation of its keys, under which [Read] shows their elements. Answered by a [Shown]
+    /// without rows, whose time is an unused generation.
+    ///
+    /// @param token names the reservation in a [Needs.Watch]
+    record Reserve(Header header, Grant grant, long token) implements ToLeader {}
+
+    /// Appends rows of the generation that [Reserve] has given out. Answered as that is.
+    record Piece(Header header, Grant grant, Share share) implements ToLeader {}
+
     /// Ends a hold, and deletes its intent: the attempt will never be decided.
     record Abort(Header header) implements ToLeader {}
 
@@ -134,6 +143,9 @@ public sealed interface TxnMessage {
         CONFLICT,
         /// The partition is busy, or has another leader.
         LATER,
+        /// A command that works in pieces keeps a key. It makes progress, so the wait has no limit.
+        RESERVED,
+
         /// The hold has ended.
         BROKEN,
         TOO_LARGE,

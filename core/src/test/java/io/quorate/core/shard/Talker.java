@@ -62,6 +62,7 @@ public final class Talker implements Client {
                 new String(bytes, offset, length, StandardCharsets.UTF_8);
             case Reply.Array(List<Reply> elements) ->
                 elements.stream().map(Talker::text).collect(Collectors.joining(", ", "[", "]"));
+            case Reply.Couples(List<Reply> elements) -> text(Reply.array(elements));
             case Reply.ByKey(List<Reply> elements) -> text(Reply.array(elements));
             case Reply.Pairs(List<Reply> elements) -> {
                 var pairs = new StringJoiner(" ");

@@ -26,6 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class Building implements Continuation {
     private static final byte[] NO_BYTES = new byte[0];
 
+    /// Over several partitions, pieces cost more round trips than one transaction. So the first piece there goes on
+    /// until it has read or written the rows of this many.
+    private static final int FIRST_PIECES = 4;
+
+    /// The bytes that count as one row that is read.
+    private static final int ROW_BYTES = 64;
+
     /// The collection to build, and its destination.
     ///
     /// @param keys all keys that the command names
@@ -38,18 +45,20 @@ public final class Building implements Continuation {
         Reply put(Transaction transaction, @Nullable Head made);
     }
 
-    private final CommandLimits limits;
     private final Command.Body body;
     private final Plan plan;
     /// Values of the keys at the beginning; null for a missing key.
     private final List<@Nullable Head> before;
 
+    /// Most elements that a piece reads.
+    private final int pieceCountMax;
+
     private Making rest;
     /// Generation of the rows built so far; [Head#NO_GENERATION] before the first.
     private long generation = Head.NO_GENERATION;
 
-    private Building(CommandLimits limits, Command.Body body, Plan plan, List<@Nullable Head> before) {
-        this.limits = limits;
+    private Building(Command.Body body, Plan plan, List<@Nullable Head> before, int pieceCountMax) {
+        this.pieceCountMax = pieceCountMax;
         this.body = body;
         this.plan = plan;
         this.before = before;
@@ -60,8 +69,14 @@ public final class Building implements Continuation {
     ///
     /// @param body the command's body, to start again
     public static Reply of(Execution execution, CommandLimits limits, Command.Body body, Plan plan) {
-        List<@Nullable Head> before = prefixes(execution.transaction(), plan.keys());
-        return new Building(limits, body, plan, before).goOn(execution);
+        Transaction transaction = execution.transaction();
+        List<@Nullable Head> before = prefixes(transaction, plan.keys());
+        int countMax = limits.rowsPerTurnMax();
+        if (!execution.isAlone() || limits.areForOneTurn() || !transaction.takesPieces())
+            return new Building(body, plan, before, Integer.MAX_VALUE).goOn(execution, Long.MAX_VALUE);
+        if (!transaction.spansPartitions()) return new Building(body, plan, before, countMax).goOn(execution, 0);
+        countMax = transaction.rules().limit(countMax, 1);
+        return new Building(body, plan, before, countMax).goOn(execution, (long) FIRST_PIECES * countMax);
     }
 
     /// Builds a collection that replaces the value of its key, and replies with the number of elements.
@@ -97,17 +112,17 @@ public final class Building implements Continuation {
 
     @Override
     public Reply run(Execution execution) {
-        return isAsBefore(execution.transaction()) ? goOn(execution) : body.execute(execution);
+        return isAsBefore(execution.transaction()) ? goOn(execution, 0) : body.execute(execution);
     }
 
-    private Reply goOn(Execution execution) {
+    /// @param rowCountMin the piece takes further steps until it has read or written so many rows
+    private Reply goOn(Execution execution, long rowCountMin) {
         Transaction transaction = execution.transaction();
-        boolean isInPieces = execution.mayContinue() && !limits.areForOneTurn();
-        int countMax = isInPieces ? limits.rowsPerTurnMax() : Integer.MAX_VALUE;
-        Making.Progress progress = rest.next(transaction, countMax);
+        long rowsBefore = rowCount(transaction);
+        Making.Progress progress = rest.next(transaction, pieceCountMax);
         // Large elements are returned in portions, whatever count is asked for.
-        while (progress.rest() != null && !isInPieces)
-            progress = progress.rest().next(transaction, countMax);
+        while (progress.rest() != null && rowCount(transaction) - rowsBefore < rowCountMin)
+            progress = progress.rest().next(transaction, pieceCountMax);
         Head made = progress.made();
         Making left = progress.rest();
         if (left == null) {
@@ -122,6 +137,11 @@ public final class Building implements Continuation {
             generation = under;
         });
         return new Reply.Continued(this);
+    }
+
+    /// The rows that a run has written and read, roughly.
+    private static long rowCount(Transaction transaction) {
+        return transaction.writeCount() + transaction.mark().readBytes() / ROW_BYTES;
     }
 
     private boolean isAsBefore(Transaction transaction) {
@@ -168,6 +188,11 @@ public final class Building implements Continuation {
     @Override
     public boolean holds(Key key) {
         return plan.keys().stream().anyMatch(each -> each.head().equals(key.head()));
+    }
+
+    @Override
+    public Key destination() {
+        return plan.key();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
+import io.quorate.core.txn.Grant;
 import io.quorate.core.txn.Needs;
 import io.quorate.core.txn.Share;
 import io.quorate.core.txn.TxnId;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,9 @@ final class Attempt {
     private BiConsumer<Part, TxnMessage.Shown> onShown = (_, _) -> {};
     private Runnable onRoundEnd = () -> {};
     private boolean isCommitted;
+
+    /// The partition that has to be the home if it is written; negative if any may be.
+    private int requiredHome = -1;
 
     /// Bytes that were read, or are announced.
     private long readBytes;
@@ -170,6 +175,28 @@ final class Attempt {
         return part;
     }
 
+    /// A round of a [Build], which has dropped what it has read.
+    ///
+    /// @param bytes those of a question
+    void askEach(
+            Collection<Part> some,
+            long bytes,
+            BiFunction<Header, Grant, TxnMessage.ToLeader> question,
+            BiConsumer<Part, TxnMessage.Shown> shown,
+            Runnable then) {
+        readBytes = 0;
+        attempts.freed(id);
+        beginRound(bytes, then);
+        onShown = shown;
+        for (Part part : some) ask(part, question.apply(header(part), part.grant));
+        endRoundIfEmpty();
+    }
+
+    /// Makes a partition the home, if it is written.
+    void requireHome(int partition) {
+        requiredHome = partition;
+    }
+
     /// Frees all holds of a run that waits for data.
     ///
     /// @param awaited the rows of each partition whose next change this node is told
@@ -235,6 +262,7 @@ final class Attempt {
     /// The partition with most replicas, since the others are blocked while it has no majority; best one that is led
     /// here.
     private Part homeOf(Set<Integer> written) {
+        if (written.contains(requiredHome)) return Objects.requireNonNull(parts.get(requiredHome));
         Part best = null;
         int bestRank = -1;
         for (int number : written) {

@@ -55,6 +55,11 @@ public final class Attempts {
 
     void ended(TxnId id) {
         open.remove(id.number());
+        freed(id);
+    }
+
+    /// Learns that an attempt has dropped what it has read.
+    void freed(TxnId id) {
         large.remove(id.number());
     }
 

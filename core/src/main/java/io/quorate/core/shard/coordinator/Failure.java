@@ -14,6 +14,10 @@ record Failure(Why why, int partition, String error, long waitedNanos) {
 
     /// True if another attempt may succeed.
     boolean mayPass() {
-        return why == Why.CONFLICT || why == Why.LATER || why == Why.BROKEN || why == Why.CROWDED;
+        return why == Why.CONFLICT
+                || why == Why.LATER
+                || why == Why.BROKEN
+                || why == Why.CROWDED
+                || why == Why.RESERVED;
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.core.shard.coordinator;
 
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.store.DatabaseCounts;
@@ -71,7 +72,7 @@ final class RemoteRows implements Span {
     }
 
     private final Partitions partitions;
-    private final long base;
+    private long base;
     private final Fetched fetched = new Fetched(0, TxnLimits.BYTES_MAX);
     private final Map<RowKey, Held> held = new LinkedHashMap<>();
     private final Map<Generation, Long> standIns = new LinkedHashMap<>();
@@ -82,6 +83,9 @@ final class RemoteRows implements Span {
     /// The partition of the request's first key, which keeps its token of `ONCE`; negative if it has no key.
     private int first = -1;
     private long time;
+
+    /// The stand-in of the generation that a [Build] has reserved; 0 if there is none, or it has rows already.
+    private long offered;
 
     /// @param terms those of the keys that the request names
     RemoteRows(Partitions partitions, TxnId id, Target terms) {
@@ -108,6 +112,16 @@ final class RemoteRows implements Span {
     @Override
     public long firstNewGeneration() {
         return base + (1L << GENERATION_BITS - 1);
+    }
+
+    @Override
+    public long offeredGeneration() {
+        return offered == 0 ? firstNewGeneration() : offered;
+    }
+
+    @Override
+    public boolean takesPieces() {
+        return partitions.hasLevel(FeatureLevel.ONE_REDIS);
     }
 
     @Override
@@ -240,6 +254,34 @@ final class RemoteRows implements Span {
         else
             fetched.add(
                     Scan.prefixOf(row), new Page(List.of(new Page.Row(row, value, found.length())), Optional.empty()));
+    }
+
+    // ---- Pieces ----
+
+    /// Has the next new collection get a generation that its partition has given out.
+    void offerGeneration(int partition, long real) {
+        offered = standIn(partition, real);
+    }
+
+    void withdrawGeneration() {
+        offered = 0;
+    }
+
+    /// Drops the elements that a piece has read. The row that buries the new value is kept: each piece looks for it.
+    void forgetElements(Transaction piece) {
+        fetched.dropElements();
+        if (offered == 0 || piece.isReadOnly()) return;
+        for (WriteSet.Change change : piece.writeSet().changes()) {
+            if (change instanceof WriteSet.Change.Put put && put.key().kind() == RowKey.BURIED_SPACE)
+                fetched.add(put.key(), put.value());
+        }
+    }
+
+    /// Uses the stand-ins of an earlier attempt, which the rest of its command knows. Called before any row is taken.
+    void takeStandIns(RemoteRows earlier) {
+        base = earlier.base;
+        standIns.putAll(earlier.standIns);
+        generations.addAll(earlier.generations);
     }
 
     // ---- Writes ----

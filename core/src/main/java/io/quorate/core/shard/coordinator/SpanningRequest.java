@@ -2,6 +2,7 @@ package io.quorate.core.shard.coordinator;
 
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
+import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
@@ -34,6 +35,7 @@ import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnMessage.Why;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,6 +71,9 @@ final class SpanningRequest implements RowSource {
     private @Nullable Attempt attempt;
     private @Nullable RemoteRows rows;
     private Collection<Part> parts = List.of();
+
+    /// The value that is built in pieces, until it is installed; null if there is none.
+    private @Nullable Build build;
     /// Takes the end of the step that is under way; null if none is.
     private @Nullable Runnable next;
     /// Changes whenever a run that has begun must not go on.
@@ -180,6 +185,7 @@ final class SpanningRequest implements RowSource {
                     : request.options().withKeys(MultiState.keysOf(request));
             if (!keys.isEmpty()) its.keepTokenWith(keys.getFirst());
             known.forEach((row, isWhole) -> its.need(row, isWhole, wanted));
+            if (build != null) build.watchIn(its, wanted);
             if (!request.isExec()) return;
             MultiState.of(request.connection())
                     .tokens()
@@ -241,7 +247,10 @@ final class SpanningRequest implements RowSource {
         long time = its.time();
         its.take(needs, shown);
         if (its.time() != time) version++;
-        if (shown.isWatchBroken() && shard.rules().hold(Rule.WATCH_IS_CHECKED_UNDER_HOLD))
+        if (shown.isWatchBroken() && !request.isExec()) {
+            if (build != null) patienceMillis = Math.min(2 * patienceMillis, PATIENCE_MILLIS_MAX);
+            dropBuild();
+        } else if (shown.isWatchBroken() && shard.rules().hold(Rule.WATCH_IS_CHECKED_UNDER_HOLD))
             MultiState.of(request.connection()).breakWatch();
     }
 
@@ -266,6 +275,7 @@ final class SpanningRequest implements RowSource {
 
     /// Gives up the holds. The next run has another attempt.
     void release() {
+        if (isInPieces()) return; // nothing is held
         if (attempt != null) attempt.abort();
         attempt = null;
         version++;
@@ -273,9 +283,53 @@ final class SpanningRequest implements RowSource {
 
     /// Ends the request without a reply. A commit that may have begun goes on.
     void leave() {
+        dropBuild();
         if (attempt != null && attempt.mayCommit()) return;
         release();
         next = null;
+    }
+
+    // ---- Pieces ----
+
+    @Override
+    public @Nullable Continuation rest() {
+        return build == null ? null : build.rest();
+    }
+
+    /// True while the present attempt has reservations in place of holds.
+    private boolean isInPieces() {
+        return build != null && build.attempt().equals(attempt);
+    }
+
+    /// Goes on after a run that has built only a part of a value. Under holds the run is dropped, and a [Build] begins.
+    Verdict build(Execution execution, Continuation rest) {
+        RemoteRows its = Objects.requireNonNull(rows);
+        version++;
+        if (!isInPieces()) {
+            dropBuild();
+            Key destination = Objects.requireNonNull(rest.destination());
+            var begun = new Build(
+                    Objects.requireNonNull(attempt),
+                    its,
+                    known.keySet(),
+                    destination,
+                    shard.env().random());
+            build = begun;
+            return await(() -> begun.reserve(this::goOn));
+        }
+        Build now = Objects.requireNonNull(build);
+        if (execution.transaction().mayGrow()
+                && !owner.haveRoom(
+                        Collections.singleton(now.home()), its.terms().demand().ack()))
+            return new Verdict.Refuse(Backpressure.DISK_FULL);
+        startAfresh();
+        return await(() -> now.append(execution, rest, this::goOn));
+    }
+
+    /// Gives up the reservations. The next run begins the command anew.
+    private void dropBuild() {
+        if (build != null) build.attempt().abort();
+        build = null;
     }
 
     // ---- The end of a run ----
@@ -319,6 +373,12 @@ final class SpanningRequest implements RowSource {
     Verdict commit(Execution execution, Supplier<Verdict> answer) {
         Attempt now = Objects.requireNonNull(attempt);
         RemoteRows its = Objects.requireNonNull(rows);
+        if (isInPieces()) { // the last piece runs again under holds
+            attempt = null;
+            version++;
+            return proceed();
+        }
+        if (build != null && shard.rules().hold(Rule.BUILT_AT_HOME)) now.requireHome(build.home());
         if (!mayWrite && !execution.transaction().isReadOnly()) { // a read has found expired keys
             mayWrite = true;
             release();
@@ -346,6 +406,7 @@ final class SpanningRequest implements RowSource {
                                 !shares.isEmpty(),
                                 shard.env().monotonicNanos() - beganNanos);
                 parts = now.parts();
+                dropBuild();
                 ending = answer;
                 goOn();
             });
@@ -362,6 +423,8 @@ final class SpanningRequest implements RowSource {
 
     private void failed(Failure failure) {
         if (next == null) return;
+        if (isInPieces() || failure.why() == Why.RESERVED || !failure.mayPass()) dropBuild();
+        if (failure.why() == Why.RESERVED) untilNanos = 0;
         attempt = null;
         version++;
         long now = shard.env().monotonicNanos();

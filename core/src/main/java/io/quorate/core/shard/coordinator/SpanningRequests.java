@@ -1,5 +1,6 @@
 package io.quorate.core.shard.coordinator;
 
+import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
@@ -161,6 +162,8 @@ public final class SpanningRequests implements Holder {
     ///
     /// @param answer answers the request, or has it wait for data
     public Verdict commit(Request request, Execution execution, Reply reply, Supplier<Verdict> answer) {
+        if (reply instanceof Reply.Continued(Continuation rest))
+            return of(request).build(execution, rest);
         if (!(reply instanceof Reply.Blocked blocked)) return of(request).commit(execution, answer);
         of(request).block(blocked, blocking.keyWaits()::foundEmpty);
         return answer.get();

@@ -28,6 +28,10 @@ final class Branch {
 
     @Nullable
     RowKey row;
+    /// Null unless the branch has given up its hold, and builds a value in pieces.
+    @Nullable
+    BuildSteps build;
+
     /// When the home was last asked for the outcome.
     long askedNanos;
     /// True if the decision may be lost, so that only an operator can end the intent.

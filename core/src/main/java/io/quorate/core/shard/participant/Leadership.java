@@ -30,7 +30,7 @@ final class Leadership {
     static final class NoRoom extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private NoRoom() {
+        NoRoom() {
             super("no room", null, false, false);
         }
     }

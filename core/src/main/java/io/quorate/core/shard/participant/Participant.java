@@ -106,6 +106,13 @@ final class Participant {
             case TxnMessage.Decide decide -> decide(decide, writing(header, branch, decide.grant()), fetched);
             case TxnMessage.Finish finish -> finish(finish, branch, fetched);
             case TxnMessage.Mark mark -> mark(mark, granted(branch, mark.grant()));
+            case TxnMessage.Reserve reserve ->
+                BuildSteps.reserve(leader, granted(branch, reserve.grant()), reserve, fetched);
+            case TxnMessage.Piece piece -> {
+                BuildSteps build = granted(branch, piece.grant()).build;
+                if (build == null) throw Refusing.broken();
+                build.append(piece, admitted(piece.share()).writes());
+            }
             case TxnMessage.Abort _ -> abort(branch);
             case TxnMessage.Renew _ -> {}
             case TxnMessage.Ask ask -> decisions.ask(ask, branch != null && branch.isOpen());
@@ -150,6 +157,11 @@ final class Participant {
         if (known == null && read.kind() == Hold.Kind.PAUSE) refuseIfStuck(read.patienceMillis() * 500_000L);
         Branch branch = known == null && isFirst ? open(read.header().id(), read.kind()) : known;
         if (branch == null || !isFirst && !branch.grant.equals(read.grant())) throw Refusing.broken();
+        if (branch.build != null) {
+            branch.build.requireReserved(read.needs());
+            show(read, branch, partition.beginHolding(fetched));
+            return;
+        }
         branch.patienceNanos = read.patienceMillis() * 1_000_000L;
         if (!branch.isOpen() || branch.hold.isWaiting()) return;
         List<RowKey> held = read.needs().held();
@@ -158,6 +170,7 @@ final class Participant {
                 throw new Refusing(Why.CONFLICT, "TRYAGAIN other transactions hold the keys: nothing was done");
             case WAITING -> {}
             case GRANTED -> {
+                BuildSteps.handOver(leader, branch, read.needs().watches());
                 check(held, read.needs().session(), read.kind() == Hold.Kind.WRITE);
                 show(read, branch, partition.beginHolding(fetched));
                 if (read.kind() == Hold.Kind.PAUSE && !leader.holds(Rule.CUT_PAUSES_ALL))
@@ -169,6 +182,7 @@ final class Participant {
     /// Spares the other partitions a pause that would end in vain.
     private void refuseIfStuck(long patienceNanos) {
         for (Branch each : branches.values()) {
+            if (each.build != null) continue;
             if (each.isOver() || each.hold.isWaiting() || leader.nowNanos() - each.beganNanos < patienceNanos) continue;
             throw Refusing.later("transaction " + each.id + " keeps a partition from pausing (see TRANSACTIONS)");
         }
@@ -181,7 +195,7 @@ final class Participant {
             Key key = KeptRows.isLock(row) ? Key.of(KeptRows.nameOfLock(row.bytes())) : Key.ofHead(row);
             if (!leader.shard.partitions().isIn(partition.number(), key.bytes()))
                 throw Refusing.later("the keys have moved to another table");
-            if (partition.isProtected(key)) throw Refusing.later("a command that works in pieces keeps a key");
+            if (mayWrite && partition.isProtected(key)) throw BuildSteps.kept(leader);
             String contradiction =
                     mayWrite ? leader.shard.commitWait().refusal(key.bytes(), partition.latestTime()) : null;
             if (contradiction != null) throw new Refusing(Why.FINAL, contradiction);
@@ -212,7 +226,8 @@ final class Participant {
         }
         boolean isWatchBroken = false;
         for (Needs.Watch watch : needs.watches())
-            isWatchBroken |= !leader.shard.watches().isIntact(watch.head(), watch.token());
+            isWatchBroken |= !leader.shard.watches().isIntact(watch.head(), watch.token())
+                    && !leader.shard.reservations().isIntact(watch.head(), watch.token());
         if (isWatchBroken) transaction.seeAll();
         branch.seen = Math.max(branch.seen, transaction.seenLsn());
         leader.answer(

@@ -12,6 +12,7 @@ import io.quorate.core.shard.partition.Fetches;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.pieces.Reservations;
 import io.quorate.core.shard.stamp.CommitWait;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
@@ -60,6 +61,7 @@ public final class Participants implements PartitionObserver {
             Partitions partitions,
             Backpressure backpressure,
             Watches watches,
+            Reservations reservations,
             CommitWait commitWait,
             Predicate<RowForm> forms,
             Runnable serveKeys) {}
@@ -166,6 +168,7 @@ public final class Participants implements PartitionObserver {
     }
 
     private void aborted(Partition partition, Branch branch) {
+        if (branch.build != null) branch.build.end();
         if (branch.hold.kind() != Hold.Kind.WRITE) return;
         aborted.add(new GrantOf(partition.number(), branch.grant));
         if (aborted.size() > ABORTED_MAX) aborted.remove(aborted.iterator().next());

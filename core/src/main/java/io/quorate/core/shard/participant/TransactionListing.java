@@ -139,7 +139,7 @@ public record TransactionListing(ShardContext shard, Participants participants) 
                         stateOf(branch),
                         now - branch.beganNanos,
                         awaitedBy(branch, participant),
-                        branch.hold.rows()));
+                        branch.build == null ? branch.hold.rows() : branch.build.heads()));
         Stream<Reply> decisions = participant.decisions().all().stream()
                 .filter(decided -> now - decided.sinceNanos >= WAITING_NANOS)
                 .map(decided -> entry(
@@ -157,6 +157,7 @@ public record TransactionListing(ShardContext shard, Participants participants) 
 
     private static String stateOf(Branch branch) {
         if (branch.intent != null) return branch.isInDoubt ? "in-doubt" : "prepared";
+        if (branch.build != null) return "building";
         return branch.hold.isWaiting() ? "queued" : "running";
     }
 

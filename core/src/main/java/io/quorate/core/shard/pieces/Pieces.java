@@ -10,9 +10,11 @@ import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.RowSource;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.store.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +30,20 @@ public final class Pieces implements Holder {
 
     private final ShardContext shard;
     private final LongRun longRun;
+    private final Reservations reservations;
 
     public Pieces(ShardContext shard) {
         this.shard = shard;
         longRun = new LongRun(shard.rules());
+        reservations = new Reservations(shard);
     }
 
     public PartitionObserver observer() {
         return longRun;
+    }
+
+    public Reservations reservations() {
+        return reservations;
     }
 
     /// Holds any request up if it may write to a key that the request under way protects.
@@ -50,14 +58,24 @@ public final class Pieces implements Holder {
     /// The rest of a request; null if its first piece is still to be done.
     @Nullable
     public Continuation restOf(Request request) {
+        RowSource source = request.source();
+        if (source != null && request.target().spans()) return source.rest();
         Progress progress = request.find(STATE);
         return progress != null
                 ? progress.rest
                 : longRun.restOf(request.connection(), request.log().epoch());
     }
 
+    /// Drops a run that would change a reserved key.
+    public Verdict awaitBuilds(Request request, Transaction run, Reply reply) {
+        if (request.target().spans() || !reservations.holdsUp(request, run, reply)) return CONTINUE;
+        free(request);
+        return new Verdict.Wait(WaitReason.KEYS);
+    }
+
     /// Drops the first piece of a request that must run alone, unless the place is free.
     public Verdict takePlace(Request request, Reply reply) {
+        if (request.target().spans()) return CONTINUE;
         boolean isExclusive = reply instanceof Reply.Continued(Continuation rest) && rest.isExclusive();
         if (!isExclusive) return CONTINUE;
         request.heldBy(this);

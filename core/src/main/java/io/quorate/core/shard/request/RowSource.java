@@ -1,5 +1,6 @@
 package io.quorate.core.shard.request;
 
+import io.quorate.core.command.Continuation;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Transaction;
@@ -16,6 +17,11 @@ public interface RowSource {
 
     /// A number that changes whenever a run that has begun must start again.
     long version();
+
+    /// The rest of a command that builds a value over several partitions; null if its first piece is still to be done.
+    default @Nullable Continuation rest() {
+        return null;
+    }
 
     /// Fetches the rows that a run has missed.
     ///

@@ -41,6 +41,9 @@ public final class TransactionSimulation {
     private static Map<Rule, String> unitTested() {
         Map<Rule, String> tests = new EnumMap<>(Rule.class);
         tests.put(Rule.ABORT_IS_CONFIRMED, "TransactionStoryTest.aDeposedHomeAbortsNothing");
+        tests.put(Rule.BUILT_AT_HOME, "SpanningBuildStoryTest.noIntentNamesThePieces");
+        tests.put(Rule.CHANGE_RESTARTS_BUILD, "SpanningBuildStoryTest.aFlushOnEitherSideRestartsTheBuild");
+        tests.put(Rule.WRITER_AWAITS_BUILD, "SpanningBuildStoryTest.aBuildEndsBesideASteadyWriter");
         tests.put(Rule.CUT_PAUSES_ALL, "TransactionStoryTest.aCutHasNoEffectWithoutItsCause");
         tests.put(Rule.REPLY_AWAITS_STAMP, "CommitWaitStoryTest.aLaterWriteHasTheHigherStamp");
         tests.put(
