@@ -63,6 +63,9 @@ podDisruptionBudget:
   enabled: true
   maxUnavailable: 1
 
+# Opens port 26379, which calls itself a Sentinel, for clients inside Kubernetes that check this.
+sentinel: false
+
 # The Service for clients.
 service:
   type: ClusterIP

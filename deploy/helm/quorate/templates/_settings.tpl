@@ -36,6 +36,9 @@ port = 6379
 direct-port = 7379
 admin-port = 8379
 {{- end }}
+{{- if .Values.sentinel }}
+{{ if .Values.tls.secret }}tls-{{ end }}sentinel-port = 26379
+{{- end }}
 {{- if eq (include "quorate.zoneFrom" .) "node" }}
 include "/run/quorate/zone.conf"
 {{- end }}
@@ -49,6 +52,7 @@ include "/run/quorate/zone.conf"
 {{- $owned := dict
     "host port direct-port admin-port peer-port tls-port tls-direct-port tls-admin-port admin-open-paths" "the Services and probes depend on it"
     "name advertise join expect" "it follows from the release's name and `replicas`"
+    "sentinel-port tls-sentinel-port" "see `sentinel`"
     "data" "see `persistence`"
     "zone" "see `zoneFrom`"
     "requirepass requirepass-file cluster-secret cluster-secret-file aclfile" "see `auth.existingSecret`"

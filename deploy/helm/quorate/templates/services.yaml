@@ -16,6 +16,9 @@ spec:
     {{- include "quorate.selector" . | nindent 4 }}
   ports:
     - {name: client, port: 6379, targetPort: client}
+    {{- if .Values.sentinel }}
+    - {name: sentinel, port: 26379, targetPort: sentinel}
+    {{- end }}
 ---
 # Gives each pod its name. The nodes must find each other before they can be ready.
 apiVersion: v1
@@ -35,3 +38,6 @@ spec:
     - {name: direct, port: 7379, targetPort: direct}
     - {name: admin, port: 8379, targetPort: admin}
     - {name: peer, port: 16379, targetPort: peer}
+    {{- if .Values.sentinel }}
+    - {name: sentinel, port: 26379, targetPort: sentinel}
+    {{- end }}

@@ -131,6 +131,9 @@ spec:
             - {name: direct, containerPort: 7379}
             - {name: admin, containerPort: 8379}
             - {name: peer, containerPort: 16379}
+            {{- if .Values.sentinel }}
+            - {name: sentinel, containerPort: 26379}
+            {{- end }}
             {{- if .Values.tls.secret }}
             - {name: probes, containerPort: 8378}
             {{- end }}

@@ -190,9 +190,10 @@ class PartitionsTest {
                         .text())
                 .isEqualTo("s:count");
         applied(() -> client.write("RPUSH", "names", "count"));
-        assertThat(client.write("SORT", "names", "BY", "nosort", "GET", "s:*"))
-                .asString()
-                .contains("has salt");
+        assertThat(client.read("SORT_RO", "names", "BY", "nosort", "GET", "s:*").texts())
+                .containsExactly("41");
+        assertThat(client.read("DBSIZE").number())
+                .isEqualTo(client.read("KEYS", "*").list().size());
         assertThat(client.write("SWAPDB", 0, 1)).isInstanceOf(Outcome.NotApplied.class);
         assertThat(client.tables().alter("s", "salt=2")).asString().contains("has keys");
         assertThat(applied(() -> client.write("DEL", "s:count", "s:set")).number())

@@ -18,7 +18,7 @@ import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A node's ports for clients: with and without TLS, and in a cluster the same two for cluster clients.
+/// A node's ports for clients: with and without TLS, and the same two for cluster clients and for those of Sentinel.
 final class ClientPorts {
     private final EventLoop loop;
     private final Transport transport;
@@ -26,6 +26,9 @@ final class ClientPorts {
     private final Handshakes handshakes;
     /// Complete before the shard's thread first uses it.
     private final List<Listener> listeners = new ArrayList<>();
+
+    /// Their clients wait until the node serves: they would remember the mode that early clients are told.
+    private List<Listener> sentinels = List.of();
 
     private final Ports numbers;
 
@@ -48,6 +51,14 @@ final class ClientPorts {
                     "why",
                     "port=0 opens any free port, without TLS; unlike in Redis, port=-1 switches the plain port off");
         }
+    }
+
+    /// Opens the ports that call themselves Sentinels.
+    void openSentinels() throws StartException {
+        int first = listeners.size();
+        open(Keys.SENTINEL_PORT, numbers.sentinel(), Connection.Kind.PLAIN);
+        open(TlsKeys.SENTINEL_PORT, numbers.tlsSentinel(), Connection.Kind.PLAIN);
+        sentinels = List.copyOf(listeners.subList(first, listeners.size()));
     }
 
     /// Opens the ports for cluster clients.
@@ -104,7 +115,7 @@ final class ClientPorts {
 
     /// Answers early clients, until [#accept]. On the shard's thread.
     void greet(EarlyClient.Service service) {
-        for (Listener listener : listeners) listener.greet(service);
+        for (Listener listener : listeners) if (!sentinels.contains(listener)) listener.greet(service);
     }
 
     /// See [Listener#accept].

@@ -194,6 +194,7 @@ public final class Node {
                 .orElse(null);
         readUsers(data);
         if (cluster != null) listening.openDirect();
+        listening.openSentinels();
         openAdmin(numbers, transport, guard);
         onLoop(() -> run(configuration, data, facts, watching, began));
         // A node of a cluster may wait long for the others; its log says so.

@@ -84,6 +84,23 @@ class ScriptClusterTest {
         assertThat(ask(0, "EVAL", "return ARGV[1]", "0", "x")).isEqualTo("$1\r\nx");
     }
 
+    @Test
+    void aRunningFunctionIsShownThroughAnyNode() throws IOException {
+        ask(
+                0,
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=loops\nredis.register_function('endless', function() while true do end end)");
+        try (var client = new LineClient(cluster.port(0))) {
+            client.send("FCALL endless 1 looped");
+            for (int node = 0; node < NODES; node++)
+                while (!ask(node, "FUNCTION", "STATS").contains("endless")) Thread.onSpinWait();
+            assertThat(ask(1, "FUNCTION", "KILL")).isEqualTo("+OK");
+            assertThat(client.read(1)).startsWith("-ERR Script killed by user");
+        }
+        assertThat(ask(2, "FUNCTION", "STATS")).contains("running_script\r\n$-1");
+    }
+
     /// Clients do not know which node runs a script.
     @Test
     void aScriptIsKilledThroughAnyNode() throws IOException {

@@ -216,7 +216,7 @@ abstract sealed class RowTransaction permits Transaction {
     ///
     /// @return the parts that the filter keeps, including heads of expired keys that are not yet deleted
     public final Page scan(Scan scan) {
-        Page page = scanAll(scan);
+        Page page = scanWithHidden(scan);
         if (owned == null) return page;
         return new Page(page.rows().stream().filter(row -> owns(row.key())).toList(), page.next(), page.deadCount());
     }
@@ -227,7 +227,8 @@ abstract sealed class RowTransaction permits Transaction {
         return owned == null || key == null || owned.test(key);
     }
 
-    private Page scanAll(Scan scan) {
+    /// As [#scan], with the rows of the keys that the partition does not [own][#owns].
+    public final Page scanWithHidden(Scan scan) {
         if (scan.from().kind() == RowKey.HEAD_SPACE) pass(RowGate.ALL_KEYS, false);
         boolean isCacheable = seesNewest() && scan.isShort() && scan.filter().needsOnlyPrefixes();
         Page cached = isCacheable ? rows.cachedPrefixes(scan) : null;

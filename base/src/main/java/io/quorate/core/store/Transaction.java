@@ -38,6 +38,8 @@ public final class Transaction extends RowTransaction {
     private Predicate<Key> held = _ -> false;
     /// Keys whose values carry the time of their arrival.
     private Predicate<Key> stamped = _ -> false;
+    /// Keys that clients see.
+    private Predicate<byte[]> shown = _ -> true;
     /// The changes of keys since [#takeChanges()]; unused while no events are wanted.
     private @Nullable KeyChanges changes;
 
@@ -76,11 +78,12 @@ public final class Transaction extends RowTransaction {
         return this;
     }
 
-    /// Has scans pass over further keys.
+    /// Hides further keys from scans, events and the counts of lookups.
     ///
     /// @param keys true for the keys to show
     public void showing(Predicate<byte[]> keys) {
         owned = owned == null ? keys : owned.and(keys);
+        shown = keys;
     }
 
     /// Makes the transaction one over several partitions, on [Rows#remote].
@@ -283,7 +286,7 @@ public final class Transaction extends RowTransaction {
         pass(key.head(), true);
         boolean wasPast = former != null && isPast(former);
         if (wasPast) expiredCount++; // the former key has expired; this is a new key
-        if (!events.isOff()) {
+        if (!events.isOff() && shown.test(key.bytes())) {
             if (wasPast) changes().expired(key);
             changes().put(key, former != null && !wasPast);
         }
@@ -321,7 +324,7 @@ public final class Transaction extends RowTransaction {
         Head head = headPrefix(key);
         if (head == null) return false;
         delete(key, head);
-        if (!events.isOff()) changes().removed(key);
+        if (!events.isOff() && shown.test(key.bytes())) changes().removed(key);
         return true;
     }
 
@@ -392,6 +395,7 @@ public final class Transaction extends RowTransaction {
     ///
     /// @param isFound whether the key exists
     public void countLookup(Key key, boolean isFound) {
+        if (!shown.test(key.bytes())) return;
         if (isFound) hitCount++;
         else missCount++;
         if (!isFound && !events.isOff()) changes().missed(key);

@@ -74,6 +74,11 @@ public final class DevCommand implements Callable<Integer> {
     private boolean isTls;
 
     @Option(
+            names = "--sentinel",
+            description = "Also open a port that calls itself a Sentinel on each node: its port + 20000.")
+    private boolean hasSentinels;
+
+    @Option(
             names = "--restore",
             paramLabel = "S3",
             description = "Have a new cluster begin with the backup at s3://bucket/path.")
@@ -112,6 +117,7 @@ public final class DevCommand implements Callable<Integer> {
             mayHaveFaults |= !plan.spacing().regions().isEmpty();
             List<String> options = new ArrayList<>();
             if (mayHaveFaults) options.add("--set=lab-socket=" + run.control());
+            if (hasSentinels) options.add(isTls ? "--set=tls-sentinel-port=0" : "--set=sentinel-port=0");
             if (restore != null) options.add("--restore=" + restore);
             var cluster = new DevCluster(plan, tls, mayHaveFaults, options, out);
             ending.cluster = cluster;

@@ -179,6 +179,11 @@ public record Command(
         return keys.isEmpty() && (is(Flag.WRITE) || is(Flag.READONLY)) && !isScripting(); // FUNCTION LOAD writes no key
     }
 
+    /// True for `RANGE` and its parts: they name no key, but read the keys of one table at a consistency level.
+    public boolean readsRange() {
+        return keys.isEmpty() && (name.equals("range") || name.equals("rangeof"));
+    }
+
     /// True for `EVAL`, `FCALL` and their kind, whose first argument names what runs.
     public boolean runsScript() {
         return is(Flag.NO_MANDATORY_KEYS) && isScripting();

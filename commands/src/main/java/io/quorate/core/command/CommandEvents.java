@@ -3,10 +3,13 @@ package io.quorate.core.command;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyChanges;
 import io.quorate.core.store.KeyEvents;
+import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The events of keys that a command causes, with Redis's names and in Redis's order.
@@ -34,6 +37,8 @@ final class CommandEvents {
     private final KeyChanges changes;
     /// The keys whose deletion is announced after the command's own event.
     private final List<Key> removed = new ArrayList<>();
+    /// The heads of the new keys of `MSET` and its kind: each is announced right before its first event.
+    private final Set<RowKey> created = new LinkedHashSet<>();
 
     private CommandEvents(Execution execution, Reply reply) {
         this.execution = execution;
@@ -90,7 +95,10 @@ final class CommandEvents {
         var events = new CommandEvents(execution, reply);
         events.announceFound(command.name());
         events.announce(command.name(), hasWritten);
-        for (KeyChanges.Event event : events.changes.events()) events.add(event.type(), event.name(), event.key());
+        for (KeyChanges.Event event : events.changes.events()) {
+            if (events.created.remove(event.key().head())) events.add(KeyEvents.Type.NEW, "new", event.key());
+            events.add(event.type(), event.name(), event.key());
+        }
         for (Key key : events.removed) events.add(KeyEvents.Type.GENERIC, "del", key);
     }
 
@@ -103,7 +111,9 @@ final class CommandEvents {
         for (Key key : changes.withExpiredFields()) add(KeyEvents.Type.HASH, "hexpired", key);
         for (Key key : changes.missed()) add(KeyEvents.Type.MISSED, "keymiss", key);
         for (KeyChanges.Change change : changes.changes()) {
-            if (!change.existed() && change.exists() && !isMove) add(KeyEvents.Type.NEW, "new", change.key());
+            boolean isNew = !change.existed() && change.exists() && !isMove;
+            if (isNew && name.startsWith("mset")) created.add(change.key().head());
+            else if (isNew) add(KeyEvents.Type.NEW, "new", change.key());
             if (change.existed() && !change.exists()) removed.add(change.key());
         }
     }
@@ -118,7 +128,7 @@ final class CommandEvents {
             return;
         }
         switch (name) {
-            case "set", "setnx", "getset", "setex", "psetex", "mset", "msetnx" -> announceSet(name);
+            case "set", "setnx", "getset", "setex", "psetex" -> announceSet(name);
             case "getex" -> {
                 if (hasWritten && removed.isEmpty()) {
                     add(KeyEvents.Type.GENERIC, hasOption("PERSIST", 2) ? "persist" : "expire", execution.key(1));

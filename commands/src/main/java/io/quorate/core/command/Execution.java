@@ -21,6 +21,16 @@ public final class Execution {
     /// Runs commands in their place, for keys that are not stored as they are named.
     public interface Interceptor {
         Reply run(Command command, Execution execution);
+
+        /// True if the rows of a key are not its value.
+        boolean intercepts(Key key);
+
+        /// Reads such a key for a command that has found its name itself.
+        ///
+        /// @param name that of a command that reads one key
+        /// @param more its arguments behind the key
+        /// @return [Reply#NULL] if the key has another type
+        Reply read(Execution execution, String name, Key key, byte[]... more);
     }
 
     private @Nullable Interceptor interceptor;
@@ -399,6 +409,11 @@ public final class Execution {
     /// Has this run and its parts go through an interceptor.
     public void interceptWith(Interceptor its) {
         interceptor = its;
+    }
+
+    /// The interceptor through which a key must be read; null if the key is stored as it is named.
+    public @Nullable Interceptor interceptorOf(Key key) {
+        return interceptor != null && interceptor.intercepts(key) ? interceptor : null;
     }
 
     /// Runs a command with these arguments.

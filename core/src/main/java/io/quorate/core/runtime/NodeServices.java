@@ -4,6 +4,7 @@ import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Execution;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
@@ -87,6 +88,7 @@ public final class NodeServices {
         shard = served;
         served.keepScriptsWith(cache.sent());
         served.rights().follow(host::accounts);
+        tracking.nameKeys(served::shownAs);
         served.listen((writeSet, writer) -> tracking.wrote(writeSet, host.trackerOf(writer)));
         exchange.announce(served.keyEvents());
     }
@@ -97,6 +99,8 @@ public final class NodeServices {
         tracking.join(self, env, peers, node.replicas()::carry);
         spread.join(env, peers, node.replicas()::carry);
         spread.commitLibraries(node.libraries());
+        spread.allowQuestions(() -> shard().partitions().hasLevel(FeatureLevel.ONE_REDIS));
+        cache.sent().searchWith((hashes, pause) -> spread.seek(hashes, scripts::adopt, pause));
         bulk.join(node);
     }
 

@@ -161,7 +161,8 @@ public final class FunctionCommands {
                         .flags(NOSCRIPT, ALLOW_BUSY)
                         .tips("nondeterministic_output", ONE_PART, "response_policy:special")
                         .summary("Returns information about a function during execution.")
-                        .does(execution -> read(execution, this::stats)))
+                        .does(execution -> read(
+                                execution, set -> spread.running(running -> stats(set, running), execution.isAlone()))))
                 .subcommand(named("kill")
                         .arity(2)
                         .flags(NOSCRIPT, ALLOW_BUSY)
@@ -313,13 +314,20 @@ public final class FunctionCommands {
                 Reply.integer(script.duration().toMillis())));
     }
 
-    private Reply stats(LibrarySet set) {
-        Reply wrong = node.longScript().wrongKind(true);
-        if (wrong != null) return wrong;
+    /// The description of the function that runs on a shard; nil if none does, and an error if a script does.
+    static Reply running(LongScript script) {
+        Reply wrong = script.wrongKind(true);
+        return wrong != null
+                ? wrong
+                : script.running().map(FunctionCommands::describe).orElse(Reply.NULL);
+    }
+
+    private static Reply stats(LibrarySet set, Reply running) {
+        if (running instanceof Reply.Error) return running;
         int count = set.all().size();
         return new Reply.Pairs(List.of(
                 Reply.bulk("running_script"),
-                node.longScript().running().map(FunctionCommands::describe).orElse(Reply.NULL),
+                running,
                 Reply.bulk("engines"),
                 new Reply.Pairs(List.of(
                         Reply.bulk("LUA"),

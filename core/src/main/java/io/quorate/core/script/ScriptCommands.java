@@ -171,13 +171,27 @@ public final class ScriptCommands {
 
     private Reply eval(Execution execution, boolean isReadOnly) {
         int keyCount = keyCount(execution);
-        Script script = cache.withSource(execution.argument(1));
+        return run(execution, cached(execution.argument(1)), keyCount, isReadOnly);
+    }
+
+    /// @throws Refusal if the script is invalid
+    private Script cached(byte[] source) {
+        Script script = cache.withSource(source);
         if (script == null) {
-            script = Script.of(execution.argument(1));
+            script = Script.of(source);
             interpreter.compile(script);
             cache.addEvaluated(script).forEach(interpreter::forget);
         }
-        return run(execution, script, keyCount, isReadOnly);
+        return script;
+    }
+
+    /// Caches a script that another shard has found, as if `EVAL` had sent it here.
+    public void adopt(byte[] source) {
+        try {
+            var _ = cached(source);
+        } catch (Refusal _) {
+            // A connection there holds it although it is invalid.
+        }
     }
 
     private Reply evalHash(Execution execution, boolean isReadOnly) {

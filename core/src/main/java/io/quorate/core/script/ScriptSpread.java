@@ -2,6 +2,7 @@ package io.quorate.core.script;
 
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.rpc.MessageKind;
@@ -10,6 +11,7 @@ import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.request.ScriptSource;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -19,9 +21,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Brings the scripts of `SCRIPT LOAD` to all nodes of a cluster, and `SCRIPT FLUSH` as well.
@@ -32,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// Libraries of functions spread in the same way until the log of `system` has them ([ClusterLibraries]). A node that
 /// has some also names their version once a second, so that a node that was away gets them.
 ///
-/// `SCRIPT KILL` and `FUNCTION KILL` end a script on any node, because clients do not know which one runs it.
+/// `SCRIPT KILL` and `FUNCTION KILL` end a script on any node, and `FUNCTION STATS` asks all nodes, because clients do
+/// not know which one runs it. The scripts of `EVAL` do not spread: a shard that lacks one [asks][#seek] for it.
 ///
 /// All methods are called on the shard's thread.
 public final class ScriptSpread implements PeerService {
@@ -44,6 +49,12 @@ public final class ScriptSpread implements PeerService {
     private static final int KILL = 6;
     private static final int KILLED = 7;
     private static final int VERSION = 8;
+    private static final int SOURCES = 9;
+    private static final int RUNNING = 10;
+    private static final int ANSWER = 11;
+
+    /// Most hashes in one question. The cache keeps no more of the answers.
+    private static final int SOUGHT_MAX = ScriptCache.EVALUATED_MAX;
 
     /// Time after which an order is sent again.
     private static final long REPEAT_NANOS = 100_000_000;
@@ -78,6 +89,12 @@ public final class ScriptSpread implements PeerService {
 
     private long askedNanos;
     private boolean isAnnouncing;
+
+    /// True once all nodes answer questions for sources and for running scripts.
+    private BooleanSupplier mayAsk = () -> false;
+
+    private long flushCount;
+    private long flushedNanos;
 
     /// @param forgetAll forgets all scripts of this node
     /// @param libraries the libraries of this node
@@ -115,6 +132,11 @@ public final class ScriptSpread implements PeerService {
         requests.onChange(clusterLibraries::follow);
     }
 
+    /// Sets the condition under which other nodes are asked for sources and for running scripts.
+    public void allowQuestions(BooleanSupplier condition) {
+        mayAsk = condition;
+    }
+
     /// The way to change the cluster's libraries; null on a single node.
     @Nullable
     ClusterLibraries clusterLibraries() {
@@ -138,7 +160,71 @@ public final class ScriptSpread implements PeerService {
 
     /// Has all nodes forget their scripts.
     Reply flush(boolean mayWait) {
+        flushed();
         return order(_ -> {}, FLUSH, Reply.OK, mayWait);
+    }
+
+    private void flushed() {
+        flushCount++;
+        if (env != null) flushedNanos = env.monotonicNanos();
+    }
+
+    private boolean hasFlushedWithin(long nanos) {
+        return flushCount > 0 && env != null && env.monotonicNanos() - flushedNanos < nanos;
+    }
+
+    /// Asks the other shards for some scripts. Right after a flush only those answer that have flushed, too.
+    ///
+    /// @param found receives each source once
+    /// @param pause as for [SentScripts.Search#begin]
+    public boolean seek(Set<String> hashes, Consumer<byte[]> found, Supplier<Runnable> pause) {
+        if (!mayAsk.getAsBoolean()) return false;
+        List<String> asked = hashes.stream().limit(SOUGHT_MAX).toList();
+        Set<String> lacking = new TreeSet<>(asked);
+        long flushes = flushCount;
+        boolean followsFlush = hasFlushedWithin(WAIT_NANOS);
+        var over = new Reply.Later();
+        Consumer<ByteSink> question = sink -> {
+            sink.putByte(followsFlush ? 1 : 0);
+            asked.forEach(sink::putText);
+        };
+        Consumer<Reply> each = answer -> {
+            if (flushes != flushCount || !(answer instanceof Reply.Array(List<Reply> sources))) return;
+            for (Reply source : sources)
+                if (source instanceof Reply.Bulk bulk && lacking.remove(Script.hash(bulk.bytes())))
+                    found.accept(bulk.bytes());
+            if (lacking.isEmpty()) complete(over, Reply.OK);
+        };
+        order(orders, question, SOURCES, each, _ -> complete(over, Reply.OK));
+        if (over.isComplete()) return false;
+        over.whenComplete(pause.get());
+        return true;
+    }
+
+    private Reply sources(ByteSource question) {
+        boolean isBehind = question.getByte() == 1 && !hasFlushedWithin(2 * WAIT_NANOS);
+        List<Reply> sources = new ArrayList<>();
+        for (long bytes = 0; !isBehind && question.remaining() > 0 && bytes < HeldScripts.BYTES_MAX; ) {
+            ScriptSource source = cache.sent().known(question.getText());
+            if (source == null) continue;
+            sources.add(Reply.bulk(source.bytes()));
+            bytes += source.memoryBytes();
+        }
+        return Reply.array(sources);
+    }
+
+    /// Answers with the script that runs on this shard or, if there is none, on another one.
+    ///
+    /// @param reply makes the reply from a result of [FunctionCommands#running]
+    Reply running(UnaryOperator<Reply> reply, boolean mayWait) {
+        Reply here = FunctionCommands.running(longScript.get());
+        if (!here.equals(Reply.NULL) || !mayWait || !mayAsk.getAsBoolean()) return reply.apply(here);
+        var answer = new Reply.Later();
+        Consumer<Reply> each = there -> {
+            if (!there.equals(Reply.NULL)) complete(answer, reply.apply(there));
+        };
+        order(orders, _ -> {}, RUNNING, each, _ -> complete(answer, reply.apply(here)));
+        return answer.isComplete() ? reply.apply(here) : answer;
     }
 
     /// Brings this node's libraries to all nodes.
@@ -299,7 +385,14 @@ public final class ScriptSpread implements PeerService {
             case FLUSH -> {
                 long number = message.getVarint();
                 forgetAll.run();
+                flushed();
                 take(from, number);
+            }
+            case SOURCES -> answer(from, message.getVarint(), sources(message));
+            case RUNNING -> answer(from, message.getVarint(), FunctionCommands.running(longScript.get()));
+            case ANSWER -> {
+                var id = new RequestId(NO_START, message.getVarint());
+                if (orders != null) orders.answered(from, id, ReplyCodec.decode(message));
             }
             case TAKEN -> answered(orders, from, message.getVarint(), "");
             case KILL -> {
@@ -331,6 +424,10 @@ public final class ScriptSpread implements PeerService {
             }
             default -> {} // sent by a newer version
         }
+    }
+
+    private void answer(ShardId to, long number, Reply answer) {
+        send(to, ANSWER, number, sink -> ReplyCodec.encode(answer, sink));
     }
 
     private static void answered(@Nullable PeerCalls<Reply> calls, ShardId from, long number, String refusal) {

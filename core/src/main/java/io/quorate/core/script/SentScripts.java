@@ -10,13 +10,20 @@ import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ScriptKeeper;
 import io.quorate.core.shard.request.ScriptSource;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Lets a script that a connection has sent run for it anywhere, whatever the cache there contains.
 ///
 /// Clients such as ioredis send a source once for each connection, even if that request fails, and cannot recover from
 /// `-NOSCRIPT` inside `EXEC`. So the client's shard holds the source, and each request that names the hash brings it.
+///
+/// A script that another connection has sent may be known only to that connection's shard, and to the one that ran it.
+/// So a shard that lacks a script asks all others before it routes the request.
 public final class SentScripts implements ScriptKeeper {
     private static final Tag<Brought> STATE = new Tag<>();
 
@@ -26,7 +33,18 @@ public final class SentScripts implements ScriptKeeper {
         private long flushCount;
     }
 
+    private static final Tag<Boolean> HAS_SOUGHT = new Tag<>();
+
+    /// Gets scripts from other shards into the cache.
+    @FunctionalInterface
+    public interface Search {
+        /// @param pause called if there is a shard to ask; its task runs when the search has ended
+        /// @return false if there is none
+        boolean begin(Set<String> hashes, Supplier<Runnable> pause);
+    }
+
     private final ScriptCache cache;
+    private Search search = (_, _) -> false;
     private final HeldScripts held = new HeldScripts();
     private long flushCount;
 
@@ -52,20 +70,47 @@ public final class SentScripts implements ScriptKeeper {
         switch (command.name()) {
             case "eval", "eval_ro" -> held.hold(connection, arguments[1]);
             case "script|load" -> held.hold(connection, arguments[2]);
-            case "evalsha", "evalsha_ro" -> name(connection, arguments[1], named);
-            case "script|exists" -> {
-                for (int i = 2; i < arguments.length; i++) name(connection, arguments[i], named);
+            default -> {
+                for (byte[] hash : hashesOf(command, arguments)) name(connection, hash, named);
             }
-            default -> {}
         }
+    }
+
+    public void searchWith(Search others) {
+        search = others;
+    }
+
+    @Override
+    public boolean seek(Request request, Supplier<Runnable> pause) {
+        Connection connection = request.connection();
+        boolean isQueued = MultiState.isOpen(connection) && !request.isExec();
+        if (connection.isNode() || isQueued || request.find(HAS_SOUGHT) != null) return false;
+        Set<String> lacking = new LinkedHashSet<>(0);
+        for (Invocation part : MultiState.partsOf(request)) {
+            for (byte[] argument : hashesOf(part.command(), part.arguments())) {
+                String hash = Script.hashIn(argument);
+                if (!hash.isEmpty() && find(request.scripts(), hash) == null) lacking.add(hash);
+            }
+        }
+        if (lacking.isEmpty()) return false;
+        request.state(HAS_SOUGHT, () -> true);
+        return search.begin(lacking, pause);
+    }
+
+    private static List<byte[]> hashesOf(Command command, byte[][] arguments) {
+        return switch (command.name()) {
+            case "evalsha", "evalsha_ro" -> List.of(arguments[1]);
+            case "script|exists" -> Arrays.asList(arguments).subList(2, arguments.length);
+            default -> List.of();
+        };
     }
 
     /// A connection also holds the scripts that it has found in the cache: it may rely on `SCRIPT EXISTS`.
     private void name(long connection, byte[] argument, List<ScriptSource> named) {
         String hash = Script.hashIn(argument);
         ScriptSource source = held.find(connection, hash);
-        Script cached = source == null ? cache.withHash(hash) : null;
-        if (cached != null) source = held.hold(connection, new ScriptSource(cached.hash(), cached.source()));
+        ScriptSource known = source == null ? known(hash) : null;
+        if (known != null) source = held.hold(connection, known);
         if (source != null && find(named, hash) == null) named.add(source);
     }
 
@@ -79,6 +124,13 @@ public final class SentScripts implements ScriptKeeper {
     ScriptSource broughtBy(Caller caller, String hash) {
         Brought brought = ((Connection) caller).find(STATE);
         return brought == null || brought.flushCount != flushCount ? null : find(brought.sources, hash);
+    }
+
+    /// The source under a hash, from the cache or from any connection; null if neither has it.
+    @Nullable
+    ScriptSource known(String hash) {
+        Script cached = cache.withHash(hash);
+        return cached == null ? held.find(hash) : new ScriptSource(cached.hash(), cached.source());
     }
 
     /// The source that any connection holds under a hash; null if there is none.

@@ -120,6 +120,7 @@ final class Features {
                         pieces.observer(),
                         pieces.reservations(),
                         longScript,
+                        salt.observer(),
                         spanning.participants));
     }
 

@@ -82,7 +82,7 @@ record RequestDispatcher(
     public void dispatch(Request request) {
         Connection connection = request.connection();
         Verdict verdict = admission.admit(request);
-        if (request.isExec() || request.command().isScripting()) noteScripts(request, verdict);
+        if (request.isExec() || request.command().isScripting()) verdict = noteScripts(request, verdict);
         if (verdict.goesOn()) verdict = router.route(request);
         if (verdict == ROUTED) start(request);
         else if (verdict instanceof Verdict.Answer(var reply)) shard.gate().answer(connection, reply);
@@ -91,9 +91,12 @@ record RequestDispatcher(
     }
 
     /// A client also takes a script for sent if its request was shed.
-    private void noteScripts(Request request, Verdict admitted) {
+    private Verdict noteScripts(Request request, Verdict admitted) {
         if (admitted.goesOn() || admitted instanceof Verdict.Refuse(Reply error) && Errors.isNothingDone(error))
             features.scripts.note(request);
+        boolean isPaused = admitted.goesOn()
+                && features.scripts.seek(request, () -> shard.scheduler().pause(request));
+        return isPaused ? TAKEN : admitted;
     }
 
     /// Makes the first attempt.

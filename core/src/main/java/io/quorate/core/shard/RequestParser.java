@@ -105,7 +105,13 @@ public final class RequestParser {
         }
         for (RequestOptions.Given given : invocation.options().prefixes())
             given.prefix().admit(command);
-        if (command.keys().isEmpty()) {
+        if (command.readsRange()) {
+            for (RequestOptions.Given given : invocation.options().prefixes()) {
+                if (given.prefix().maySplit()) continue;
+                throw new Refusal("ERR RANGE may read many partitions, so " + upper(given.words()[0])
+                        + " has no meaning for it: it takes AT and AFTER");
+            }
+        } else if (command.keys().isEmpty()) {
             throw new Refusal(
                     "ERR '" + command.name() + "' names no key, so " + upper(first) + " has no meaning for it");
         }

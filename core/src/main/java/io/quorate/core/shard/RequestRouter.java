@@ -16,6 +16,7 @@ import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.partition.WriteBrake;
+import io.quorate.core.shard.range.RangeCommands;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.Run;
@@ -52,6 +53,7 @@ record RequestRouter(
         try {
             features.bulk.count(request);
             features.causal.joinToken(request);
+            if (request.command().readsRange()) RangeCommands.checkLevel(request, shard.partitions());
             verdict = features.scatter.plan(request);
             if (verdict.goesOn()) request.routeTo(targetOf(request));
         } catch (Refusal refused) {
@@ -93,6 +95,7 @@ record RequestRouter(
     private Target find(Request request) {
         Command command = request.command();
         if (BulkRequests.hasToken(command)) return features.bulk.targetOf(request);
+        if (RangeCommands.isPart(request)) return RangeCommands.targetOfPart(request, shard.partitions());
         if (request.connection().isNode() && command.keys().isEmpty() && !TransactionCommands.isOwn(command)) {
             return Watermarks.route(command, shard.partitions().targetIn(request.partition(), command));
         }

@@ -547,6 +547,11 @@ public final class Shard {
         return keyspaceCounts;
     }
 
+    /// The key by which clients know a stored one: for a part of a salted key, that key.
+    public byte[] shownAs(byte[] key) {
+        return features.salt.shownAs(key);
+    }
+
     /// The events of the keys that this node leads.
     public KeyEvents keyEvents() {
         return storage.keyEvents();

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The keys that clients of this node may hold, and the prefixes in which they are interested.
@@ -37,6 +38,8 @@ public final class TrackedKeys {
     /// True if clients that were told early are told again.
     private boolean repeats;
 
+    private UnaryOperator<byte[]> names = UnaryOperator.identity();
+
     /// @param countMax most keys that are remembered: the clients of the oldest are told to drop them
     /// @param atEndOfTurn runs a task at the end of this turn
     TrackedKeys(long countMax, Consumer<Runnable> atEndOfTurn) {
@@ -47,6 +50,15 @@ public final class TrackedKeys {
     /// From now on clients that were told early are told again, at the next [#beat] for which their reply has settled.
     void repeatEarly() {
         repeats = true;
+    }
+
+    void nameKeys(UnaryOperator<byte[]> shownAs) {
+        names = shownAs;
+    }
+
+    /// The key by which clients know a stored one.
+    byte[] shownAs(byte[] key) {
+        return names.apply(key);
     }
 
     /// Changes how many keys are remembered.

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Tells clients which of their cached values have changed.
@@ -49,6 +50,11 @@ public final class Tracking {
             Function<PeerService, PeerChannel> carriage) {
         streams = new ChangeStreams(self, env, others, carriage, keys, rules);
         if (rules.hold(Rule.EARLY_DROP_IS_REPEATED)) keys.repeatEarly();
+    }
+
+    /// Sets the function that gives the key by which clients know a stored one.
+    public void nameKeys(UnaryOperator<byte[]> shownAs) {
+        keys.nameKeys(shownAs);
     }
 
     /// Learns which nodes lead partitions, whenever that changes.
@@ -105,7 +111,7 @@ public final class Tracking {
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     if (row.key().kind() != RowKey.HEAD_SPACE) continue;
-                    byte[] key = Key.bytesOfHead(row.key().bytes());
+                    byte[] key = keys.shownAs(Key.bytesOfHead(row.key().bytes()));
                     keys.changed(key, writer);
                     if (others != null) others.changed(key);
                 }

@@ -19,6 +19,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.session.SessionState;
 import io.quorate.server.command.Topology.Place;
 import io.quorate.server.command.Topology.Run;
+import io.quorate.server.net.ClientConnection;
 import io.quorate.server.peer.PeerLink;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -109,10 +110,16 @@ final class ClusterCommands {
                         "links", 2, "7.0.0", "Returns this node's connections to the others.", ClusterCommands::links))
                 .subcommand(told("myid", 2, "3.0.0", "Returns the ID of a node.", ClusterCommands::id))
                 .subcommand(told("myshardid", 2, "7.2.0", "Returns the ID of a node.", ClusterCommands::id))
-                .subcommand(told("nodes", 2, "3.0.0", "Returns the nodes and the slots that each leads.", this::nodes))
+                .subcommand(told(
+                        "nodes",
+                        2,
+                        "3.0.0",
+                        "Returns the nodes and the slots that each leads.",
+                        unlessProbed(this::nodes)))
                 .subcommand(told("replicas", 3, "5.0.0", "Returns nothing.", (_, _) -> Reply.EMPTY_ARRAY))
                 .subcommand(told("shards", 2, "7.0.0", "Returns each node with the slots that it leads.", this::shards))
-                .subcommand(told("slots", 2, "3.0.0", "Returns the slots and their leaders.", this::slots))
+                .subcommand(
+                        told("slots", 2, "3.0.0", "Returns the slots and their leaders.", unlessProbed(this::slots)))
                 .subcommand(told(
                         "keyslot",
                         3,
@@ -181,6 +188,17 @@ final class ClusterCommands {
                 .does(execution -> host.topology()
                         .map(topology -> body.apply(topology, execution))
                         .orElse(DISABLED));
+    }
+
+    /// StackExchange.Redis probes each server with `SENTINEL MASTERS`, and then asks for its slots. If it gets some, it
+    /// keeps to the rules of Redis Cluster, whatever `INFO` has said.
+    private BiFunction<Topology, Execution, Reply> unlessProbed(BiFunction<Topology, Execution, Reply> body) {
+        return (topology, execution) -> Mode.of(host, execution.caller()) != Mode.CLUSTER
+                        && ((Connection) execution.caller()).client() instanceof ClientConnection client
+                        && client.state().hasAskedForMasters()
+                ? Reply.error(
+                        "ERR This instance has cluster support disabled for a connection that has sent SENTINEL MASTERS")
+                : body.apply(topology, execution);
     }
 
     private Command ofConnection(String name, Command.Flag[] flags, String summary, Consumer<Connection> effect) {

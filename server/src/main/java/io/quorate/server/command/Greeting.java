@@ -10,7 +10,7 @@ final class Greeting {
 
     /// @param id number of the connection
     /// @param protocol protocol version of the connection from now on
-    /// @param mode `standalone` or `cluster`, by which clients choose how to send requests
+    /// @param mode `standalone`, `cluster` or `sentinel`, by which clients choose how to send requests
     /// @param version Quorate's version
     static Reply of(long id, int protocol, String mode, String version) {
         List<Reply> facts = new ArrayList<>();

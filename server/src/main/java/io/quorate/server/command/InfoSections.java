@@ -286,7 +286,7 @@ final class InfoSections {
     /// clients add up the nodes.
     private void keyspace(Lines lines, Mode mode) {
         KeyCounts counts = host.wholeCluster()
-                .filter(_ -> mode == Mode.STANDALONE)
+                .filter(_ -> mode != Mode.CLUSTER)
                 .map(_ -> all.shards().stream()
                         .flatMap(its -> its.wholeCluster().stream())
                         .map(WholeCluster::keys)

@@ -12,6 +12,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Keys;
+import io.quorate.server.config.Ports;
 import io.quorate.server.net.ClientConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -126,8 +127,11 @@ record SentinelCommands(Host host) {
         int colon = address.lastIndexOf(':');
         String advertised = host.configuration().get(Keys.ADVERTISE);
         String name = advertised.isEmpty() ? address.substring(0, colon).replaceAll("[\\[\\]]", "") : advertised;
+        Ports ports = host.facts().ports();
+        int forClients = isTls(execution) ? ports.tls() : ports.plain();
         return new Server(
-                new Endpoint(name, Integer.parseInt(address.substring(colon + 1))),
+                new Endpoint(
+                        name, isOnOwnPort(execution) ? forClients : Integer.parseInt(address.substring(colon + 1))),
                 host.facts().runId(),
                 false);
     }
@@ -151,6 +155,8 @@ record SentinelCommands(Host host) {
     }
 
     private Reply masters(Execution execution) {
+        if (((Connection) execution.caller()).client() instanceof ClientConnection client)
+            execution.effect(client.state()::askedForMasters);
         return Reply.array(host.sentinel().names().stream()
                 .map(name -> master(execution, name))
                 .toList());
@@ -170,7 +176,13 @@ record SentinelCommands(Host host) {
                 (otherCount + 1) / 2 + 1);
     }
 
+    private boolean isOnOwnPort(Execution execution) {
+        return Mode.of(host, execution.caller()) == Mode.SENTINEL;
+    }
+
+    /// A client of the Sentinel port would refuse the other nodes' plain ports, and their Sentinel ports are not known.
     private Reply sentinels(Execution execution) {
+        if (isOnOwnPort(execution)) return Reply.EMPTY_ARRAY;
         return Reply.array(others(execution).stream()
                 .map(other -> state(other.id(), other, "sentinel"))
                 .toList());

@@ -57,7 +57,7 @@ final class ServerCommands {
                         .categories(Command.Category.ADMIN, Command.Category.DANGEROUS)
                         .since("2.8.12")
                         .summary("Returns the replication role.")
-                        .does(_ -> role()),
+                        .does(this::role),
                 named("lastsave")
                         .arity(1)
                         .flags(LOADING, STALE, FAST)
@@ -143,7 +143,12 @@ final class ServerCommands {
                 Reply.bulk(Long.toString(now.getEpochSecond())), Reply.bulk(Integer.toString(now.getNano() / 1_000))));
     }
 
-    private Reply role() {
+    private Reply role(Execution execution) {
+        if (Mode.of(host, execution.caller()) == Mode.SENTINEL) {
+            List<Reply> names =
+                    host.sentinel().names().stream().<Reply>map(Reply::bulk).toList();
+            return Reply.array(List.of(Reply.bulk("sentinel"), Reply.array(names)));
+        }
         long offset = host.inHalt(all -> all.ofLogs(CommitLog::appendedLsn));
         return Reply.array(List.of(Reply.bulk("master"), Reply.integer(offset), Reply.EMPTY_ARRAY));
     }

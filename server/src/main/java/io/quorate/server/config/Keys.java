@@ -128,6 +128,10 @@ public final class Keys {
         Port for cluster clients, which ask each node only for the partitions that it leads. 0: `port` + 1000, or \
         none without `port`. -1: none.\
         """);
+    public static final Key<Long> SENTINEL_PORT = fixed("sentinel-port", new Count(-1, 65535), -1L, """
+        Port that calls itself a Sentinel, for [clients that check this](../guides/move-in.md#sentinel), such as \
+        StackExchange.Redis. 0: `port` + 20000. -1: none.\
+        """);
     public static final Key<Duration> MAX_CLOCK_SKEW = fixed(
             "max-clock-skew",
             new Time(Time.Unit.MS, Duration.ofMillis(10), Duration.ofHours(1)),

@@ -13,6 +13,9 @@ public record Ports(Configuration configuration, int plain, int tls) {
 
     static final int MAX = 65_535;
 
+    /// As between the default ports of Redis and Sentinel.
+    private static final int SENTINEL_DISTANCE = 20_000;
+
     /// Checks that the keys of the ports fit each other.
     static void check(Configuration configuration) {
         var ports = new Ports(configuration, configuration.count(Keys.PORT), configuration.count(TlsKeys.PORT));
@@ -23,6 +26,9 @@ public record Ports(Configuration configuration, int plain, int tls) {
             throw new ConfigurationException("tls-admin-port: 0 (means tls-port + " + Configuration.ADMIN_PORT_DISTANCE
                     + ", but tls-port is not set; set a port, or -1 for none)");
         }
+        // A Sentinel names a port for clients that is of its own kind.
+        requireBeside(configuration, Keys.SENTINEL_PORT, Keys.PORT);
+        requireBeside(configuration, TlsKeys.SENTINEL_PORT, TlsKeys.PORT);
         if (ports.tls > 0 && ports.tls == ports.plain) {
             throw new ConfigurationException(
                     "tls-port: " + ports.tls + " (must differ from port; port=-1 switches the plain port off)");
@@ -32,6 +38,22 @@ public record Ports(Configuration configuration, int plain, int tls) {
             throw new ConfigurationException("tls-admin-port: " + admin
                     + " (must differ from admin-port; admin-port=-1 switches the plain admin port off)");
         }
+    }
+
+    private static void requireBeside(Configuration configuration, Key<Long> key, Key<Long> base) {
+        if (configuration.count(key) == NONE || configuration.count(base) != NONE) return;
+        throw new ConfigurationException(key.name() + ": " + configuration.count(key) + " (needs " + base.name()
+                + ", which it names to clients; -1 switches it off)");
+    }
+
+    /// The port that calls itself a Sentinel, without TLS.
+    public int sentinel() {
+        return at(Keys.SENTINEL_PORT, Keys.PORT, SENTINEL_DISTANCE);
+    }
+
+    /// The port that calls itself a Sentinel, with TLS.
+    public int tlsSentinel() {
+        return at(TlsKeys.SENTINEL_PORT, TlsKeys.PORT, SENTINEL_DISTANCE);
     }
 
     /// The port for cluster clients without TLS.

@@ -24,6 +24,9 @@ public final class TlsKeys {
     public static final Key<Long> DIRECT_PORT = port("tls-direct-port", 0, """
         Port for cluster clients with TLS. 0: `tls-port` + 1000, or none without `tls-port`. -1: none.\
         """);
+    public static final Key<Long> SENTINEL_PORT = port("tls-sentinel-port", -1, """
+        As `sentinel-port`, with TLS. 0: `tls-port` + 20000. -1: none.\
+        """);
     public static final Key<Long> ADMIN_PORT = port("tls-admin-port", -1, """
         As `admin-port`, with HTTPS. 0: `tls-port` + 2000. -1: none.\
         """);
@@ -56,6 +59,7 @@ public final class TlsKeys {
         return List.of(
                 PORT,
                 DIRECT_PORT,
+                SENTINEL_PORT,
                 ADMIN_PORT,
                 CERT_FILE,
                 KEY_FILE,

@@ -34,6 +34,7 @@ public final class ClientState {
     private boolean isKeptFromEviction;
     private boolean isNotTouching;
     private boolean isTls;
+    private boolean hasAskedForMasters;
 
     /// A client that connects now.
     ClientState(Clients clients) {
@@ -53,6 +54,15 @@ public final class ClientState {
     /// True if the client has come with TLS.
     public boolean isTls() {
         return isTls;
+    }
+
+    /// Notes that the client has sent `SENTINEL MASTERS`.
+    public void askedForMasters() {
+        hasAskedForMasters = true;
+    }
+
+    public boolean hasAskedForMasters() {
+        return hasAskedForMasters;
     }
 
     public String address() {

@@ -68,6 +68,7 @@ record Material(
     private static Optional<Key<Long>> portInUse(Configuration settings) {
         if (settings.get(TlsKeys.PORT) != Ports.NONE) return Optional.of(TlsKeys.PORT);
         if (settings.get(TlsKeys.DIRECT_PORT) > 0) return Optional.of(TlsKeys.DIRECT_PORT);
+        if (settings.get(TlsKeys.SENTINEL_PORT) > 0) return Optional.of(TlsKeys.SENTINEL_PORT);
         return settings.get(TlsKeys.ADMIN_PORT) > 0 ? Optional.of(TlsKeys.ADMIN_PORT) : Optional.empty();
     }
 

@@ -3,15 +3,18 @@ package io.quorate.core.command.key;
 import io.quorate.core.collection.Members;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyPattern;
+import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The values of keys that `SORT` forms from patterns and elements. All rows that are missing in memory are fetched in
-/// two rounds, except those of long strings that were changed in parts.
+/// two rounds, and those of long strings and of salted keys in a few more.
 final class FormedKeys {
     private final Execution execution;
     private final List<byte[]> elements;
@@ -45,7 +48,18 @@ final class FormedKeys {
     /// The value for each element; null if the key does not exist or has another type.
     List<byte @Nullable []> values(KeyPattern pattern) {
         List<byte @Nullable []> values = new ArrayList<>(elements.size());
-        for (byte[] element : elements) values.add(value(pattern, element));
+        List<RowKey> rows = new ArrayList<>();
+        List<Scan> scans = new ArrayList<>();
+        for (byte[] element : elements) {
+            try {
+                values.add(value(pattern, element));
+            } catch (NotResidentException missing) {
+                if (missing.isElsewhere()) throw missing;
+                rows.addAll(missing.rows());
+                scans.addAll(missing.scans());
+            }
+        }
+        if (values.size() < elements.size()) throw new NotResidentException(rows, scans);
         return values;
     }
 
@@ -53,8 +67,14 @@ final class FormedKeys {
         if (pattern.isElement()) return element;
         if (pattern.isConstant()) return null;
         Key key = pattern.keyOf(execution.database(), element);
-        Head head = execution.read(key);
         byte[] field = pattern.field();
+        Execution.Interceptor reader = execution.interceptorOf(key);
+        if (reader != null) {
+            Reply value =
+                    field == null ? reader.read(execution, "get", key) : reader.read(execution, "hget", key, field);
+            return value instanceof Reply.Bulk bulk ? bulk.bytes() : null;
+        }
+        Head head = execution.read(key);
         if (head == null || head.type() != (field == null ? Head.STRING : Head.HASH)) return null;
         return field == null ? head.value() : new Members(execution.transaction(), key, Head.HASH, head).get(field);
     }

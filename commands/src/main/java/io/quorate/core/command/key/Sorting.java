@@ -109,7 +109,8 @@ public final class Sorting {
             List<byte[]> values = results.stream().map(Sorting::bytes).toList();
             Filling<byte[]> filling = Filling.of(destination, Sequence.SHAPE, Walk.of(values));
             // Only the keys that the command names are protected from writes until its end.
-            CommandLimits pace = options.asksOthers() ? limits.inOneTurn() : limits;
+            CommandLimits pace =
+                    options.asksOthers() || execution.interceptorOf(key) != null ? limits.inOneTurn() : limits;
             return Building.inPlaceOf(execution, pace, this, List.of(key), filling);
         }
     }
@@ -120,6 +121,9 @@ public final class Sorting {
 
     private static List<byte[]> elements(Execution execution, Key key, @Nullable Head head) {
         if (head == null) return List.of();
+        Execution.Interceptor reader = execution.interceptorOf(key);
+        if (reader != null && reader.read(execution, "smembers", key) instanceof Reply.Members(List<Reply> members))
+            return members.stream().map(Sorting::bytes).toList();
         return switch (head.type()) {
             case Head.LIST -> {
                 var sequence = new Sequence(execution.transaction(), key, head);

@@ -20,6 +20,11 @@ public record HeadFilter(Glob glob, int type) implements Scan.Filter {
     /// Every key.
     static final HeadFilter ALL = new HeadFilter(Glob.ALL, ANY_TYPE);
 
+    /// The keys of any type that match a pattern.
+    public static HeadFilter of(Glob glob) {
+        return new HeadFilter(glob, ANY_TYPE);
+    }
+
     @Override
     public Scan.Keep keep(byte[] key, byte[] value) {
         Head head = Head.decode(value);

@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// `KEYS`: all keys that match a pattern, as a snapshot of one moment.
 ///
@@ -63,6 +64,9 @@ final class KeyListing implements Continuation {
     private long bytes;
     private boolean isTooLarge;
 
+    /// False for the heads that the scans pass over: those of hidden keys, and of other partitions' keys.
+    private Predicate<RowKey> shown = _ -> true;
+
     KeyListing(int database, Glob glob, CommandLimits limits) {
         firstKey = Key.headsFrom(database, 0);
         behindAllKeys = Key.headsFrom(database, Key.PLACES);
@@ -105,6 +109,7 @@ final class KeyListing implements Continuation {
                     + " bytes of memory: use SCAN");
         }
         execution.effect(() -> {
+            shown = transaction::owns;
             past.forEach(this::remove);
             for (Page.Row row : living) add(row.key(), row.value());
             next = page.next().orElse(behindAllKeys);
@@ -146,7 +151,7 @@ final class KeyListing implements Continuation {
     }
 
     private boolean isWanted(WriteSet.Change.Put put) {
-        return filter.keep(put.key().bytes(), put.value()) != Scan.Keep.NOTHING;
+        return filter.keep(put.key().bytes(), put.value()) != Scan.Keep.NOTHING && shown.test(put.key());
     }
 
     /// @param value the head row or its prefix; empty for a key without a deadline

@@ -114,8 +114,9 @@ public final class ConditionalStrings {
             Key key = execution.key(place);
             long deadlineMillis = options.deadlineMillis(execution, transaction.headPrefix(key), "msetex");
             transaction.put(key, Head.string(execution.argument(place + 1), deadlineMillis));
-            execution.announce(KeyEvents.Type.STRING, "set", key);
+            // Unlike SET, and as in Redis 8.8, the deadline is announced first.
             if (options.hasTime()) execution.announce(KeyEvents.Type.GENERIC, "expire", key);
+            execution.announce(KeyEvents.Type.STRING, "set", key);
         }
         return Reply.ONE;
     }

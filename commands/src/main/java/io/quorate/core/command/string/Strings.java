@@ -23,6 +23,7 @@ import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.command.scatter.KeysApart;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -363,6 +364,7 @@ public final class Strings {
     private static void setAll(Execution execution, List<Key> keys) {
         for (int i = 0; i < keys.size(); i++) {
             execution.transaction().put(keys.get(i), Head.string(execution.argument(2 * i + 2)));
+            execution.announce(KeyEvents.Type.STRING, "set", keys.get(i));
         }
     }
 

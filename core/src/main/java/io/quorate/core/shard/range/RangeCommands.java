@@ -2,14 +2,23 @@ package io.quorate.core.shard.range;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Count;
 import io.quorate.core.command.Course;
+import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.session.LevelCommands;
+import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Ack;
+import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
 import java.util.List;
 
@@ -42,6 +51,45 @@ public record RangeCommands(Partitions partitions, long bytesMax) {
                         .flags(Command.Flag.READONLY, Command.Flag.NOSCRIPT, Command.Flag.NO_MULTI)
                         .internal()
                         .does(RangeCommands::readPart));
+    }
+
+    /// True for the page of one partition that another node asks for.
+    public static boolean isPart(Request request) {
+        return request.command().readsRange()
+                && request.command().name().equals(PART)
+                && request.connection().isNode();
+    }
+
+    /// Checks that the table of a `RANGE` can give the level that the request or its connection names.
+    ///
+    /// @throws Refusal if it cannot
+    public static void checkLevel(Request request, Partitions partitions) {
+        if (request.connection().isNode()) return;
+        Count count = request.options().find(LevelCommands.COUNT);
+        if (count != null) {
+            throw new Refusal("ERR a range table has leaders: AT " + count.word()
+                    + " is for tables with replication=quorum (use linearizable, causal or eventual)");
+        }
+        if (!partitions.hasLevel(FeatureLevel.ONE_REDIS)) {
+            if (request.options().prefixes().isEmpty()) return;
+            throw new Refusal("ERR RANGE takes no prefix until `quorate upgrade finish`");
+        }
+        if (SessionState.levelOf(request).orElse(null) != ReadLevel.LINEARIZABLE) return;
+        Table table = partitions.tableOf(KeySpan.bytes(Errors.quoted(request.arguments()[1]) + ':'));
+        if (table.ack() == Ack.LEADER) {
+            throw new Refusal("ERR table '" + table.name() + "' has ack=leader: linearizable could not be kept (use"
+                    + " eventual, or TABLE ALTER " + table.name() + " ack=majority)");
+        }
+    }
+
+    /// The target of a page, at the level that it names.
+    public static Target targetOfPart(Request request, Partitions partitions) {
+        Target usual = partitions.targetIn(request.partition(), request.command());
+        ReadLevel level = SessionState.levelOf(request).orElse(null);
+        if (level == null) return usual;
+        boolean isLinearizable = level == ReadLevel.LINEARIZABLE;
+        Target target = usual.with(usual.demand().reading(isLinearizable), false, !isLinearizable);
+        return SessionState.asksForCausal(request) ? target.causal() : target;
     }
 
     /// @throws Refusal unless the table can be read in order now

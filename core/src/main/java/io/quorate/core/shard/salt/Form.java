@@ -31,6 +31,8 @@ record Form(Kind kind, int type, int step) {
         /// The sum of a counter's parts is read or changed.
         SUM,
 
+        /// The command itself reads all parts, through the interceptor.
+        SORTED,
         /// The command is about each of its keys as a whole.
         EACH_KEY
     }
@@ -50,6 +52,7 @@ record Form(Kind kind, int type, int step) {
             case "hsetnx", "hincrby", "hincrbyfloat" -> new Form(Kind.MEMBERS, Head.HASH, REST);
             case "scard", "smembers" -> new Form(Kind.WHOLE, Head.SET, 0);
             case "hlen", "hgetall", "hkeys", "hvals" -> new Form(Kind.WHOLE, Head.HASH, 0);
+            case "sort", "sort_ro" -> new Form(Kind.SORTED, Head.SET, 0);
             case Salt.ADD -> new Form(Kind.ADDITION, Head.STRING, 0);
             case "get", "set", "incr", "incrby", "decr", "decrby" -> new Form(Kind.SUM, Head.STRING, 0);
             case "mget", "del", "unlink" -> new Form(Kind.EACH_KEY, 0, 0);

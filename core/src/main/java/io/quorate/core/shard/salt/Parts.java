@@ -2,6 +2,7 @@ package io.quorate.core.shard.salt;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeyHash;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -39,6 +40,19 @@ record Parts(byte[] key, int count) {
     static boolean isPart(byte[] key) {
         int at = key.length - SUFFIX_BYTES;
         return at > 0 && key[at] == 0 && key[at + 1] == '{' && key[key.length - 1] == '}';
+    }
+
+    /// The key to which a part belongs.
+    static byte[] keyOf(byte[] part) {
+        return Arrays.copyOf(part, part.length - SUFFIX_BYTES);
+    }
+
+    /// The share of one part if a number is spread evenly. It never falls as the number grows.
+    BigInteger shareOf(BigInteger number, int index) {
+        BigInteger divisor = BigInteger.valueOf(count);
+        BigInteger rest = number.mod(divisor);
+        BigInteger share = number.subtract(rest).divide(divisor);
+        return index < rest.intValue() ? share.add(BigInteger.ONE) : share;
     }
 
     byte[] get(int index) {

@@ -12,10 +12,12 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.scatter.Sums;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.store.Key;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Routes and runs the commands about keys of tables with `salt`, and declares `COUNTER`.
@@ -40,6 +43,7 @@ public final class Salt implements Execution.Interceptor {
 
     private final Partitions partitions;
     private final Supplier<CommandTable> commands;
+    private final KeyCount keyCount;
 
     /// For each node the number of the last addition that was sent there.
     private final Map<NodeId, Long> lastAdditions = new TreeMap<>();
@@ -49,6 +53,11 @@ public final class Salt implements Execution.Interceptor {
     public Salt(Partitions partitions, Supplier<CommandTable> commands) {
         this.partitions = partitions;
         this.commands = commands;
+        keyCount = new KeyCount(partitions, this::isShown);
+    }
+
+    public PartitionObserver observer() {
+        return keyCount;
     }
 
     public Command command() {
@@ -103,6 +112,11 @@ public final class Salt implements Execution.Interceptor {
         } catch (Refusal _) {
             return false; // its table is being dropped
         }
+    }
+
+    /// The key by which clients know a stored one.
+    public byte[] shownAs(byte[] key) {
+        return isShown(key) ? key : Parts.keyOf(key);
     }
 
     // ---- The stage route ----
@@ -177,39 +191,61 @@ public final class Salt implements Execution.Interceptor {
 
     @Override
     public Reply run(Command command, Execution execution) {
-        refuseUnnamedKeys(command, execution);
+        if (command.name().equals("swapdb")) refuseSwap();
+        if (command.name().equals("dbsize")) return keyCount.of(execution);
         List<byte[]> keys = command.runsScript() ? List.of() : command.keysOf(execution.arguments());
         for (byte[] key : keys) {
             Table table = saltedTableOf(key);
             if (table == null) continue;
-            Form form = Form.of(command, table);
-            var salted = new SaltedKey(execution, partitions, commands.get(), table, key);
-            return command.run(execution, () -> switch (form.kind()) {
-                case ANCHOR -> command.body().execute(execution);
-                case MEMBERS -> salted.members(command, form);
-                case WHOLE -> salted.all(command, form);
-                case ADDITION -> salted.add(execution.integer(3));
-                case SUM -> salted.counter(command);
-                case EACH_KEY -> eachKey(command, execution, keys);
-            });
+            return command.run(execution, () -> runSalted(command, execution, table, key));
         }
         return command.run(execution);
     }
 
-    /// A command that finds its keys itself would see anchors, and no parts.
-    private void refuseUnnamedKeys(Command command, Execution execution) {
-        boolean isOfAll = command.name().equals("swapdb");
-        List<Command.Pattern> patterns = command.patternsOf(execution.arguments());
-        if (!isOfAll && patterns.isEmpty()) return;
-        for (KnownTables.Entry entry : partitions.knownTables().tables()) {
-            String prefix = entry.table().name() + ":";
-            boolean mayMeet = isOfAll
-                    || patterns.stream()
-                            .map(pattern -> KeySpan.bound(pattern.bytes()).split("\\*", -1)[0])
-                            .anyMatch(start -> start.startsWith(prefix) || prefix.startsWith(start));
-            if (mayMeet && entry.table().spread().isSalted())
-                throw Form.unfit(entry.table(), "'" + command.name() + "' of its keys");
+    private Reply runSalted(Command command, Execution execution, Table table, byte[] key) {
+        Form form = Form.of(command, table);
+        var salted = new SaltedKey(execution, partitions, commands.get(), table, key);
+        return switch (form.kind()) {
+            case ANCHOR -> command.body().execute(execution);
+            case MEMBERS -> salted.members(command, form);
+            case WHOLE -> salted.all(command, form);
+            case ADDITION -> salted.add(execution.integer(3));
+            case SUM -> salted.counter(command);
+            case SORTED -> sort(command, execution);
+            case EACH_KEY -> eachKey(command, execution, command.keysOf(execution.arguments()));
+        };
+    }
+
+    private Reply sort(Command command, Execution execution) {
+        List<byte[]> keys = command.keysOf(execution.arguments());
+        Table destination = keys.size() > 1 ? saltedTableOf(keys.getLast()) : null;
+        if (destination != null) throw Form.unfit(destination, "the list of SORT with STORE");
+        return command.body().execute(execution);
+    }
+
+    @Override
+    public boolean intercepts(Key key) {
+        return !isShown(key.bytes()) || saltedTableOf(key.bytes()) != null;
+    }
+
+    @Override
+    public Reply read(Execution execution, String name, Key key, byte[]... more) {
+        if (!isShown(key.bytes())) return Reply.NULL;
+        byte[][] words = Stream.concat(Stream.of(KeySpan.bytes(name), key.bytes()), Stream.of(more))
+                .toArray(byte[][]::new);
+        Command command = Objects.requireNonNull(commands.get().find(words[0]));
+        try {
+            return runSalted(command, execution.part(words), partitions.tableOf(key.bytes()), key.bytes());
+        } catch (Refusal refused) {
+            if (refused.reply().equals(Reply.error(Errors.WRONG_TYPE))) return Reply.NULL;
+            throw refused;
         }
+    }
+
+    /// `SWAPDB` would move anchors, and no parts.
+    private void refuseSwap() {
+        for (KnownTables.Entry entry : partitions.knownTables().tables())
+            if (entry.table().spread().isSalted()) throw Form.unfit(entry.table(), "'swapdb' of its keys");
     }
 
     private Reply eachKey(Command command, Execution execution, List<byte[]> keys) {

@@ -12,6 +12,7 @@ import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.table.Table;
@@ -22,12 +23,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One salted key in one run of a command.
 final class SaltedKey {
     private static final byte[] DUMMY = {'0'};
+    private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
+    private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
     private final Execution execution;
     private final Transaction transaction;
@@ -75,6 +79,12 @@ final class SaltedKey {
         return anchor != null;
     }
 
+    /// Counts a client's lookup of the key. Those of its parts do not count.
+    private boolean found(boolean exists) {
+        transaction.countLookup(keyOf(parts.key()), exists);
+        return exists;
+    }
+
     /// Creates or deletes the anchor, after a write that may have created or deleted parts.
     private void keepAnchor(int type) {
         boolean hasParts = parts.all().stream().anyMatch(part -> transaction.exists(keyOf(part)));
@@ -106,7 +116,8 @@ final class SaltedKey {
         SortedMap<Integer, List<Integer>> places = form.places(command, arguments, parts);
         byte[] first = parts.get(places.firstKey());
         boolean isOnePart = places.size() == 1 && isHere(first);
-        if (!isOnePart) requireType(form.type());
+        boolean exists = isOnePart || requireType(form.type());
+        if (!command.mayWrite()) found(exists);
         var byPlace = new TreeMap<Integer, Reply>();
         List<Reply> replies = new ArrayList<>();
         places.forEach((index, its) -> {
@@ -124,7 +135,7 @@ final class SaltedKey {
     }
 
     Reply all(Command command, Form form) {
-        requireType(form.type());
+        found(requireType(form.type()));
         transaction.require(parts.all().stream().map(this::keyOf).toList());
         return joined(parts.all().stream()
                 .map(part -> run(command, new byte[][] {execution.argument(0), part}))
@@ -153,15 +164,24 @@ final class SaltedKey {
 
     // ---- Counters ----
 
-    /// The value of a part. It has no bound: the sum may be small although single parts are not.
+    // Each part stays between its shares of the least and the greatest 64-bit number. So no additions to single parts
+    // can make the sum overflow (escrow: O'Neil 1986). An addition that would leave these bounds reads all parts.
+
+    /// The value of a part. Earlier releases kept it within no bounds.
     private BigInteger valueOf(byte[] part) {
         Head head = execution.head(keyOf(part), Head.STRING);
         return head == null ? BigInteger.ZERO : new BigInteger(KeySpan.bound(head.value()));
     }
 
-    private void addTo(byte[] part, BigInteger amount) {
-        transaction.put(
-                keyOf(part), Head.string(KeySpan.bytes(valueOf(part).add(amount).toString())));
+    private void put(int index, BigInteger value) {
+        transaction.put(keyOf(parts.get(index)), Head.string(KeySpan.bytes(value.toString())));
+    }
+
+    private boolean fits(int index, BigInteger value) {
+        // Most values are far from both bounds.
+        return value.bitLength() < Long.SIZE - Byte.SIZE
+                || parts.shareOf(LEAST, index).compareTo(value) <= 0
+                        && value.compareTo(parts.shareOf(GREATEST, index)) <= 0;
     }
 
     private BigInteger sum() {
@@ -171,43 +191,52 @@ final class SaltedKey {
 
     /// Adds to a part of this partition. The first addition creates all parts, so that no later one needs another.
     Reply add(long amount) {
-        byte[] part = reachesAll()
-                ? null
-                : parts.all().stream()
-                        .filter(each -> partitions.isIn(execution.partition(), each))
-                        .findFirst()
-                        .orElse(null);
-        if (part == null || !isHere(part)) {
-            createCounter();
-            part = parts.get(0);
+        int index = 0;
+        while (!reachesAll() && index < parts.count() && !partitions.isIn(execution.partition(), parts.get(index)))
+            index++;
+        boolean exists = reachesAll() ? requireType(Head.STRING) : index < parts.count() && isHere(parts.get(index));
+        BigInteger after = exists ? valueOf(parts.get(index)).add(BigInteger.valueOf(amount)) : null;
+        if (after != null && fits(index, after)) {
+            put(index, after);
+        } else {
+            long _ = addToSum(amount);
         }
-        addTo(part, BigInteger.valueOf(amount));
+        execution.announce(KeyEvents.Type.STRING, "incrby", keyOf(parts.key()));
         return Reply.OK;
     }
 
-    private void createCounter() {
-        if (requireType(Head.STRING)) return;
-        for (byte[] part : parts.all()) transaction.put(keyOf(part), Head.string(DUMMY));
-        keepAnchor(Head.STRING);
+    /// Adds to the first part, or spreads the sum evenly if a part would be out of its bounds.
+    ///
+    /// @return the new sum
+    private long addToSum(long amount) {
+        boolean exists = requireType(Head.STRING);
+        BigInteger total = (exists ? sum() : BigInteger.ZERO).add(BigInteger.valueOf(amount));
+        if (total.bitLength() >= Long.SIZE) throw new Refusal("ERR increment or decrement would overflow");
+        BigInteger first = valueOf(parts.get(0)).add(BigInteger.valueOf(amount));
+        if (exists
+                && IntStream.range(0, parts.count()).allMatch(i -> fits(i, i == 0 ? first : valueOf(parts.get(i))))) {
+            put(0, first);
+        } else {
+            for (int i = 0; i < parts.count(); i++) put(i, parts.shareOf(total, i));
+            keepAnchor(Head.STRING);
+        }
+        return total.longValue();
     }
 
     Reply counter(Command command) {
         String name = command.name();
-        if (name.equals("get")) return requireType(Head.STRING) ? Reply.bulk(sum().toString()) : Reply.NULL;
+        if (name.equals("get")) return found(requireType(Head.STRING)) ? Reply.bulk(sum().toString()) : Reply.NULL;
         if (name.equals("set")) {
             byte[] value = execution.argument(2);
             if (execution.count() > 3 || !Numbers.isInteger(value, 0, value.length))
                 throw Form.unfit(table, "SET with options, or of anything but an integer,");
             var _ = delete();
-            return add(execution.integer(2));
+            long _ = addToSum(execution.integer(2));
+            return Reply.OK;
         }
-        BigInteger step = name.endsWith("by") ? BigInteger.valueOf(execution.integer(2)) : BigInteger.ONE;
-        BigInteger amount = name.startsWith("decr") ? step.negate() : step;
-        BigInteger after = (requireType(Head.STRING) ? sum() : BigInteger.ZERO).add(amount);
-        if (after.bitLength() >= Long.SIZE) throw new Refusal("ERR increment or decrement would overflow");
-        createCounter();
-        addTo(parts.get(0), amount);
-        return Reply.integer(after.longValue());
+        long step = name.endsWith("by") ? execution.integer(2) : 1;
+        if (name.equals("decrby") && step == Long.MIN_VALUE) throw new Refusal("ERR decrement would overflow");
+        return Reply.integer(addToSum(name.startsWith("decr") ? -step : step));
     }
 
     // ---- Any type ----
@@ -215,6 +244,7 @@ final class SaltedKey {
     /// The value for `MGET`.
     Reply value() {
         Head anchor = whole();
+        found(anchor != null);
         return anchor == null || anchor.type() != Head.STRING ? Reply.NULL : Reply.bulk(sum().toString());
     }
 

@@ -4,7 +4,8 @@
 /// command about one part that exists runs in that part's partition. All others are transactions over several
 /// partitions.
 ///
-/// May use `bulk`, `command`, `command.scatter`, `identity`, `partition`, `shard.partition`, `shard.request`,
+/// May use `bulk`, `command`, `command.keyspace`, `command.scatter`,
+/// `identity`, `partition`, `shard.partition`, `shard.request`,
 /// `shard.slots`, `store`, `table`.
 @NullMarked
 package io.quorate.core.shard.salt;

@@ -161,7 +161,7 @@ public final class ScatterGather {
         Optional<ReadLevel> asked = isCausal
                 ? SessionState.levelOf(request)
                 : Optional.ofNullable(request.options().find(LevelCommands.LEVEL));
-        boolean isRead = !command.keys().isEmpty() && !command.mayWrite();
+        boolean isRead = causal.hasLevels(command) && !command.mayWrite();
         Optional<ReadLevel> usual =
                 isRead ? SessionState.of(request.connection()).level() : Optional.empty();
         request.state(STATE, () -> new Split(plan, fixedMap(), isCausal, asked, usual));

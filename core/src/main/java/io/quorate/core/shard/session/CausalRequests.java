@@ -3,9 +3,11 @@ package io.quorate.core.shard.session;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.feature.Feature;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -69,12 +71,19 @@ public record CausalRequests(ShardContext shard) {
         else if (shard.rules().hold(Rule.TOKEN_JOINS_SESSION)) session.merge(after);
     }
 
+    /// True if the level of a connection applies to the parts of a split command.
+    public boolean hasLevels(Command command) {
+        return command.readsRange()
+                ? shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
+                : !command.keys().isEmpty();
+    }
+
     /// True if the parts of a split command are causal.
     ///
     /// @throws Refusal if a table or the cluster cannot give that level
     public boolean isCausalSplit(Request request) {
         boolean isCounted = request.options().find(LevelCommands.COUNT) != null && !SessionState.hasToken(request);
-        if (request.command().keys().isEmpty() || isCounted) return false;
+        if (!hasLevels(request.command()) || isCounted) return false;
         boolean isAsked = SessionState.asksForCausal(request);
         if (!isAsked && SessionState.levelOf(request).isPresent()) return false;
         boolean isCausal = isAsked;

@@ -107,14 +107,10 @@ public final class SessionState {
 
     /// True if a read of a key returns its newest value, and the leader of the key names each change.
     public boolean readsNewest(Partitions partitions, byte[] key) {
-        if (partitions.isAlone() && !partitions.hasSalt()) return true;
+        if (partitions.isAlone()) return true;
         try {
             Table table = partitions.tableOf(key);
-            if (partitions.isAlone()) return !table.spread().isSalted();
-            return table.quorum().isEmpty()
-                    && !table.spread().isSalted()
-                    && !readsCopies
-                    && level.orElse(table.read()) == ReadLevel.LINEARIZABLE;
+            return table.quorum().isEmpty() && !readsCopies && level.orElse(table.read()) == ReadLevel.LINEARIZABLE;
         } catch (Refusal _) {
             return true; // the table is being created, moved or dropped: the read will be refused
         }

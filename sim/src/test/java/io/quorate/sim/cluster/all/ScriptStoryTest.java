@@ -55,6 +55,46 @@ class ScriptStoryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"EVALSHA % 1 other", "SCRIPT EXISTS %", "MULTI,EVALSHA % 1 other,EXEC"})
+    void aScriptThatAClosedConnectionHasSentIsKnownToAllOthers(String pipeline) {
+        int number = 0;
+        for (StoryClient client : clients()) {
+            for (StoryClient sender : StoryClient.atEachShard(story)) {
+                String script = "EXISTS~K1" + "~K1".repeat(number++);
+                sender.ask("EVAL " + script + " 1 k" + number);
+                sender.connection.close();
+                assertThat(client.ask(pipeline.replace("%", hash(script)).split(",", -1)))
+                        .matches(pipeline.startsWith("SCRIPT") ? "\\[:1]" : "\\[?:0]?");
+            }
+        }
+    }
+
+    @Test
+    void theSearchForAScriptKeepsAPipelineInOrderAndOutlastsADeadNode() {
+        List<StoryClient> clients = clients();
+        story.node(3).kill();
+        story.pass(10);
+        StoryClient client = clients.getFirst();
+        clients.get(2).ask("EVAL INCR~K1 1 k");
+        client.ask("EVALSHA " + hash("none") + " 0", "EVALSHA " + hash("INCR~K1") + " 1 k", "GET k");
+        assertThat(client.replies).containsExactly("-NOSCRIPT No matching script. Please use EVAL.", ":2", "2");
+    }
+
+    @Test
+    void aSearchDuringAFlushBringsNoScriptBack() {
+        List<StoryClient> clients = clients();
+        for (StoryClient flusher : clients) {
+            story.pass(3);
+            for (StoryClient client : clients) client.ask("EVAL " + SCRIPT + " 1 k");
+            flusher.ask("MULTI", "SCRIPT FLUSH", "EXEC", "SCRIPT EXISTS " + hash(SCRIPT));
+            for (StoryClient client : clients) client.send("SCRIPT EXISTS " + hash(SCRIPT));
+            story.pass(3);
+            for (StoryClient client : clients)
+                assertThat(client.ask("SCRIPT EXISTS " + hash(SCRIPT))).isEqualTo("[:0]");
+        }
+    }
+
     @Test
     void aScriptOutlastsMovesAndTheRestartsOfOtherNodes() {
         StoryClient client = clients().getFirst();
