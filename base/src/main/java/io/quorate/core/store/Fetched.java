@@ -2,6 +2,9 @@ package io.quorate.core.store;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Rows and pages that were fetched for one parked command, no older than what the store had applied when it
@@ -18,6 +21,21 @@ public final class Fetched {
     private long bytes;
     private final Map<RowKey, byte[]> rows = new LinkedHashMap<>();
     private final Map<Scan, Page> pages = new LinkedHashMap<>();
+
+    /// The scans of whole rows among [#pages].
+    private final NavigableMap<RowKey, Scan> byStart = new TreeMap<>();
+
+    /// Takes the pages of whole rows in place of [#pages]; null unless the rows are [held][#ofHeldRows].
+    private @Nullable HeldRanges ranges;
+
+    /// For rows that nobody else changes while they are kept.
+    ///
+    /// @param bytesMax most bytes that are kept
+    public static Fetched ofHeldRows(long bytesMax) {
+        var fetched = new Fetched(0, bytesMax);
+        fetched.ranges = new HeldRanges();
+        return fetched;
+    }
 
     /// @param appliedLsn what was applied when the first fetch began
     public Fetched(long appliedLsn) {
@@ -56,13 +74,16 @@ public final class Fetched {
             bytes += row.key().bytes().length + (long) row.value().length;
         }
         if (isTooLarge()) pages.clear();
-        else pages.put(scan, page);
+        else if (ranges != null && scan.filter().equals(Scan.ALL)) ranges.add(scan, page);
+        else if (pages.put(scan, page) == null && scan.filter().equals(Scan.ALL)) byStart.put(scan.from(), scan);
     }
 
     /// Drops the elements of all collections.
     public void dropElements() {
         rows.keySet().removeIf(row -> row.kind() == RowKey.ELEMENT_SPACE);
         pages.keySet().removeIf(scan -> scan.from().kind() == RowKey.ELEMENT_SPACE);
+        byStart.values().removeIf(scan -> !pages.containsKey(scan));
+        if (ranges != null) ranges = new HeldRanges();
         bytes = rows.values().stream().mapToLong(value -> value.length).sum();
     }
 
@@ -76,7 +97,13 @@ public final class Fetched {
     /// @throws TooLargeException if more was fetched than a transaction may read
     byte @Nullable [] row(RowKey key) {
         if (isTooLarge()) throw TooLargeException.read(bytesMax);
-        return rows.get(key);
+        byte[] value = rows.get(key);
+        return value != null || ranges == null ? value : ranges.value(key);
+    }
+
+    /// Number of held rows that were fetched in one range with a row, or directly in front of it.
+    long rowCountAt(RowKey row) {
+        return ranges == null ? 0 : ranges.rowCountAt(row);
     }
 
     @Nullable
@@ -89,6 +116,11 @@ public final class Fetched {
     @Nullable
     Page within(Scan scan) {
         if (isTooLarge()) throw TooLargeException.read(bytesMax);
+        if (ranges != null) return ranges.page(scan);
+        Map.Entry<RowKey, Scan> nearest = byStart.floorEntry(scan.from());
+        if (nearest == null) return null;
+        Page likely = scan.partOf(nearest.getValue(), Objects.requireNonNull(pages.get(nearest.getValue())));
+        if (likely != null) return likely;
         for (Map.Entry<Scan, Page> each : pages.entrySet()) {
             Page part = scan.partOf(each.getKey(), each.getValue());
             if (part != null) return part;

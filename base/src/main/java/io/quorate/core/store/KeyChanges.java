@@ -26,6 +26,16 @@ public final class KeyChanges {
         changes.merge(key.head(), new Change(key, existed, true), (first, _) -> new Change(key, first.existed(), true));
     }
 
+    KeyChanges copy() {
+        var copy = new KeyChanges();
+        copy.changes.putAll(changes);
+        copy.expired.addAll(expired);
+        copy.withExpiredFields.addAll(withExpiredFields);
+        copy.missed.addAll(missed);
+        copy.events.addAll(events);
+        return copy;
+    }
+
     void removed(Key key) {
         changes.merge(key.head(), new Change(key, true, false), (first, _) -> new Change(key, first.existed(), false));
     }

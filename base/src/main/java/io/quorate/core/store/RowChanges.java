@@ -63,6 +63,14 @@ final class RowChanges {
         return null;
     }
 
+    /// Forgets the row that was added last. No search for another row passes its slot, which was free for them.
+    void removeLast() {
+        RowKey key = all[size - 1].key();
+        if (index.length > 0) index[slotOf(key)] = 0;
+        if (sorted != null) sorted.remove(key);
+        size--;
+    }
+
     /// Keeps the order up to date until there are more changes than were listed. After that, most of the order
     /// would be maintained for nothing, so the next listing sorts again.
     private void keepOrder(NavigableMap<RowKey, Version> order, Change.OfRow change) {

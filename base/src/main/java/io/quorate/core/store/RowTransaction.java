@@ -89,6 +89,16 @@ abstract sealed class RowTransaction permits Transaction {
         return span == null || span.takesPieces();
     }
 
+    /// See [Span#await].
+    public final boolean await(NotResidentException missing) {
+        return span != null && span.await((Transaction) this, missing);
+    }
+
+    /// See [Span#shouldWaitInPlace].
+    public final boolean shouldWaitInPlace() {
+        return span != null && span.shouldWaitInPlace((Transaction) this);
+    }
+
     /// Drops the run if a row is held.
     final void pass(RowKey row, boolean isWrite) {
         if (gate != null && gate.stops(row, isWrite)) throw new NotResidentException(List.of(row), List.of());
@@ -301,9 +311,11 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     /// The scan to fetch from another node. Nobody else writes meanwhile, so it is not much wider than needed, but
-    /// grows with the writes: a script that pops many elements needs few fetches.
+    /// grows with the range that it continues: a script that pops many elements needs few fetches.
     private Scan ahead(Scan scan) {
-        long count = scan.rowCountMax() + writeCount + REMOTE_ROWS_AHEAD;
+        long count = scan.rowCountMax()
+                + Math.min(fetched.rowCountAt(scan.from()), Scan.LOOKED_ROWS_MAX)
+                + REMOTE_ROWS_AHEAD;
         return new Scan(scan.from(), scan.to(), (int) Math.min(count, Scan.UNBOUNDED), scan.filter());
     }
 
@@ -461,6 +473,16 @@ abstract sealed class RowTransaction permits Transaction {
         writeCount++;
         if (writes == null) writes = new Writes(rows.memory().writeBytesMax(), rules);
         return writes;
+    }
+
+    /// A task that takes back all writes from now on. It works until the next call.
+    final Runnable savepoint() {
+        Writes before = writes;
+        Runnable undo = before == null ? () -> {} : before.savepoint();
+        return () -> {
+            undo.run();
+            writes = before;
+        };
     }
 
     /// Number of writes so far, including those that change nothing.

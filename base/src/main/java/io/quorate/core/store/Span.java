@@ -20,4 +20,12 @@ public interface Span {
     /// @param number of the reading within its run, from 0
     /// @param micros the reading now
     long reading(int number, long micros);
+
+    /// Has a run wait for rows that it has missed, which only one beside the shard's thread can.
+    ///
+    /// @return true if the transaction now finds the rows; false if the run must be dropped
+    boolean await(Transaction transaction, NotResidentException missing);
+
+    /// True if so many runs were dropped for missing rows that the next should be one that can [#await] them.
+    boolean shouldWaitInPlace(Transaction transaction);
 }

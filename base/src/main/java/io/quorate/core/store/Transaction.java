@@ -5,6 +5,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ public final class Transaction extends RowTransaction {
     private final long nowMillis;
     /// Number of times that [#changes] was asked for.
     private long noteCount;
+
+    /// Number of calls of [#beginUndoable].
+    private long undoableCount;
 
     private long hitCount;
     private long missCount;
@@ -419,10 +423,36 @@ public final class Transaction extends RowTransaction {
     /// @return false if the command has written or announced something, and so must not run again
     public boolean rewind(Mark mark) {
         if (writeCount() + noteCount != mark.effectCount()) return false;
+        forgetReads(mark);
+        return true;
+    }
+
+    private void forgetReads(Mark mark) {
         hitCount = mark.hitCount();
         missCount = mark.missCount();
         countRead(mark.readBytes() - readBytes());
-        return true;
+    }
+
+    /// Begins a command that may write before it misses a row.
+    ///
+    /// @return takes back all that the command has done. Once another command has begun, it only returns false: a
+    ///     script keeps the commands that it has completed
+    public BooleanSupplier beginUndoable() {
+        long number = ++undoableCount;
+        Mark mark = mark();
+        Runnable undoWrites = savepoint();
+        KeyChanges noted = changes == null ? null : changes.copy();
+        long expired = expiredCount;
+        long expiredFields = expiredFieldCount;
+        return () -> {
+            if (number != undoableCount) return false;
+            undoWrites.run();
+            changes = noted;
+            expiredCount = expired;
+            expiredFieldCount = expiredFields;
+            forgetReads(mark);
+            return true;
+        };
     }
 
     /// Number of lookups that found a key.

@@ -28,6 +28,9 @@ final class Writes {
     private long keyCountChange;
     private long expiringCountChange;
 
+    /// For each change since the [#savepoint], the one that it has replaced, or null. Null without a savepoint.
+    private @Nullable List<Change.@Nullable OfRow> replaced;
+
     /// @param bytesMax most bytes that a transaction may write
     Writes(long bytesMax, Rules rules) {
         this.bytesMax = bytesMax;
@@ -51,6 +54,25 @@ final class Writes {
             if (change instanceof Change.OfRow row && !isIn(more, row.key())) all.change(row);
         }
         return all;
+    }
+
+    /// A task that takes back all changes from now on. It works until the next call.
+    Runnable savepoint() {
+        List<Change.@Nullable OfRow> since = new ArrayList<>();
+        replaced = since;
+        long formerBytes = bytes;
+        long formerKeys = keyCountChange;
+        long formerExpiring = expiringCountChange;
+        return () -> {
+            while (!since.isEmpty()) {
+                Change.OfRow former = since.removeLast();
+                if (former == null) changes.removeLast();
+                else changes.put(former);
+            }
+            bytes = formerBytes;
+            keyCountChange = formerKeys;
+            expiringCountChange = formerExpiring;
+        };
     }
 
     /// True if a range with this row was deleted before the other writes.
@@ -154,6 +176,7 @@ final class Writes {
 
     private byte @Nullable [] change(Change.OfRow change) {
         Change.OfRow former = changes.put(change);
+        if (replaced != null) replaced.add(former);
         bytes += CHANGE_BYTES + change.newValue().length;
         if (former != null) bytes -= CHANGE_BYTES + former.newValue().length;
         if (bytes > bytesMax) throw TooLargeException.written(bytesMax);

@@ -2,6 +2,7 @@ package io.quorate.core.collection;
 
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
@@ -26,6 +27,11 @@ public final class Sequence {
     /// A fetched range is wider by this many elements on each side: other clients may push and pop meanwhile, which
     /// moves the elements.
     private static final int MOVED_MAX = 1_024;
+
+    /// Most elements that are fetched from another node for one of them: they cost about as much as the round trip.
+    private static final int NEIGHBOURS_MAX = 64;
+
+    private static final long NEIGHBOUR_BYTES = 8 << 10;
 
     /// Builds a list.
     public static final Shape<byte[]> SHAPE = (transaction, key, made, more) -> {
@@ -73,9 +79,21 @@ public final class Sequence {
     /// @param index 0 to [#count()] - 1
     public byte[] get(long index) {
         if (few != null) return few.get((int) index);
-        byte[] value = rows().get(element(index));
+        byte[] value = transaction.spansPartitions() ? withNeighbours(index) : rows().get(element(index));
         if (value == null) throw new IllegalStateException("element " + index + " of " + count() + " is not there");
         return value;
+    }
+
+    /// An element from another node. Its neighbours are fetched with it, since pops and walks need these next.
+    private byte @Nullable [] withNeighbours(long index) {
+        try {
+            return rows().get(element(index));
+        } catch (NotResidentException _) {
+            int count = Math.clamp(NEIGHBOUR_BYTES * count() / Math.max(1, bytes()), 1, NEIGHBOURS_MAX);
+            long from = index - Math.floorMod(first + index, count); // many reads share a fetch
+            var _ = rows().range(element(from), element(from + count), count);
+            return rows().get(element(index));
+        }
     }
 
     /// Elements in order.

@@ -11,6 +11,7 @@ import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A single run of a command: its arguments, the state it reads and writes, its time and its random numbers.
@@ -121,7 +122,7 @@ public final class Execution {
         long began = partObserver.nowNanos();
         Reply reply;
         try {
-            reply = part.run(command);
+            reply = transaction.spansPartitions() ? part.runUndoable(command) : part.run(command);
             effect(part::takeEffect);
         } catch (Refusal refusal) {
             reply = refusal.reply();
@@ -130,6 +131,19 @@ public final class Execution {
         boolean hasFailed = reply instanceof Reply.Error;
         effect(() -> partObserver.executed(command, nanos, hasFailed));
         return reply;
+    }
+
+    /// Runs a command that leaves no trace if it misses rows. So it can wait for them, or later commands can go on.
+    private Reply runUndoable(Command command) {
+        while (true) {
+            BooleanSupplier undo = transaction.beginUndoable();
+            try {
+                return run(command);
+            } catch (NotResidentException missing) {
+                if (!undo.getAsBoolean() || !transaction.await(missing)) throw missing;
+                rewind();
+            }
+        }
     }
 
     /// Names the script that the command runs.

@@ -99,9 +99,17 @@ final class Features {
         locks = new Locks(shard, blocking);
         commitWait = new CommitWait(shard);
         pieces = new Pieces(shard);
-        spanning = new Transactions(
-                shard, storage, watches, pieces.reservations(), blocking, scatter, commitWait, observer::prepareFor);
         longScript = new LongScript(shard);
+        spanning = new Transactions(
+                shard,
+                storage,
+                watches,
+                pieces.reservations(),
+                blocking,
+                scatter,
+                commitWait,
+                longScript,
+                observer::prepareFor);
         bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos));
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
         watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());

@@ -16,6 +16,7 @@ import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.pieces.Reservations;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.scatter.ScatterGather;
+import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.shard.stamp.CommitWait;
 import io.quorate.core.store.RowForm;
 import io.quorate.core.txn.TxnMessage;
@@ -44,6 +45,7 @@ public final class Transactions {
             BlockingRequests blocking,
             ScatterGather scatter,
             CommitWait commitWait,
+            LongScript longScript,
             Predicate<RowForm> forms) {
         this.shard = shard;
         network = new TxnNetwork(shard.env());
@@ -60,7 +62,7 @@ public final class Transactions {
                         forms,
                         blocking::serveKeys),
                 network);
-        requests = new SpanningRequests(shard, storage, attempts, blocking, commitWait, scatter::divide);
+        requests = new SpanningRequests(shard, storage, attempts, blocking, commitWait, longScript, scatter::divide);
         scripts = new ScriptOrder(shard);
         cuts = new Cuts(attempts);
         network.deliverTo((from, message) -> {

@@ -35,6 +35,14 @@ public record Needs(
         return held;
     }
 
+    /// The bytes that these needs count as, without the values that they fetch.
+    public long weight() {
+        long weight = (long) TxnLimits.ROW_BYTES * scans.size();
+        for (RowKey row : prefixes) weight += TxnLimits.weightOf(row);
+        for (RowKey row : rows) weight += TxnLimits.weightOf(row);
+        return weight;
+    }
+
     void encode(ByteSink sink) {
         Lists.putRows(sink, prefixes);
         Lists.putRows(sink, rows);

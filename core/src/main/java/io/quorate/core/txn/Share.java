@@ -29,6 +29,11 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
                 new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes), 0, counts, forms);
     }
 
+    /// The bytes that the writes count as.
+    public long weight() {
+        return writes.bytes() + (long) TxnLimits.ROW_BYTES * writes.changes().size();
+    }
+
     void encode(ByteSink sink) {
         writes.encode(sink);
         sink.putVarint(newCount);

@@ -1,11 +1,12 @@
 package io.quorate.core.txn;
 
-/// The bounds of a transaction over several partitions. All its data pass through the coordinator's memory.
+import io.quorate.core.store.RowKey;
+
+/// The bounds of a transaction over several partitions. Its bytes are bounded as those of one command.
 public final class TxnLimits {
-    /// Most different keys.
-    public static final int KEYS_MAX = 20_000;
-    /// Most bytes that are read, and most that are written.
-    public static final long BYTES_MAX = 32L << 20;
+    /// Memory that a row takes in a transaction beside its key and value: its lock, and the entries that find it.
+    public static final int ROW_BYTES = 160;
+
     /// Longest time that a request is tried, or waits for held keys. Several failovers take less.
     public static final long PATIENCE_NANOS = 5_000_000_000L;
 
@@ -14,17 +15,17 @@ public final class TxnLimits {
 
     private TxnLimits() {}
 
+    /// The bytes that a row counts as beside its value.
+    public static long weightOf(RowKey row) {
+        return ROW_BYTES + (long) row.bytes().length;
+    }
+
     /// The refusal of a request that exceeds a bound.
     ///
     /// @param bound as in "may read at most 5 bytes"
     public static String refusal(String bound) {
         return APART + "such a request " + bound
                 + ": nothing was done (give the keys one {hash tag}, or split the request)";
-    }
-
-    /// The refusal of a request with too many keys.
-    public static String tooManyKeys() {
-        return refusal("may have at most " + KEYS_MAX + " keys");
     }
 
     /// The refusal of a key without a leader.

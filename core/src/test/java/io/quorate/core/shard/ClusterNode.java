@@ -65,6 +65,7 @@ final class ClusterNode {
     }
 
     static final int MESSAGE_BYTES_MAX = 2 << 20;
+    static final int READ_BYTES_MAX = 32 << 20;
 
     /// Small limits, so that a test can fill a connection with replies and exceed the length of a message.
     private static final RouteConfig ROUTE = new RouteConfig(
@@ -80,8 +81,9 @@ final class ClusterNode {
     /// Limits that keep no log entries that the stored state already contains.
     private static final LogLimits LIMITS = new LogLimits(1 << 18, 1 << 20, 100, 0);
 
-    private static final ShardConfig CONFIG =
-            new ShardConfig(ShardConfig.Durability.FSYNC, 1 << 20, 1 << 20, 1 << 20, Duration.ofSeconds(1));
+    private static final ShardConfig CONFIG = new ShardConfig(
+                    ShardConfig.Durability.FSYNC, 1 << 20, 1 << 20, 1 << 20, Duration.ofSeconds(1))
+            .withReadBytesMax(READ_BYTES_MAX);
 
     /// A client's end of a connection to the node.
     public final class Session {

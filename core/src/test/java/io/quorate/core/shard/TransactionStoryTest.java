@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,12 +102,23 @@ class TransactionStoryTest {
     }
 
     @Test
-    void aRequestWithTooManyKeysIsRefusedOrDivided() {
-        String keys = IntStream.rangeClosed(0, TxnLimits.KEYS_MAX)
-                .mapToObj(i -> "k" + i)
-                .collect(Collectors.joining(" "));
-        assertThat(ask(1, "SUNION " + keys).getFirst()).contains("CROSSSLOT", "at most 20000 keys", "{hash tag}");
+    void onlyBytesBoundTheKeysOfARequest() {
+        assertThat(ask(1, "MSET " + each(25_000, i -> "k" + i + " v"), "DBSIZE"))
+                .containsExactly("OK", "25000");
+        long before = cluster.node(1).shard.transactions().counts().writeCount();
+        assertThat(ask(1, "DEL " + each(25_000, i -> "k" + i))).containsExactly("25000");
+        assertThat(cluster.node(1).shard.transactions().counts().writeCount()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aRequestWithTooManyBytesIsRefusedOrDivided() {
+        String keys = each(ClusterNode.READ_BYTES_MAX / TxnLimits.ROW_BYTES, i -> "k" + i);
+        assertThat(ask(1, "SUNION " + keys).getFirst()).contains("CROSSSLOT", "at most 33554432 bytes", "{hash tag}");
         assertThat(ask(1, "MSET k1 1 k2 2 k3 3 k4 4", "EXISTS " + keys)).containsExactly("OK", "4");
+    }
+
+    private static String each(int count, IntFunction<String> words) {
+        return IntStream.range(0, count).mapToObj(words).collect(Collectors.joining(" "));
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnMessage.Header;
 import io.quorate.core.txn.TxnMessage.Why;
 import io.quorate.core.txn.TxnNetwork;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +44,10 @@ final class Attempt {
     private static final long ROUND_BYTES = 256 << 10;
     private static final long ANSWER_BYTES = 8 << 10;
 
+    /// Bytes of the questions that are under way together, unless one alone has more. A link between nodes drops what
+    /// exceeds its queue, which also carries the logs.
+    private static final long WINDOW_BYTES = 8L << 20;
+
     private enum Phase {
         /// Nothing can commit any more if the attempt is given up now.
         OPEN,
@@ -67,6 +72,10 @@ final class Attempt {
     private final Consumer<Failure> onFailure;
     private final SortedMap<Integer, Part> parts = new TreeMap<>();
 
+    /// The parts whose questions wait for room in the window, and the bytes of those that are in it.
+    private final ArrayDeque<Part> unsent = new ArrayDeque<>();
+
+    private long underWayBytes;
     private Phase phase = Phase.OPEN;
     private long step;
     private int missing;
@@ -131,7 +140,7 @@ final class Attempt {
             then.run();
             return;
         }
-        beginRound(0, () -> read(wanted, isContended, shown, then));
+        beginRound(() -> read(wanted, isContended, shown, then));
         onShown =
                 (part, answer) -> shown.accept(((TxnMessage.Read) Objects.requireNonNull(part.asked)).needs(), answer);
         // A pause may wait everywhere, because nobody queues behind it.
@@ -144,16 +153,14 @@ final class Attempt {
             if (queues && missing > 0) return;
             Part part = partOf(number);
             if (part == null) return;
+            Needs needs = Objects.requireNonNull(wanted.remove(number));
+            long weight = needs.weight();
+            readBytes += weight;
             ask(
                     part,
+                    weight,
                     new TxnMessage.Read(
-                            header(part),
-                            part.grant,
-                            kind,
-                            queues || waitsAnywhere,
-                            patienceMillis,
-                            bytesMax,
-                            Objects.requireNonNull(wanted.remove(number))));
+                            header(part), part.grant, kind, queues || waitsAnywhere, patienceMillis, bytesMax, needs));
             if (queues) return;
         }
     }
@@ -186,9 +193,9 @@ final class Attempt {
             Runnable then) {
         readBytes = 0;
         attempts.freed(id);
-        beginRound(bytes, then);
+        beginRound(then);
         onShown = shown;
-        for (Part part : some) ask(part, question.apply(header(part), part.grant));
+        for (Part part : some) ask(part, bytes, question.apply(header(part), part.grant));
         endRoundIfEmpty();
     }
 
@@ -242,20 +249,23 @@ final class Attempt {
             attempts.shard.env().schedule(0, () -> onFailure.accept(CROWDED));
             return;
         }
-        beginRound(bytes, next);
+        beginRound(next);
         var confirming = new Demand(Ack.MAJORITY, demand.isSynced(), true, demand.mayLease());
         for (Part part : parts.values()) {
             Share share = shares.get(part.number);
             if (share == null) release(part, confirming);
             else if (home != null && part.number != home.number)
-                ask(part, new TxnMessage.Prepare(header(part), part.grant, home.number, home.grant.epoch(), share));
+                ask(
+                        part,
+                        share.weight(),
+                        new TxnMessage.Prepare(header(part), part.grant, home.number, home.grant.epoch(), share));
         }
         endRoundIfEmpty();
     }
 
     private void release(Part part, Demand demand) {
         if (rules.hold(Rule.READ_IS_CONFIRMED))
-            ask(part, new TxnMessage.Release(header(part), part.grant, demand, List.of()));
+            ask(part, 0, new TxnMessage.Release(header(part), part.grant, demand, List.of()));
         else network.send(part.leader.shard(), new TxnMessage.Abort(Header.of(id, part.number)));
     }
 
@@ -280,21 +290,24 @@ final class Attempt {
         Share own = Objects.requireNonNull(shares.get(home.number));
         List<Integer> others = new ArrayList<>(shares.keySet());
         others.remove(Integer.valueOf(home.number));
-        beginRound(own.writes().bytes(), () -> finish(home, others, ack, then));
-        ask(home, new TxnMessage.Decide(header(home), home.grant, ack, others, own));
+        beginRound(() -> finish(home, others, shares, ack, then));
+        ask(home, own.weight(), new TxnMessage.Decide(header(home), home.grant, ack, others, own));
     }
 
-    private void finish(Part home, List<Integer> others, Ack ack, Runnable then) {
+    private void finish(Part home, List<Integer> others, Map<Integer, Share> shares, Ack ack, Runnable then) {
         phase = Phase.FINISHING;
         isCommitted = true;
         boolean repliesEarly = !rules.hold(Rule.REPLY_AFTER_FINISH);
-        beginRound(0, () -> {
+        beginRound(() -> {
             network.send(new TxnMessage.Forget(Header.of(id, home.number)));
             succeed(repliesEarly ? () -> {} : then);
         });
         for (int number : others) {
             Part part = Objects.requireNonNull(parts.get(number));
-            ask(part, new TxnMessage.Finish(header(part), home.number, ack));
+            ask(
+                    part,
+                    Objects.requireNonNull(shares.get(number)).weight(),
+                    new TxnMessage.Finish(header(part), home.number, ack));
         }
         endRoundIfEmpty();
         if (repliesEarly) attempts.shard.env().schedule(0, then);
@@ -302,8 +315,8 @@ final class Attempt {
 
     /// Has all partitions of a cut append its marker.
     void mark(long cut, Runnable then) {
-        beginRound(0, () -> succeed(then));
-        for (Part part : parts.values()) ask(part, new TxnMessage.Mark(header(part), part.grant, cut));
+        beginRound(() -> succeed(then));
+        for (Part part : parts.values()) ask(part, 0, new TxnMessage.Mark(header(part), part.grant, cut));
         endRoundIfEmpty();
     }
 
@@ -319,11 +332,11 @@ final class Attempt {
 
     // ---- Rounds ----
 
-    private void beginRound(long bytes, Runnable then) {
+    private void beginRound(Runnable then) {
         step++;
         missing = 0;
         roundNanos = attempts.shard.env().monotonicNanos();
-        againNanos = AGAIN_NANOS + bytes * NANOS_A_BYTE;
+        againNanos = AGAIN_NANOS;
         onRoundEnd = then;
     }
 
@@ -338,17 +351,36 @@ final class Attempt {
         return new Header(id, part.number, step);
     }
 
-    private void ask(Part part, TxnMessage.ToLeader question) {
+    private void ask(Part part, long weight, TxnMessage.ToLeader question) {
         missing++;
+        enqueue(part, weight, question);
+    }
+
+    private void enqueue(Part part, long weight, TxnMessage.ToLeader question) {
         part.asked = question;
-        part.sentNanos = roundNanos;
-        part.sentEpoch = part.leader.epoch();
-        network.send(part.leader.shard(), question);
+        part.weight = weight;
+        part.isUnsent = true;
+        unsent.add(part);
+        sendUnsent();
+    }
+
+    /// Sends questions as far as the window has room. The round's time counts from the last of them.
+    private void sendUnsent() {
+        while (!unsent.isEmpty() && (underWayBytes == 0 || underWayBytes + unsent.getFirst().weight <= WINDOW_BYTES)) {
+            Part part = unsent.remove();
+            part.isUnsent = false;
+            part.sentEpoch = part.leader.epoch();
+            underWayBytes += part.weight;
+            againNanos = Math.max(againNanos, AGAIN_NANOS + underWayBytes * NANOS_A_BYTE);
+            roundNanos = attempts.shard.env().monotonicNanos();
+            send(part, Objects.requireNonNull(part.asked), roundNanos);
+        }
     }
 
     void receive(ShardId from, TxnMessage.Answer answer) {
         Part part = parts.get(answer.header().partition());
         if (part == null || part.asked == null || answer.header().step() != step) return;
+        if (part.isUnsent && !(answer instanceof TxnMessage.Refused)) return; // answers a copy of the former question
         switch (answer) {
             case TxnMessage.Refused refused -> {
                 refused(part, refused);
@@ -371,26 +403,29 @@ final class Attempt {
             }
         }
         part.asked = null;
+        underWayBytes -= part.weight;
+        sendUnsent();
         if (--missing == 0) onRoundEnd.run();
     }
 
     /// Asks again for an answer that was too large, if there is room for it.
     private void makeRoom(Part part, TxnMessage.Read asked, long bytes) {
         if (bytes <= asked.bytesMax() || !count(part, bytes)) return;
-        againNanos += bytes * NANOS_A_BYTE;
-        TxnMessage.Read again = asked.allowing(bytes);
-        part.asked = again;
-        send(part, again, attempts.shard.env().monotonicNanos());
+        underWayBytes -= part.weight;
+        enqueue(part, asked.needs().weight() + bytes, asked.allowing(bytes));
     }
 
     /// Counts the bytes of a partition's answer, or fails the attempt.
     private boolean count(Part part, long bytes) {
         readBytes += bytes - part.announcedBytes;
         part.announcedBytes = bytes;
-        if (readBytes > attempts.bytesMax)
-            fail(new Failure(Why.TOO_LARGE, part.number, "may read at most " + attempts.bytesMax + " bytes"));
+        if (readBytes > attempts.bytesMax) fail(tooLarge(part.number, attempts.bytesMax));
         else if (!attempts.admits(id, readBytes)) fail(CROWDED);
         return phase != Phase.OVER;
+    }
+
+    static Failure tooLarge(int partition, long bytesMax) {
+        return new Failure(Why.TOO_LARGE, partition, "may read at most " + bytesMax + " bytes");
     }
 
     private void refused(Part part, TxnMessage.Refused refused) {
@@ -424,7 +459,7 @@ final class Attempt {
     void tick(long nowNanos) {
         for (Part part : parts.values()) {
             if (phase == Phase.OVER) return;
-            if (part.asked != null) awaitAnswer(part, part.asked, nowNanos);
+            if (part.asked != null && !part.isUnsent) awaitAnswer(part, part.asked, nowNanos);
             else if (!part.isReleased && kind != Hold.Kind.PAUSE && nowNanos - part.sentNanos >= AGAIN_NANOS)
                 send(part, new TxnMessage.Renew(Header.of(id, part.number)), nowNanos);
         }

@@ -5,7 +5,6 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.txn.TxnId;
-import io.quorate.core.txn.TxnLimits;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnNetwork;
 import java.util.LinkedHashMap;
@@ -21,12 +20,15 @@ public final class Attempts {
     /// Bytes of an attempt that are not counted: about the buffers of its connection.
     private static final long SMALL_BYTES = 128 << 10;
 
+    /// Most bytes that all large attempts but the first have together.
+    private static final long OTHERS_BYTES_MAX = 32L << 20;
+
     final ShardContext shard;
     final TxnNetwork network;
     /// By number.
     private final Map<Long, Attempt> open = new LinkedHashMap<>();
 
-    /// Most bytes that one attempt reads, and that all large ones but the first have together.
+    /// Most bytes that one attempt reads.
     final long bytesMax;
 
     /// The bytes of each large attempt, in the order in which they became large.
@@ -36,7 +38,7 @@ public final class Attempts {
     private boolean isTicking;
 
     public Attempts(ShardContext shard, TxnNetwork network, long readBytesMax) {
-        bytesMax = Math.min(readBytesMax, TxnLimits.BYTES_MAX);
+        bytesMax = readBytesMax;
         this.shard = shard;
         this.network = network;
     }
@@ -68,7 +70,8 @@ public final class Attempts {
         if (bytes <= SMALL_BYTES) return true;
         large.put(id.number(), bytes);
         return large.keySet().iterator().next() == id.number()
-                || large.values().stream().skip(1).mapToLong(Long::longValue).sum() <= bytesMax;
+                || large.values().stream().skip(1).mapToLong(Long::longValue).sum()
+                        <= Math.min(bytesMax, OTHERS_BYTES_MAX);
     }
 
     /// True if no attempt is large.

@@ -18,6 +18,11 @@ final class Part {
 
     /// The question of the present round, until it is answered.
     TxnMessage.@Nullable ToLeader asked;
+    /// The bytes that the question carries or may fetch, and whether it still waits to be sent.
+    long weight;
+
+    boolean isUnsent;
+
     /// When the last message was sent, and for which epoch.
     long sentNanos;
     long sentEpoch;

@@ -5,11 +5,13 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowForm;
@@ -48,6 +50,9 @@ final class RemoteRows implements Span {
     /// Most readings of the clock that are kept. A script with more waits for the clock.
     private static final int READINGS_MAX = 1_024;
 
+    /// Runs after which a long request waits for its rows in place: more than the deepest command needs.
+    private static final int REPEATED_RUNS_MAX = 10;
+
     private record Generation(int partition, long real) {}
 
     /// A row that is held, or is about to be.
@@ -73,7 +78,9 @@ final class RemoteRows implements Span {
 
     private final Partitions partitions;
     private long base;
-    private final Fetched fetched = new Fetched(0, TxnLimits.BYTES_MAX);
+    private final LongScript longScript;
+    private final Fetched fetched;
+    private final ElementMisses elementMisses;
     private final Map<RowKey, Held> held = new LinkedHashMap<>();
     private final Map<Generation, Long> standIns = new LinkedHashMap<>();
     private final List<Generation> generations = new ArrayList<>();
@@ -83,12 +90,16 @@ final class RemoteRows implements Span {
     /// The partition of the request's first key, which keeps its token of `ONCE`; negative if it has no key.
     private int first = -1;
     private long time;
+    private int missCount;
 
     /// The stand-in of the generation that a [Build] has reserved; 0 if there is none, or it has rows already.
     private long offered;
 
     /// @param terms those of the keys that the request names
-    RemoteRows(Partitions partitions, TxnId id, Target terms) {
+    RemoteRows(Partitions partitions, LongScript longScript, TxnId id, Target terms, long bytesMax) {
+        this.longScript = longScript;
+        fetched = Fetched.ofHeldRows(bytesMax);
+        elementMisses = new ElementMisses(bytesMax);
         this.partitions = partitions;
         this.terms = terms;
         base = id.number() << GENERATION_BITS;
@@ -154,6 +165,22 @@ final class RemoteRows implements Span {
         return micros;
     }
 
+    @Override
+    public boolean await(Transaction transaction, NotResidentException missing) {
+        return longScript.awaitRows(transaction, missing);
+    }
+
+    @Override
+    public boolean shouldWaitInPlace(Transaction transaction) {
+        return missCount >= REPEATED_RUNS_MAX && !longScript.isRunning(transaction);
+    }
+
+    /// Learns that a run has missed rows, and adds the collections that are worth fetching whole to the needs.
+    void missed(NotResidentException missing, SortedMap<Integer, Needs> into) {
+        missCount++;
+        for (Scan whole : elementMisses.count(missing)) need(whole, into);
+    }
+
     // ---- Reads ----
 
     /// Sets the key whose partition keeps the token.
@@ -163,7 +190,7 @@ final class RemoteRows implements Span {
 
     /// Adds a head, a kept row or an element to the needs of its partition.
     ///
-    /// @throws Refusal if its table is not served now or has no leaders, or if there are too many keys
+    /// @throws Refusal if its table is not served now or has no leaders
     void need(RowKey row, boolean isWhole, SortedMap<Integer, Needs> into) {
         if (Generations.isInKey(row)) {
             Generation its = generationOf(row);
@@ -172,7 +199,6 @@ final class RemoteRows implements Span {
         }
         Held known = held.get(row);
         if (known == null) {
-            if (held.size() == TxnLimits.KEYS_MAX) throw new Refusal(TxnLimits.tooManyKeys());
             known = new Held(
                     KeptRows.isOnce(row)
                             ? first
@@ -249,11 +275,15 @@ final class RemoteRows implements Span {
             return;
         }
         byte[] value = Generations.inHead(found.value(), real -> standIn(partition, real));
-        Objects.requireNonNull(held.get(row)).head = Head.decode(value, found.length());
-        if (value.length == found.length()) fetched.add(row, value);
-        else
+        Head head = Head.decode(value, found.length());
+        Objects.requireNonNull(held.get(row)).head = head;
+        if (value.length == found.length()) {
+            fetched.add(row, value);
+            elementMisses.note(head);
+        } else {
             fetched.add(
                     Scan.prefixOf(row), new Page(List.of(new Page.Row(row, value, found.length())), Optional.empty()));
+        }
     }
 
     // ---- Pieces ----

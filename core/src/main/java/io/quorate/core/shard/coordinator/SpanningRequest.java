@@ -55,6 +55,11 @@ final class SpanningRequest implements RowSource {
     private static final int PATIENCE_MILLIS = 700;
 
     private static final int PATIENCE_MILLIS_MAX = 5_600;
+    /// Commands, and bytes of keys, for which a hold lasts a millisecond longer: enough for a busy node.
+    private static final int COMMANDS_A_MILLI = 4;
+
+    private static final int BYTES_A_MILLI = 16 << 10;
+
     /// The pause after an attempt that has found no leader, or a busy one. It doubles.
     private static final long PAUSE_NANOS = 2_000_000;
 
@@ -65,6 +70,8 @@ final class SpanningRequest implements RowSource {
     private final Request request;
     /// The rows that each attempt holds from its start, each with whether it is needed whole.
     private final Map<RowKey, Boolean> known = new LinkedHashMap<>();
+    private long knownBytes;
+
     /// The partitions in which an attempt has met another one.
     private final Set<Integer> contended = new TreeSet<>();
 
@@ -112,7 +119,14 @@ final class SpanningRequest implements RowSource {
     }
 
     private void know(RowKey row, boolean isWhole) {
+        if (isTooLarge()) return;
+        int before = known.size();
         known.merge(row, isWhole, Boolean::logicalOr);
+        if (known.size() > before) knownBytes += TxnLimits.weightOf(row);
+    }
+
+    private boolean isTooLarge() {
+        return knownBytes > owner.attempts().bytesMax;
     }
 
     Request request() {
@@ -169,13 +183,18 @@ final class SpanningRequest implements RowSource {
 
     private void beginAttempt() {
         if (next == null) return; // the client has left
+        if (isTooLarge()) {
+            var failure = Attempt.tooLarge(-1, owner.attempts().bytesMax);
+            shard.env().schedule(0, () -> failed(failure));
+            return;
+        }
         if (isLarge && !owner.attempts().hasRoom()) {
             failed(Attempt.CROWDED);
             return;
         }
-        Attempt begun =
-                owner.attempts().begin(mayWrite ? Hold.Kind.WRITE : Hold.Kind.READ, patienceMillis, this::failed);
-        var its = new RemoteRows(shard.partitions(), begun.id(), request.target());
+        Attempt begun = owner.attempts().begin(mayWrite ? Hold.Kind.WRITE : Hold.Kind.READ, patience(), this::failed);
+        var its = new RemoteRows(
+                shard.partitions(), owner.longScript(), begun.id(), request.target(), owner.attempts().bytesMax);
         if (isLarge) owner.attempts().expectLarge(begun.id());
         attempt = begun;
         rows = its;
@@ -195,11 +214,18 @@ final class SpanningRequest implements RowSource {
         });
     }
 
+    /// The time for which this node may be silent, milliseconds. It is silent while it runs the request.
+    private int patience() {
+        int forCommands = MultiState.partsOf(request).size() / COMMANDS_A_MILLI;
+        return Math.min(patienceMillis + forCommands, PATIENCE_MILLIS_MAX) + (int) (knownBytes / BYTES_A_MILLI);
+    }
+
     @Override
     public void fetch(NotResidentException missing, Consumer<@Nullable String> then) {
         RemoteRows its = Objects.requireNonNull(rows);
         next = () -> then.accept(null);
         read(wanted -> {
+            if (build == null) its.missed(missing, wanted);
             for (RowKey row : new LinkedHashSet<>(missing.rows())) need(its, row, true, wanted);
             for (Scan scan : new LinkedHashSet<>(missing.scans())) {
                 if (scan.isPrefixOfOneRow()) need(its, scan.from(), false, wanted);

@@ -19,6 +19,7 @@ import io.quorate.core.shard.request.Receipt;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
+import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.shard.session.CausalRequests;
 import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.shard.session.SessionState;
@@ -58,6 +59,7 @@ public final class SpanningRequests implements Holder {
     private final BlockingRequests blocking;
     private final Function<Request, Verdict> divider;
     private final CommitWait commitWait;
+    private final LongScript longScript;
     private final KeyEvents keyEvents;
     private final Backpressure backpressure;
     private final Rows rows;
@@ -73,19 +75,18 @@ public final class SpanningRequests implements Holder {
             Attempts attempts,
             BlockingRequests blocking,
             CommitWait commitWait,
+            LongScript longScript,
             Function<Request, Verdict> divider) {
         this.shard = shard;
         this.attempts = attempts;
         this.blocking = blocking;
         this.divider = divider;
         this.commitWait = commitWait;
+        this.longScript = longScript;
         backpressure = storage.backpressure();
         keyEvents = storage.keyEvents();
         RowMemory memory = storage.memory();
-        rows = Rows.remote(
-                Math.min(memory.readBytesMax(), TxnLimits.BYTES_MAX),
-                Math.min(memory.writeBytesMax(), TxnLimits.BYTES_MAX),
-                shard.rules());
+        rows = Rows.remote(memory.readBytesMax(), memory.writeBytesMax(), shard.rules());
         stamped = key -> shard.partitions().keepsArrivals(key.bytes());
         counts = new TransactionCounts(shard.partitions());
     }
@@ -97,6 +98,10 @@ public final class SpanningRequests implements Holder {
     /// True if the disks of all these partitions take more data.
     boolean haveRoom(Set<Integer> partitions, Ack ack) {
         return partitions.stream().allMatch(partition -> backpressure.disks().haveRoom(partition, ack));
+    }
+
+    LongScript longScript() {
+        return longScript;
     }
 
     CommitWait commitWait() {

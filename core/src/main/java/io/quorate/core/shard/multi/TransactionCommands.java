@@ -11,6 +11,7 @@ import static io.quorate.core.command.Command.Flag.UNQUEUED;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Gathering;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -115,9 +116,7 @@ public record TransactionCommands(
         if (isWatchBroken(MultiState.of(connection), execution)) return Reply.NULL_ARRAY;
         execution.transaction().require(keysOf(queue, true));
         execution.transaction().requirePrefixes(keysOf(queue, false));
-        List<Reply> replies = new ArrayList<>(queue.entries().size());
-        for (Invocation entry : queue.entries()) replies.add(run(entry, execution));
-        return whenComplete(replies);
+        return whenComplete(Gathering.runAll(execution.transaction(), queue.entries(), entry -> run(entry, execution)));
     }
 
     /// The replies of a transaction's commands as one, which comes later if one of them does.

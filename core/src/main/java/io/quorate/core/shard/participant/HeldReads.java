@@ -44,6 +44,23 @@ final class HeldReads {
         return new Page.Row(row.key(), Arrays.copyOf(row.value(), Scan.PREFIX_BYTES), row.length());
     }
 
+    /// The page of each scan.
+    ///
+    /// @throws NotResidentException once for all scans that miss rows
+    static List<Page> pages(Transaction transaction, List<Scan> scans) {
+        List<Page> pages = new ArrayList<>(scans.size());
+        List<Scan> missing = new ArrayList<>(0);
+        for (Scan scan : scans) {
+            try {
+                pages.add(page(transaction, scan));
+            } catch (NotResidentException cold) {
+                missing.addAll(cold.scans());
+            }
+        }
+        if (!missing.isEmpty()) throw new NotResidentException(List.of(), missing);
+        return pages;
+    }
+
     /// A page that ends only at one of the scan's bounds.
     static Page page(Transaction transaction, Scan scan) {
         List<Page.Row> rows = new ArrayList<>();

@@ -12,7 +12,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.Scan;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.TransactionRows;
@@ -24,12 +23,10 @@ import io.quorate.core.txn.Intent;
 import io.quorate.core.txn.Needs;
 import io.quorate.core.txn.Share;
 import io.quorate.core.txn.TxnId;
-import io.quorate.core.txn.TxnLimits;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnMessage.Header;
 import io.quorate.core.txn.TxnMessage.Why;
 import io.quorate.core.wire.ByteSink;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -212,14 +209,10 @@ final class Participant {
         branch.hold.at(transaction.time());
         Needs needs = read.needs();
         List<Page.@Nullable Row> rows = HeldReads.rows(transaction, needs);
-        List<Page> pages = new ArrayList<>(needs.scans().size());
+        List<Page> pages = HeldReads.pages(transaction, needs.scans());
         long bytes = TxnMessage.Shown.bytesOf(rows);
-        for (Scan scan : needs.scans()) {
-            pages.add(HeldReads.page(transaction, scan));
-            bytes += TxnMessage.Shown.bytesOf(pages.getLast().rows());
-            if (bytes > TxnLimits.BYTES_MAX) break;
-        }
-        if (bytes > TxnLimits.BYTES_MAX) throw TooLargeException.read(TxnLimits.BYTES_MAX);
+        for (Page page : pages) bytes += TxnMessage.Shown.bytesOf(page.rows());
+        if (bytes > transaction.readBytesMax()) throw TooLargeException.read(transaction.readBytesMax());
         if (bytes > read.bytesMax()) {
             leader.answer(new TxnMessage.Sized(read.header(), bytes));
             return;

@@ -37,7 +37,6 @@ import io.quorate.core.shard.session.SessionState;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
-import io.quorate.core.txn.TxnLimits;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -132,15 +131,13 @@ public final class ScatterGather {
         }
     }
 
-    /// True if a command that may be divided is a transaction instead: all its tables have leaders, it has not too many
-    /// keys, and it writes or is linearizable.
+    /// True if a command that may be divided is a transaction instead: all its tables have leaders, and it
+    /// writes or is linearizable.
     private boolean isAtomic(Request request) {
         Command command = request.command();
         int keyCount = command.keys().isEmpty() ? 0 : request.arguments().length - 1;
-        if (keyCount < 2
-                || keyCount > TxnLimits.KEYS_MAX
-                || request.connection().kind() != Connection.Kind.PLAIN
-                || !partitions.hasTransactions()) return false;
+        if (keyCount < 2 || request.connection().kind() != Connection.Kind.PLAIN || !partitions.hasTransactions())
+            return false;
         if (request.options().find(LevelCommands.COUNT) != null) return false;
         Optional<ReadLevel> level = SessionState.levelOf(request);
         for (int place = 1; place < request.arguments().length; place++) {
