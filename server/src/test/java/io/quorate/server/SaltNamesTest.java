@@ -74,6 +74,24 @@ class SaltNamesTest {
                         "set m");
     }
 
+    /// A single node cannot remember so many parts.
+    @Test
+    void manyPartsThatComeAndGoAreNotCounted(@TempDir Path folder) throws Exception {
+        try (var node = RunningNode.start(folder, "durability=buffered");
+                var counter = new LineClient(node.port());
+                var writer = new LineClient(node.port())) {
+            writer.served("TABLE CREATE s salt=64");
+            for (int i = 0; i < 600; i++) writer.served("INCR s:" + i);
+            assertThat(counter.served("DBSIZE")).isEqualTo(":600");
+            writer.served("DEL s:0");
+            counter.send("DBSIZE");
+            int added = 0;
+            while (!counter.isReady()) writer.served("INCR s:new" + added++);
+            assertThat(Integer.parseInt(counter.read(1).substring(1))).isBetween(599, 599 + added);
+            assertThat(counter.served("DBSIZE")).isEqualTo(":" + (599 + added));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", " BCAST PREFIX s:t"})
     void aTrackedKeyIsInvalidatedByAWriteToAnyPart(String mode) throws IOException {

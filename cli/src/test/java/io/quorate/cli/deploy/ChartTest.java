@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChartTest {
     private static final String MANY_VALUES = """
         replicas: 5
+        sentinel: true
         image: {repository: registry.example/quorate, tag: "7", pullSecrets: [registry]}
         auth: {existingSecret: mine}
         tls: {secret: certificates, requireClientCertificates: true}

@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 /// `DBSIZE` without the parts of salted keys, which the partitions count as keys.
 ///
 /// A leader looks for its parts once, in pieces, and then follows the writes. It looks again after any change of the
-/// tables or the leaders, and each time if it has too many parts to remember.
+/// tables or the leaders. If it has too many parts to remember, it keeps their number until one is created or deleted.
 final class KeyCount implements PartitionObserver {
     /// Rows of one piece. A reader's thread passes over them, and keeps only parts.
     private static final int PAGE_ROWS = 10_000;
 
-    /// Memory of all remembered parts of a shard: those of some thousand salted keys on each shard.
+    /// Memory of all remembered parts of a shard: some 30,000 of them.
     private static final long BYTES_MAX = 4 << 20;
 
     /// Memory of a remembered part beside its key.
@@ -103,7 +103,7 @@ final class KeyCount implements PartitionObserver {
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     try {
-                        wrote(row);
+                        wrote(row, writeSet);
                     } catch (Refusal _) {
                         forget(_ -> true); // the key's table is being dropped
                     }
@@ -115,16 +115,28 @@ final class KeyCount implements PartitionObserver {
         }
     }
 
-    private void wrote(WriteSet.Change.OfRow row) {
+    private void wrote(WriteSet.Change.OfRow row, WriteSet writeSet) {
         if (row.key().kind() != RowKey.HEAD_SPACE) return;
         byte[] key = Key.bytesOfHead(row.key().bytes());
         if (shown.test(key)) return;
         int partition = partitions.map().map(map -> map.partitionOf(key)).orElse(Partitions.ONLY);
         Census census = known.get(new Place(partition, row.key().database()));
         if (census == null || census.next != null && census.next.compareTo(row.key()) <= 0) return;
-        if (row instanceof WriteSet.Change.Put) census.add(row.key());
-        else census.remove(row.key());
-        if (bytes > BYTES_MAX) forget(census.place::equals);
+        if (census.isDetached) {
+            if (changesKeys(writeSet)) forget(census.place::equals);
+        } else if (row instanceof WriteSet.Change.Put) {
+            census.add(row.key());
+        } else {
+            census.remove(row.key());
+        }
+    }
+
+    /// True if a write creates or deletes a key.
+    private static boolean changesKeys(WriteSet writeSet) {
+        return writeSet.keyCountChange() != 0
+                || writeSet.changes().stream()
+                        .anyMatch(change -> change instanceof WriteSet.Change.Delete delete
+                                && delete.key().kind() == RowKey.HEAD_SPACE);
     }
 
     @Override
@@ -134,9 +146,34 @@ final class KeyCount implements PartitionObserver {
 
     private void forget(Predicate<Place> isOld) {
         known.values().removeIf(census -> {
-            if (isOld.test(census.place)) census.detach();
-            return census.isDetached;
+            if (!isOld.test(census.place)) return false;
+            census.detach();
+            census.isForgotten = true;
+            return true;
         });
+    }
+
+    /// Counts the other keys instead, if the parts have changed under a search that does not remember them. As in
+    /// `SCAN`,
+    /// each key counts once that exists throughout.
+    private record Walk(RowKey from, long count) implements Continuation {
+        @Override
+        public Reply run(Execution execution) {
+            RowKey end = Key.headsFrom(execution.database(), Key.PLACES);
+            Page page = execution.transaction().scan(new Scan(from, end, Scan.LOOKED_ROWS_MAX, Scan.KEYS));
+            long sum = count + page.rows().size();
+            return page.next().isEmpty()
+                    ? Reply.integer(sum)
+                    : new Reply.Continued(new Walk(page.next().get(), sum));
+        }
+
+        @Override
+        public void wrote(WriteSet writeSet) {}
+
+        @Override
+        public boolean isExclusive() {
+            return false;
+        }
     }
 
     /// The parts of one database in one partition. All requests that count there share the search.
@@ -148,8 +185,11 @@ final class KeyCount implements PartitionObserver {
 
         private long ownBytes;
 
-        /// True if writes are no longer followed. Requests under way then finish with mere numbers.
+        /// True if only the number is kept, and no head.
         private boolean isDetached;
+
+        /// True if writes are no longer followed, so that the number may be wrong.
+        private boolean isForgotten;
 
         private long count;
 
@@ -163,16 +203,15 @@ final class KeyCount implements PartitionObserver {
 
         @Override
         public Reply run(Execution execution) {
+            if (isForgotten) return new Walk(Key.headsFrom(place.database(), 0), 0).run(execution);
             RowKey from = next;
-            if (from == null)
-                return Reply.integer(Math.max(0, execution.transaction().keyCount(place.database()) - count));
+            if (from == null) return Reply.integer(execution.transaction().keyCount(place.database()) - count);
             Page page = execution
                     .transaction()
                     .scanWithHidden(new Scan(from, Key.headsFrom(place.database(), Key.PLACES), PAGE_ROWS, PARTS));
             execution.effect(() -> {
                 for (Page.Row row : page.rows()) if (isPartIn(place.partition(), row.key())) add(row.key());
                 next = page.next().orElse(null);
-                if (!isDetached && bytes > BYTES_MAX) forget(place::equals);
             });
             return new Reply.Continued(this);
         }
@@ -180,7 +219,9 @@ final class KeyCount implements PartitionObserver {
         private void add(RowKey head) {
             if (!isDetached && !heads.add(head)) return;
             count++;
-            if (!isDetached) resize(ENTRY_BYTES + head.bytes().length);
+            if (isDetached) return;
+            resize(ENTRY_BYTES + head.bytes().length);
+            if (bytes > BYTES_MAX) detach();
         }
 
         private void remove(RowKey head) {
