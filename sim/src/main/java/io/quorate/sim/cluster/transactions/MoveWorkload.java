@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,7 +24,8 @@ public final class MoveWorkload implements ClusterWorkload {
     static final String RENAMED = "a set is renamed";
     static final String POPPED = "a client pops from one of several partitions";
 
-    private static final String SELECT = "SELECT 3";
+    private static final int DATABASE = 3;
+    private static final String SELECT = "SELECT " + DATABASE;
     private static final int SETS = 5;
     private static final String QUEUES = "queue-a queue-b queue-c";
     private static final int MEMBERS_MAX = 30;
@@ -84,7 +86,7 @@ public final class MoveWorkload implements ClusterWorkload {
     }
 
     private void move(Runnable done) {
-        switch (chance.below(6)) {
+        switch (chance.below(8)) {
             case 0 -> {
                 if (memberCount == MEMBERS_MAX) {
                     done.run();
@@ -116,6 +118,9 @@ public final class MoveWorkload implements ClusterWorkload {
                                 "EXEC"),
                         _ -> done.run());
             }
+            // Outside MULTI, and under tiny limits, the next two are built in pieces.
+            case 4 -> pipelines.sendIn(DATABASE, List.of("RENAMENX " + anySet() + " " + anySet()), _ -> done.run());
+            case 5 -> unite(done);
             default -> {
                 List<String> before = List.copyOf(added);
                 pipelines.send(List.of(listing()), replies -> {
@@ -124,6 +129,22 @@ public final class MoveWorkload implements ClusterWorkload {
                 });
             }
         }
+    }
+
+    /// Stores the union of all sets, which has each member at any moment.
+    private void unite(Runnable done) {
+        List<String> before = List.copyOf(added);
+        String sets = IntStream.range(0, SETS).mapToObj(i -> " set-" + i).collect(Collectors.joining());
+        pipelines.sendIn(DATABASE, List.of("SUNIONSTORE union" + sets, "SMEMBERS union"), replies -> {
+            if (replies.getFirst() instanceof Reply.Int(long count) && !(replies.getLast() instanceof Reply.Error)) {
+                List<String> found = Replies.elements(replies.getLast()).stream()
+                        .map(Replies::toString)
+                        .toList();
+                if (count < before.size() || found.size() < count || !found.containsAll(before))
+                    run.violate("the union of all sets lacks a member");
+            }
+            done.run();
+        });
     }
 
     private static String[] listing() {
