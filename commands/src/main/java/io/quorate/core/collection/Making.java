@@ -16,4 +16,9 @@ public interface Making {
     ///
     /// @param countMax number of elements that may be read, at least 1
     Progress next(Transaction transaction, int countMax);
+
+    /// The memory that the steps so far have filled, in bytes.
+    default long keptBytes() {
+        return 0;
+    }
 }

@@ -1,7 +1,6 @@
 package io.quorate.core.collection;
 
 import io.quorate.core.store.Transaction;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,16 +39,5 @@ public interface Walk<E> {
             List<byte[]> left = elements.subList(taken, elements.size());
             return new Portion<>(elements.subList(0, taken), left.isEmpty() ? null : of(left));
         };
-    }
-
-    /// Reads all elements.
-    static <E> List<E> all(Walk<E> walk, Transaction transaction) {
-        List<E> all = new ArrayList<>();
-        for (Walk<E> rest = walk; rest != null; ) {
-            Portion<E> portion = rest.next(transaction, Integer.MAX_VALUE);
-            all.addAll(portion.elements());
-            rest = portion.rest();
-        }
-        return all;
     }
 }

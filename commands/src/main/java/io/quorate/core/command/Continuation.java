@@ -41,6 +41,11 @@ public interface Continuation {
         return null;
     }
 
+    /// The memory that a command over several partitions has filled so far, in bytes.
+    default long keptBytes() {
+        return 0;
+    }
+
     /// True if the elements of a buried generation are being built here, and so must not be swept.
     default boolean isMaking(RowKey buried) {
         return false;

@@ -24,6 +24,15 @@ record Answer(long session, long number, boolean isNotDone, Reply reply, Optiona
         return new Answer(session, 0, false, Reply.OK, Optional.empty());
     }
 
+    /// Tells that the oldest request of a session is still under way.
+    static Answer stillRuns(long session) {
+        return new Answer(session, 0, true, Reply.OK, Optional.empty());
+    }
+
+    boolean isStillRunning() {
+        return number == 0 && isNotDone;
+    }
+
     /// The reply to a request that was told to wait, and was carried out when there were data.
     ///
     /// @param ticket names the request

@@ -92,6 +92,10 @@ final class Link {
         }
         Session session = sessions.get(answer.session());
         if (session == null) return; // given up
+        if (answer.isStillRunning()) {
+            for (Pending each : session.unanswered()) each.sentNanos = heardNanos;
+            return;
+        }
         if (answer.isUnasked()) {
             session.route().told(answer);
             return;

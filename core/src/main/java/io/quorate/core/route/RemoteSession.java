@@ -120,6 +120,11 @@ final class RemoteSession implements Client {
     }
 
     @Override
+    public void stillRuns() {
+        if (unsaid.isEmpty()) say(Answer.stillRuns(id), 0);
+    }
+
+    @Override
     public boolean isInReach() {
         return !hasLeft() && inlet.isInReach();
     }

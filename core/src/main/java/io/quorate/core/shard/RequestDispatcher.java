@@ -174,6 +174,7 @@ record RequestDispatcher(
     void tick() {
         features.room.wakeIf(request -> router.refusal(request) != null);
         features.longScript.tick();
+        features.pieces.tick();
         features.blocking.tick();
         features.spanning.participants.tick();
     }

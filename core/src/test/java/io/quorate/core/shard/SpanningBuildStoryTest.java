@@ -3,6 +3,8 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.log.Assignment;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
@@ -32,6 +34,21 @@ class SpanningBuildStoryTest {
 
     private static ShardCluster led(Rules rules) {
         return new ShardCluster(rules, _ -> SpanningMap.with()).lead(OF_B, 1, 2).lead(OF_A, 1, 3);
+    }
+
+    /// Rules under which a piece has 10 elements, and sets of more than 1,000 are read in pieces.
+    private static Rules withSmallPieces() {
+        return Rules.ALL.with(new Rules.Injector() {
+            @Override
+            public boolean strikes(Fault fault) {
+                return false;
+            }
+
+            @Override
+            public int limit(int usual, int least) {
+                return usual == 100 ? 10 : usual;
+            }
+        });
     }
 
     private static String many(int count, IntFunction<String> each) {
@@ -160,6 +177,28 @@ class SpanningBuildStoryTest {
     }
 
     @Test
+    void largeSetsAreCountedAndListedInPieces() {
+        startWithASet(withSmallPieces());
+        ask(1, "SADD d " + many(COUNT, i -> "m" + 2 * i), "SUNIONSTORE {b}d d");
+        for (String line : List.of(
+                "SINTERCARD 2 b @d",
+                "SINTERCARD 2 b @d LIMIT 3",
+                "ZINTERCARD 2 b @d LIMIT 700",
+                "SUNION b @d",
+                "SDIFF b @d",
+                "ZINTER 2 b @d WEIGHTS 1 2 WITHSCORES"))
+            assertThat(ask(1, line.replace("@", ""))).as(line).isEqualTo(ask(1, line.replace("@", "{b}")));
+
+        List<ClusterNode.Session> counters = List.of(say(1, "SINTERCARD 2 b d"), say(3, "SINTERCARD 2 d b"));
+        pass(40);
+        ClusterNode.Session writer = say(2, "SREM b m0");
+        pass(10);
+        assertThat(writer.heard()).isEmpty();
+        cluster.rest();
+        assertThat(counters.stream().map(ClusterNode.Session::lastHeard)).containsExactlyInAnyOrder("750", "749");
+    }
+
+    @Test
     void readersGoOnAndWritersWait() {
         startWithASet(Rules.ALL);
         ClusterNode.Session renamer = begin("RENAME b a");
@@ -178,10 +217,10 @@ class SpanningBuildStoryTest {
     }
 
     @Test
-    void writersOverPartitionsWaitLongerThanForAHold() {
-        startWithASet(Rules.ALL);
+    void writersWaitLongerThanForAHoldOrForAnAnswer() {
+        startWithASet(withSmallPieces());
         ClusterNode.Session renamer = begin("RENAME b a");
-        ClusterNode.Session writer = say(2, "SMOVE a c m7");
+        List<ClusterNode.Session> writers = List.of(say(2, "SMOVE a c m7"), say(1, "SADD b late"));
         Duration spent = Duration.ZERO;
         for (Duration step = Duration.ofMillis(150); renamer.heard().isEmpty(); spent = spent.plus(step)) {
             for (long id = 1; id <= 3; id++) cluster.node(id).env.advance(step);
@@ -189,9 +228,9 @@ class SpanningBuildStoryTest {
         }
         cluster.rest();
 
-        assertThat(spent).isGreaterThan(Duration.ofSeconds(6));
+        assertThat(spent).isGreaterThan(RouteConfig.DEFAULT.answerWithin().plusSeconds(5));
         assertThat(renamer.heard()).containsExactly("OK");
-        assertThat(writer.heard()).containsExactly("1");
+        assertThat(writers).allMatch(writer -> writer.heard().equals(List.of("1")));
     }
 
     @Test

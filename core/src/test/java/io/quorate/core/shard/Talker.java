@@ -63,6 +63,7 @@ public final class Talker implements Client {
             case Reply.Array(List<Reply> elements) ->
                 elements.stream().map(Talker::text).collect(Collectors.joining(", ", "[", "]"));
             case Reply.Couples(List<Reply> elements) -> text(Reply.array(elements));
+            case Reply.Members(List<Reply> elements) -> text(Reply.array(elements));
             case Reply.ByKey(List<Reply> elements) -> text(Reply.array(elements));
             case Reply.Pairs(List<Reply> elements) -> {
                 var pairs = new StringJoiner(" ");

@@ -196,6 +196,11 @@ public final class Building implements Continuation {
     }
 
     @Override
+    public long keptBytes() {
+        return rest.keptBytes();
+    }
+
+    @Override
     public boolean isMaking(RowKey buried) {
         return generation != Head.NO_GENERATION && plan.key().buried(generation).equals(buried);
     }

@@ -33,6 +33,11 @@ record MemberSelection(Operation operation, List<Key> sets, int index, long plac
         return new MemberSelection(operation, sets, 0, 0);
     }
 
+    /// The sets whose members are all read.
+    List<Key> walked() {
+        return operation == Operation.UNION ? sets : sets.subList(0, 1);
+    }
+
     private static Members members(Transaction transaction, Key key) {
         return new Members(transaction, key, Head.SET, transaction.head(key));
     }

@@ -19,9 +19,9 @@ import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.element.CountedKeys;
+import io.quorate.core.command.element.Gathering;
 import io.quorate.core.command.set.MemberSelection.Operation;
 import io.quorate.core.store.Key;
-import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,9 +36,20 @@ public final class SetAlgebra {
 
     public static List<Command> commands(CommandLimits limits) {
         return List.of(
-                answering("sinter", COST_COMMON, "Returns the members that are in all sets.", Operation.INTERSECTION),
-                answering("sunion", COST_ALL, "Returns the members that are in any of the sets.", Operation.UNION),
                 answering(
+                        limits,
+                        "sinter",
+                        COST_COMMON,
+                        "Returns the members that are in all sets.",
+                        Operation.INTERSECTION),
+                answering(
+                        limits,
+                        "sunion",
+                        COST_ALL,
+                        "Returns the members that are in any of the sets.",
+                        Operation.UNION),
+                answering(
+                        limits,
                         "sdiff",
                         COST_ALL,
                         "Returns the members that are in the first set and in no other.",
@@ -51,7 +62,7 @@ public final class SetAlgebra {
                         .complexity(COST_COMMON)
                         .summary("Counts the members that are in all sets, up to a limit.")
                         .syntax("numkeys key [key ...] [LIMIT limit]")
-                        .does(SetAlgebra::countCommon),
+                        .does(run -> countCommon(run, limits)),
                 storing(
                         limits,
                         "sinterstore",
@@ -73,7 +84,8 @@ public final class SetAlgebra {
                         Operation.DIFFERENCE));
     }
 
-    private static Command answering(String name, String complexity, String summary, Operation operation) {
+    private static Command answering(
+            CommandLimits limits, String name, String complexity, String summary, Operation operation) {
         return Sets.named(name)
                 .arity(-2)
                 .flags(READONLY)
@@ -82,9 +94,19 @@ public final class SetAlgebra {
                 .complexity(complexity)
                 .summary(summary)
                 .syntax("key [key ...]")
-                .does(run -> new Reply.Members(inOrder(operation, selected(run, operation, keys(run, 1, run.count())))
-                        .map(Reply::bulk)
-                        .toList()));
+                .does(run -> list(run, limits, operation));
+    }
+
+    private static Reply list(Execution execution, CommandLimits limits, Operation operation) {
+        MemberSelection selection =
+                MemberSelection.of(execution.transaction(), operation, keys(execution, 1, execution.count()));
+        return new Gathering(
+                        execution, limits, run -> list(run, limits, operation), selection.sets(), selection.walked())
+                .list(
+                        selection,
+                        member -> member.length,
+                        members -> new Reply.Members(
+                                inOrder(operation, members).map(Reply::bulk).toList()));
     }
 
     /// A union of a few integers is sorted, as in Redis. Other results have the order of the set that is walked
@@ -119,17 +141,13 @@ public final class SetAlgebra {
         return keys;
     }
 
-    private static List<byte[]> selected(Execution execution, Operation operation, List<Key> keys) {
-        Transaction transaction = execution.transaction();
-        return Walk.all(MemberSelection.of(transaction, operation, keys), transaction);
-    }
-
-    private static Reply countCommon(Execution execution) {
+    private static Reply countCommon(Execution execution, CommandLimits limits) {
         CountedKeys keys = CountedKeys.at(execution, 1, "ERR Number of keys can't be greater than number of args");
         long limit = keys.limit();
-        long count = selected(execution, Operation.INTERSECTION, keys(execution, 2, keys.end()))
-                .size();
-        return Reply.integer(limit == 0 ? count : Math.min(limit, count));
+        MemberSelection selection =
+                MemberSelection.of(execution.transaction(), Operation.INTERSECTION, keys(execution, 2, keys.end()));
+        return new Gathering(execution, limits, run -> countCommon(run, limits), selection.sets(), selection.walked())
+                .count(selection, limit);
     }
 
     /// Replaces the value of a key by a new set.

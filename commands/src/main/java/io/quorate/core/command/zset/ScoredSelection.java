@@ -116,6 +116,11 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
         return new Portion<>(selected, isLast ? null : at(index + 1, 0));
     }
 
+    /// The sources whose members are all read.
+    List<Key> walked() {
+        return kind == Kind.UNION ? sources : sources.subList(0, 1);
+    }
+
     private ScoredSelection at(int newIndex, long newPlace) {
         return new ScoredSelection(kind, aggregate, weights, sources, newIndex, newPlace);
     }

@@ -12,7 +12,6 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Filling;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
-import io.quorate.core.collection.Walk;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
@@ -22,6 +21,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.element.CountedKeys;
+import io.quorate.core.command.element.Gathering;
 import io.quorate.core.command.number.Scores;
 import io.quorate.core.command.zset.ScoredSelection.Aggregate;
 import io.quorate.core.command.zset.ScoredSelection.Kind;
@@ -53,9 +53,9 @@ public final class SortedSetAlgebra {
 
     public static List<Command> commands(CommandLimits limits) {
         return List.of(
-                answering("zunion", Kind.UNION),
-                answering("zinter", Kind.INTER),
-                answering("zdiff", Kind.DIFF),
+                answering(limits, "zunion", Kind.UNION),
+                answering(limits, "zinter", Kind.INTER),
+                answering(limits, "zdiff", Kind.DIFF),
                 storing(limits, "zunionstore", "2.0.0", Kind.UNION),
                 storing(limits, "zinterstore", "2.0.0", Kind.INTER),
                 storing(limits, "zdiffstore", "6.2.0", Kind.DIFF),
@@ -67,7 +67,7 @@ public final class SortedSetAlgebra {
                         .complexity("O(N*K) where N is the size of the smallest sorted set and K the number of keys")
                         .summary("Counts the members that are in all sorted sets, up to a limit.")
                         .syntax("numkeys key [key ...] [LIMIT limit]")
-                        .does(SortedSetAlgebra::countCommon));
+                        .does(run -> countCommon(run, limits)));
     }
 
     private static String options(Kind kind) {
@@ -82,7 +82,7 @@ public final class SortedSetAlgebra {
         };
     }
 
-    private static Command answering(String name, Kind kind) {
+    private static Command answering(CommandLimits limits, String name, Kind kind) {
         return SortedSets.named(name)
                 .arity(-3)
                 .flags(READONLY, MOVABLEKEYS)
@@ -91,10 +91,21 @@ public final class SortedSetAlgebra {
                 .complexity("O(N*log(N)) where N is the number of members in all of them")
                 .summary("Returns the " + what(kind) + ".")
                 .syntax("numkeys key [key ...]" + options(kind) + " [WITHSCORES]")
-                .does(run -> {
-                    var request = new SortedSetAlgebra(run, kind, name, 1);
-                    ScoredSelection selection = request.selection(true);
-                    return SortedSets.reply(request.members(selection), request.withScores);
+                .does(run -> list(run, limits, name, kind));
+    }
+
+    private static Reply list(Execution execution, CommandLimits limits, String name, Kind kind) {
+        var request = new SortedSetAlgebra(execution, kind, name, 1);
+        ScoredSelection selection = request.selection(true);
+        return new Gathering(
+                        execution,
+                        limits,
+                        run -> list(run, limits, name, kind),
+                        selection.sources(),
+                        selection.walked())
+                .list(selection, scored -> scored.member().length, members -> {
+                    Collections.sort(members);
+                    return SortedSets.reply(members, request.withScores);
                 });
     }
 
@@ -121,13 +132,14 @@ public final class SortedSetAlgebra {
         }
     }
 
-    private static Reply countCommon(Execution execution) {
+    private static Reply countCommon(Execution execution, CommandLimits limits) {
         var request = new SortedSetAlgebra(execution, Kind.INTER, "zintercard", 1);
         CountedKeys keys = request.keys();
         List<Key> sources = request.sources(); // checked before the options, as in Redis
         long limit = keys.limit();
-        long count = request.members(request.selection(sources)).size();
-        return Reply.integer(limit == 0 ? count : Math.min(limit, count));
+        ScoredSelection selection = request.selection(sources);
+        return new Gathering(execution, limits, run -> countCommon(run, limits), sources, selection.walked())
+                .count(selection, limit);
     }
 
     private CountedKeys keys() {
@@ -147,13 +159,6 @@ public final class SortedSetAlgebra {
 
     private ScoredSelection selection(List<Key> sources) {
         return new ScoredSelection(kind, aggregate, weights, sources, 0, 0);
-    }
-
-    /// All selected members, in order.
-    private List<Scored> members(ScoredSelection selection) {
-        List<Scored> members = Walk.all(selection, execution.transaction());
-        Collections.sort(members);
-        return members;
     }
 
     private void readOptions(boolean mayHaveScores) {

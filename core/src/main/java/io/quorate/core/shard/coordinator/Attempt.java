@@ -182,7 +182,13 @@ final class Attempt {
         return part;
     }
 
-    /// A round of a [Build], which has dropped what it has read.
+    /// Learns that a [Build] has dropped what it has read, but for so many bytes.
+    void keepOnly(long bytes) {
+        readBytes = bytes;
+        attempts.shrunk(id, bytes);
+    }
+
+    /// A round of a [Build].
     ///
     /// @param bytes those of a question
     void askEach(
@@ -191,8 +197,6 @@ final class Attempt {
             BiFunction<Header, Grant, TxnMessage.ToLeader> question,
             BiConsumer<Part, TxnMessage.Shown> shown,
             Runnable then) {
-        readBytes = 0;
-        attempts.freed(id);
         beginRound(then);
         onShown = shown;
         for (Part part : some) ask(part, bytes, question.apply(header(part), part.grant));

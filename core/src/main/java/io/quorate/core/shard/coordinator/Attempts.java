@@ -57,12 +57,13 @@ public final class Attempts {
 
     void ended(TxnId id) {
         open.remove(id.number());
-        freed(id);
+        large.remove(id.number());
     }
 
-    /// Learns that an attempt has dropped what it has read.
-    void freed(TxnId id) {
-        large.remove(id.number());
+    /// Learns that an attempt has dropped what it has read, but for so many bytes.
+    void shrunk(TxnId id, long bytes) {
+        if (bytes == 0) large.remove(id.number());
+        else large.replace(id.number(), bytes);
     }
 
     /// True if an attempt may have so many bytes in memory. The first large one always may, so that some get through.

@@ -17,7 +17,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// A value that is too large for one transaction, and is built in pieces in the partition of its key.
+/// A value that is too large for one transaction, and is built in pieces in the partition of its key. A reply from
+/// large collections is built in the same way, without any write.
 ///
 /// 1. The attempt that has found the value too large turns its holds into reservations.
 /// 2. Each piece reads some elements, and writes its rows under a generation that no key names.
@@ -87,6 +88,7 @@ final class Build {
         var writes = new WriteSet(0, 0, 0, changes);
         var share = new Share(writes, 0, DatabaseCounts.NONE, all == null ? List.of() : all.forms());
         rows.forgetElements(piece.transaction());
+        attempt.keepOnly(left.keptBytes());
         attempt.askEach(
                 attempt.parts().stream()
                         .filter(part -> part.number == home && !changes.isEmpty())

@@ -65,6 +65,9 @@ final class SpanningRequest implements RowSource {
 
     private static final long PAUSE_NANOS_MAX = 50_000_000;
 
+    /// Attempts at a reserved key after which the node of a forwarded script hears that it still runs: some seconds.
+    private static final int RESERVED_PER_NOTICE = 100;
+
     private final SpanningRequests owner;
     private final ShardContext shard;
     private final Request request;
@@ -94,6 +97,7 @@ final class SpanningRequest implements RowSource {
 
     private boolean mayWrite;
     private int conflictCount;
+    private int reservedCount;
     private int patienceMillis = PATIENCE_MILLIS;
     private long pauseNanos;
     /// When the request is given up; 0 before the first failure.
@@ -330,6 +334,11 @@ final class SpanningRequest implements RowSource {
     /// Goes on after a run that has built only a part of a value. Under holds the run is dropped, and a [Build] begins.
     Verdict build(Execution execution, Continuation rest) {
         RemoteRows its = Objects.requireNonNull(rows);
+        if (!mayWrite) { // a key has one reservation at most
+            mayWrite = true;
+            release();
+            return proceed();
+        }
         version++;
         if (!isInPieces()) {
             dropBuild();
@@ -450,7 +459,11 @@ final class SpanningRequest implements RowSource {
     private void failed(Failure failure) {
         if (next == null) return;
         if (isInPieces() || failure.why() == Why.RESERVED || !failure.mayPass()) dropBuild();
-        if (failure.why() == Why.RESERVED) untilNanos = 0;
+        if (failure.why() == Why.RESERVED) {
+            untilNanos = 0;
+            if (++reservedCount % RESERVED_PER_NOTICE == 0)
+                request.connection().client().stillRuns();
+        }
         attempt = null;
         version++;
         long now = shard.env().monotonicNanos();

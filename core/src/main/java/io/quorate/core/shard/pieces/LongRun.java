@@ -10,6 +10,7 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -100,6 +101,14 @@ final class LongRun implements PartitionObserver {
         List<Connection> writers = List.copyOf(heldUp);
         heldUp.clear();
         return writers;
+    }
+
+    /// The connections of the request under way, and of those that wait for it.
+    List<Connection> connections() {
+        List<Connection> all = new ArrayList<>(waiting);
+        all.addAll(heldUp);
+        if (holder != null) all.add(holder);
+        return all;
     }
 
     /// True while the place stays free for the requests that were held up.

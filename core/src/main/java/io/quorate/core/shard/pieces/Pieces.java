@@ -4,6 +4,7 @@ import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.request.Attachments.Tag;
@@ -15,6 +16,7 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.store.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// Those that need much memory, or keys that stand still, run one at a time: see [LongRun].
 public final class Pieces implements Holder {
     private static final Tag<Progress> STATE = new Tag<>();
+    /// Interval at which other nodes hear that their requests are still under way. They give one up after a minute.
+    private static final long STILL_RUNS_NANOS = 10_000_000_000L;
+
     /// The state of a request that runs in pieces beside others.
     private static final class Progress {
         private @Nullable Continuation rest;
@@ -31,6 +36,11 @@ public final class Pieces implements Holder {
     private final ShardContext shard;
     private final LongRun longRun;
     private final Reservations reservations;
+
+    /// When other nodes last heard that their requests are under way, and whether the [LongRun] has done a piece since.
+    private long toldNanos;
+
+    private boolean hasProgressed;
 
     public Pieces(ShardContext shard) {
         this.shard = shard;
@@ -85,6 +95,7 @@ public final class Pieces implements Holder {
     /// Keeps the rest of a request for the next turn.
     public Verdict goOn(Request request, Continuation rest) {
         request.heldBy(this);
+        hasProgressed |= rest.isExclusive();
         if (rest.isExclusive()) longRun.goOn(rest, request.log().epoch());
         else request.state(STATE, Progress::new).rest = rest;
         request.reader().forgetOvertaking(); // the next piece reads something else
@@ -97,6 +108,18 @@ public final class Pieces implements Holder {
         Progress progress = request.find(STATE);
         if (progress != null) progress.rest = null;
         wake(longRun.forget(request.connection()));
+    }
+
+    /// To be called several times a second.
+    public void tick() {
+        long now = shard.env().monotonicNanos();
+        if (Math.abs(now - toldNanos) < STILL_RUNS_NANOS) return;
+        toldNanos = now;
+        List<Connection> slow = new ArrayList<>(reservations.heldUp());
+        if (hasProgressed) slow.addAll(longRun.connections());
+        hasProgressed = false;
+        if (slow.isEmpty() || !shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)) return;
+        for (Connection each : slow) each.client().stillRuns();
     }
 
     private void wake(List<Connection> next) {

@@ -5,6 +5,7 @@ import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.partition.PartitionObserver;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
@@ -115,6 +116,11 @@ public final class Reservations implements PartitionObserver, Holder {
     /// Some commands change elements and leave the head as it is.
     private @Nullable Reservation of(RowKey row) {
         return byRow.get(row.kind() == RowKey.ELEMENT_SPACE ? Key.generationRow(row) : row);
+    }
+
+    /// The connections whose requests wait.
+    List<Connection> heldUp() {
+        return all.stream().flatMap(each -> each.heldUp.stream()).toList();
     }
 
     @Override

@@ -27,6 +27,11 @@ public interface Client {
     /// @param ticket names the request
     default void runsUnasked(byte[] ticket) {}
 
+    /// Learns that a request is not lost, although its reply takes long: it works in pieces, or waits for one that
+    /// does.
+    /// Only for other nodes.
+    default void stillRuns() {}
+
     /// False if a reply would not reach the client now. Only for other nodes.
     default boolean isInReach() {
         return true;
