@@ -133,6 +133,9 @@ final class ClusterNode {
     /// The nodes that this one knows to be out of reach.
     final Set<NodeId> lost = new TreeSet<>();
 
+    /// True if this node takes the others for busy, not lost, when they owe it an answer.
+    boolean hearsAll;
+
     final ClusterBackup backup;
 
     private final Rules rules;
@@ -296,6 +299,11 @@ final class ClusterNode {
         @Override
         public boolean isLost(NodeId node) {
             return lost.contains(node);
+        }
+
+        @Override
+        public boolean isInTouch(NodeId node) {
+            return hearsAll;
         }
 
         @Override

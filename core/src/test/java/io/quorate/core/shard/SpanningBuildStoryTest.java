@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Fault;
@@ -199,6 +200,17 @@ class SpanningBuildStoryTest {
     }
 
     @Test
+    void aClusterThatMayHaveOlderNodesUsesOneTransaction() {
+        var map = new SpanningMap(SpanningMap.with().table(), FeatureLevel.ONE_REDIS - 1);
+        cluster = new ShardCluster(Rules.ALL, _ -> map).lead(OF_B, 1, 2).lead(OF_A, 1, 3);
+        ask(1, "SADD b " + many(COUNT, i -> "m" + i));
+        long before = endOfA();
+
+        assertThat(ask(1, "RENAME b a", "SCARD a")).containsExactly("OK", "" + COUNT);
+        assertThat(endOfA()).as("an intent and its finish").isEqualTo(before + 2);
+    }
+
+    @Test
     void readersGoOnAndWritersWait() {
         startWithASet(Rules.ALL);
         ClusterNode.Session renamer = begin("RENAME b a");
@@ -219,6 +231,7 @@ class SpanningBuildStoryTest {
     @Test
     void writersWaitLongerThanForAHoldOrForAnAnswer() {
         startWithASet(withSmallPieces());
+        cluster.node(1).hearsAll = true;
         ClusterNode.Session renamer = begin("RENAME b a");
         List<ClusterNode.Session> writers = List.of(say(2, "SMOVE a c m7"), say(1, "SADD b late"));
         Duration spent = Duration.ZERO;
@@ -230,7 +243,7 @@ class SpanningBuildStoryTest {
 
         assertThat(spent).isGreaterThan(RouteConfig.DEFAULT.answerWithin().plusSeconds(5));
         assertThat(renamer.heard()).containsExactly("OK");
-        assertThat(writers).allMatch(writer -> writer.heard().equals(List.of("1")));
+        assertThat(writers.stream().flatMap(writer -> writer.heard().stream())).containsExactly("1", "1");
     }
 
     @Test
