@@ -18,8 +18,8 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
+import io.quorate.core.command.element.Combining;
 import io.quorate.core.command.element.CountedKeys;
-import io.quorate.core.command.element.Gathering;
 import io.quorate.core.command.set.MemberSelection.Operation;
 import io.quorate.core.store.Key;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ public final class SetAlgebra {
     private static Reply list(Execution execution, CommandLimits limits, Operation operation) {
         MemberSelection selection =
                 MemberSelection.of(execution.transaction(), operation, keys(execution, 1, execution.count()));
-        return new Gathering(
+        return new Combining(
                         execution, limits, run -> list(run, limits, operation), selection.sets(), selection.walked())
                 .list(
                         selection,
@@ -146,7 +146,7 @@ public final class SetAlgebra {
         long limit = keys.limit();
         MemberSelection selection =
                 MemberSelection.of(execution.transaction(), Operation.INTERSECTION, keys(execution, 2, keys.end()));
-        return new Gathering(execution, limits, run -> countCommon(run, limits), selection.sets(), selection.walked())
+        return new Combining(execution, limits, run -> countCommon(run, limits), selection.sets(), selection.walked())
                 .count(selection, limit);
     }
 

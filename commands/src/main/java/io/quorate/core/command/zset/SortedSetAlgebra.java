@@ -20,8 +20,8 @@ import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
+import io.quorate.core.command.element.Combining;
 import io.quorate.core.command.element.CountedKeys;
-import io.quorate.core.command.element.Gathering;
 import io.quorate.core.command.number.Scores;
 import io.quorate.core.command.zset.ScoredSelection.Aggregate;
 import io.quorate.core.command.zset.ScoredSelection.Kind;
@@ -97,7 +97,7 @@ public final class SortedSetAlgebra {
     private static Reply list(Execution execution, CommandLimits limits, String name, Kind kind) {
         var request = new SortedSetAlgebra(execution, kind, name, 1);
         ScoredSelection selection = request.selection(true);
-        return new Gathering(
+        return new Combining(
                         execution,
                         limits,
                         run -> list(run, limits, name, kind),
@@ -138,7 +138,7 @@ public final class SortedSetAlgebra {
         List<Key> sources = request.sources(); // checked before the options, as in Redis
         long limit = keys.limit();
         ScoredSelection selection = request.selection(sources);
-        return new Gathering(execution, limits, run -> countCommon(run, limits), sources, selection.walked())
+        return new Combining(execution, limits, run -> countCommon(run, limits), sources, selection.walked())
                 .count(selection, limit);
     }
 

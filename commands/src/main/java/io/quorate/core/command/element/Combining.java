@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param body the command's body, to start again
 /// @param keys all keys that the command names
 /// @param walked the keys whose members are all read; the others are only asked for these
-public record Gathering(
+public record Combining(
         Execution execution, CommandLimits limits, Command.Body body, List<Key> keys, List<Key> walked) {
     /// Reads in pieces exclude each other and all writers. So collections of up to this many pieces are read whole.
     private static final int WHOLE_PIECES = 100;
