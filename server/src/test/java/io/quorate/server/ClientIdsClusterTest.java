@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.params.ClientKillParams;
 
 /// Commands that name a client by its id, sent to another node than the client's, as behind a balancer.
 @Tag("slow")
@@ -73,12 +76,54 @@ class ClientIdsClusterTest {
                 var other = new LineClient(cluster.port(2))) {
             long id = idOf(victim);
             assertThat(other.ask("CLIENT KILL ID " + id + " TYPE pubsub", 1)).isEqualTo(":0");
-            assertThat(other.ask("MULTI\r\nCLIENT KILL ID " + id + "\r\nEXEC", 4))
-                    .contains("-ERR client " + id + " belongs to node n2");
+            assertThat(other.ask("MULTI\r\nCLIENT KILL ID " + id + " TYPE pubsub\r\nEXEC", 4))
+                    .endsWith(":0");
             assertThat(victim.ask("PING", 1)).isEqualTo("+PONG");
             assertThat(other.ask("CLIENT KILL ID " + id + " TYPE normal", 1)).isEqualTo(":1");
             assertThatIOException().isThrownBy(() -> victim.read(1));
             other.askUntil("CLIENT KILL ID " + id, 1, ":0");
+        }
+    }
+
+    @Test
+    void thePlainPortListsAndKillsTheClientsOfAllNodes() throws IOException {
+        try (var first = new LineClient(cluster.port(0));
+                var second = new LineClient(cluster.port(1));
+                var plain = new Jedis("127.0.0.1", cluster.port(2));
+                var direct = new Jedis("127.0.0.1", cluster.directPort(2))) {
+            first.ask("SUBSCRIBE listed", 6);
+            second.ask("SUBSCRIBE listed", 6);
+            assertThat(plain.clientList(ClientType.PUBSUB).lines()).hasSize(2);
+            assertThat(direct.clientList(ClientType.PUBSUB)).isEmpty();
+            assertThat(plain.clientKill(new ClientKillParams().type(ClientType.PUBSUB)))
+                    .isEqualTo(2);
+            assertThatIOException().isThrownBy(() -> first.read(1));
+            assertThatIOException().isThrownBy(() -> second.read(1));
+        }
+    }
+
+    @Test
+    void aPauseHoldsTheWritesOfAllNodes() throws IOException {
+        try (var operator = new LineClient(cluster.port(0));
+                var writer = new LineClient(cluster.port(1))) {
+            String id = Long.toString(idOf(writer));
+            assertThat(operator.ask("CLIENT PAUSE 60000 WRITE", 1)).isEqualTo("+OK");
+            writer.send("SET paused 1");
+            while (!operator.ask("CLIENT LIST ID " + id, 3).contains("cmd=set")) Thread.onSpinWait();
+            assertThat(operator.ask("EXISTS paused", 1)).isEqualTo(":0");
+            assertThat(operator.ask("CLIENT UNPAUSE", 1)).isEqualTo("+OK");
+            assertThat(writer.read(1)).isEqualTo("+OK");
+        }
+    }
+
+    @Test
+    void aTransactionAboutItsConnectionRunsThroughEveryNode() throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            try (var client = new LineClient(cluster.port(node))) {
+                long id = idOf(client);
+                assertThat(client.ask("MULTI\r\nINCR count\r\nCLIENT ID\r\nCLIENT UNPAUSE\r\nEXEC", 8))
+                        .containsSubsequence("*3", ":" + (node + 1), ":" + id, "+OK");
+            }
         }
     }
 

@@ -43,7 +43,9 @@ public enum MessageKind {
     /// The sizes of tables with `max-bytes`, and the uses of their keys.
     CAPACITY(146),
     /// The states of full disks.
-    DISKS(147);
+    DISKS(147),
+    /// The places of pops that wait for keys of several partitions.
+    TURNS(148);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -464,6 +464,8 @@ public enum Rule {
     CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way"),
     /// A forwarded waiter whose keys come to lie in several partitions joins the lines of its own node.
     WAITER_FOLLOWS_KEYS(Part.MOVE, "leave a waiter in no line once a move has divided its keys"),
+    /// A pop over several partitions has a place in the line of each key, at the key's leader.
+    WAITERS_TAKE_TURNS(Part.TRANSACTION, "let the waiters of all shards race for an element"),
     /// A forwarded request brings the scripts that its connection has sent, and that it names by their hashes.
     REQUEST_BRINGS_SCRIPTS(Part.MOVE, "expect a script in the cache of whichever node leads its keys"),
     /// Keys move only to a partition with the copies, zones and regions that they have and should have (M9).

@@ -122,6 +122,19 @@ public sealed interface Reply {
         private Runnable whenComplete = () -> {};
         private @Nullable Runnable work;
         private Reply standIn = this;
+        private boolean isPassed;
+
+        /// A reply to a command without keys that has taken its effect. The connection's next requests do not wait.
+        public static Later passed() {
+            var later = new Later();
+            later.isPassed = true;
+            return later;
+        }
+
+        /// True for a reply of [#passed].
+        public boolean isPassed() {
+            return isPassed;
+        }
 
         /// A reply to work in another log, which must not begin before the run's own writes are acknowledged.
         ///

@@ -10,7 +10,9 @@ import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.rpc.Timers;
 import io.quorate.core.wire.ByteSource;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,13 +21,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Takes a command about one client, such as `CLIENT UNBLOCK`, to the node of that client.
+/// Takes a command about clients, such as `CLIENT UNBLOCK` or `CLIENT LIST`, to the nodes of these clients.
 ///
 /// A command is sent once, and never carried out twice: the second time it might end the client's next wait.
 ///
 /// ```
 /// request:  | 1 u8 | start of the asking process | number | count | argument, sized | ...
-/// answer:   | 2 u8 | start of the asking process | number | clients found | error, or empty |
+/// answer:   | 2 u8 | start of the asking process | number | clients found | error, or empty | [list of clients, sized]
+/// |
 /// ```
 ///
 /// All methods are called on the shard's thread.
@@ -63,7 +66,32 @@ public final class RemoteClients implements PeerService {
     /// @param nodes those that may have the client; at least one
     /// @param then receives the reply, or `-UNCERTAIN` if a node does not answer; never inside the call
     public void ask(Collection<ShardId> nodes, byte[][] request, Consumer<Reply> then) {
-        var call = calls.call(
+        var call = call(nodes, request);
+        call.onEnd(silent -> then.accept(silent.isEmpty() ? Reply.ZERO : uncertainty(silent)));
+        call.onAnswer((_, reply) -> {
+            if (!reply.equals(Reply.ZERO)) call.onEnd(_ -> then.accept(reply)).end();
+        });
+    }
+
+    /// Has other nodes carry out a command about all their clients.
+    ///
+    /// @param then receives a number, a text or an error for each node, which is `-UNCERTAIN` if the node does not
+    ///     answer; never inside the call
+    public void askAll(Collection<ShardId> nodes, byte[][] request, Consumer<List<Reply>> then) {
+        Map<ShardId, Reply> replies = new TreeMap<>();
+        call(nodes, request).onAnswer(replies::put).onEnd(silent -> {
+            for (ShardId node : silent) {
+                replies.put(
+                        node,
+                        Reply.error("UNCERTAIN node " + names.apply(node)
+                                + " does not answer: the command is carried out for the clients of the other nodes"));
+            }
+            then.accept(List.copyOf(replies.values()));
+        });
+    }
+
+    private PeerCalls<Reply>.Call call(Collection<ShardId> nodes, byte[][] request) {
+        return calls.call(
                 nodes,
                 (node, id) -> channel.send(node, sink -> {
                     sink.putByte(REQUEST);
@@ -71,10 +99,6 @@ public final class RemoteClients implements PeerService {
                     sink.putVarint(request.length);
                     for (byte[] argument : request) sink.putSized(argument);
                 }));
-        call.onEnd(silent -> then.accept(silent.isEmpty() ? Reply.ZERO : uncertainty(silent)));
-        call.onAnswer((_, reply) -> {
-            if (!reply.equals(Reply.ZERO)) call.onEnd(_ -> then.accept(reply)).end();
-        });
     }
 
     private Reply uncertainty(Set<ShardId> silent) {
@@ -111,12 +135,16 @@ public final class RemoteClients implements PeerService {
             id.encode(sink);
             sink.putVarint(reply instanceof Reply.Int(long found) ? found : 0);
             sink.putText(reply instanceof Reply.Error(String text) ? text : "");
+            if (reply instanceof Reply.Verbatim list) sink.putSized(list.text().getBytes(StandardCharsets.UTF_8));
         });
     }
 
     private void onAnswer(ShardId from, RequestId id, ByteSource message) {
         long found = message.getVarint();
         String error = message.getText();
-        calls.answered(from, id, error.isEmpty() ? Reply.integer(found) : Reply.error(error));
+        Reply reply = error.isEmpty() ? Reply.integer(found) : Reply.error(error);
+        if (message.remaining() > 0)
+            reply = new Reply.Verbatim("txt", new String(message.getSized(), StandardCharsets.UTF_8));
+        calls.answered(from, id, reply);
     }
 }

@@ -1,4 +1,4 @@
-/// The clients of all nodes of a cluster: ids that no two of them share, and commands for a client of another node.
+/// The clients of all nodes of a cluster: ids that no two of them share, and commands for the clients of other nodes.
 ///
 /// Begin at [ClientIds], which makes ids and finds their nodes. [RemoteClients] takes a command to such a node.
 ///

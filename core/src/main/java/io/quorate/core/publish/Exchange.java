@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class Exchange {
     /// Joins the exchanges of the other nodes of a cluster.
     ///
     /// @param others all other shards of the cluster, at any time
+    /// @param areConfirming true once the cluster's feature level lets them confirm reports of subscriptions
     /// @param carriage makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.host.Replicas#carry]
     public void join(
@@ -39,9 +41,10 @@ public final class Exchange {
             int shard,
             ShardEnv env,
             Supplier<? extends Collection<ShardId>> others,
+            BooleanSupplier areConfirming,
             Function<PeerService, PeerChannel> carriage) {
-        neighbours =
-                new Neighbours(self, shard, env, others, carriage, subscriptions, this::publish, this::applyLetters);
+        neighbours = new Neighbours(
+                self, shard, env, others, areConfirming, carriage, subscriptions, this::publish, this::applyLetters);
         settingChanged();
     }
 
@@ -106,6 +109,14 @@ public final class Exchange {
     /// Tells the other shards of new and ended subscriptions now, and not only at the end of the turn.
     public void reportNow() {
         if (neighbours != null) neighbours.report();
+    }
+
+    /// Runs a task once all nodes count this shard's subscriptions as they are now; perhaps inside the call. A node
+    /// that
+    /// does not answer delays it by half a second, and later tasks not at all.
+    public void whenCounted(Runnable task) {
+        if (neighbours == null) task.run();
+        else neighbours.whenCounted(task);
     }
 
     /// The subscriptions of this node's clients.

@@ -22,6 +22,12 @@ final class Neighbour {
     /// Number of the newest report sent there; 0 if none was.
     long reportSent;
 
+    /// Number of the newest report that it has confirmed.
+    long reportKnown;
+
+    /// True from a report that it has not confirmed in time until its next confirmation.
+    boolean isLate;
+
     /// Start of its process, as last heard.
     private long start;
     /// Position of the newest message from there.

@@ -7,6 +7,7 @@ import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.wire.ByteSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -14,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The other shards of the cluster. Each message goes to all of them: once to each other node, whose shard passes it on
-/// to the others there. How many subscribers they have is known from their reports, which lag behind by some
-/// milliseconds.
+/// to the others there. How many subscribers they have is known from their reports. A client's change of its
+/// subscriptions is confirmed to it once these reports are.
 final class Neighbours implements PeerService {
     /// Takes a message that a client of this node has published through another node.
     interface Own {
@@ -32,12 +34,21 @@ final class Neighbours implements PeerService {
     /// Most topics in a report, so that none is much longer than a frame should be.
     private static final int TOPICS_MAX = 1_000;
 
+    /// Longest wait for the confirmation of a report: more than a round trip between continents.
+    private static final long CONFIRMATION_NANOS = 500_000_000;
+
+    /// The tasks that wait for the reports of one turn.
+    ///
+    /// @param reports the number of the report to each shard
+    private record Round(Map<ShardId, Long> reports, List<Runnable> tasks, long sinceNanos) {}
+
     private record Changed(Kind kind, Topic topic) {}
 
     private final ProcessId self;
     private final ShardId shard;
     private final ShardEnv env;
     private final Supplier<? extends Collection<ShardId>> others;
+    private final BooleanSupplier areConfirming;
     private final Subscriptions subscriptions;
     private final Own own;
     /// Runs when other nodes wish for other events than before.
@@ -54,6 +65,14 @@ final class Neighbours implements PeerService {
     private final Map<ShardId, Neighbour> neighbours = new TreeMap<>();
     /// Topics whose number of subscribers has changed in this turn.
     private final Set<Changed> changes = new LinkedHashSet<>();
+    /// The tasks that wait for the reports of this turn.
+    private List<Runnable> unreported = new ArrayList<>();
+
+    /// The oldest first.
+    private final ArrayDeque<Round> rounds = new ArrayDeque<>();
+
+    private boolean isTimerSet;
+
     /// Nodes whose messages have arrived in this turn.
     private final Set<ShardId> toThank = new LinkedHashSet<>();
 
@@ -62,6 +81,7 @@ final class Neighbours implements PeerService {
             int shard,
             ShardEnv env,
             Supplier<? extends Collection<ShardId>> others,
+            BooleanSupplier areConfirming,
             Function<PeerService, PeerChannel> carriage,
             Subscriptions subscriptions,
             Own own,
@@ -70,6 +90,7 @@ final class Neighbours implements PeerService {
         this.shard = new ShardId(self.node(), shard);
         this.env = env;
         this.others = others;
+        this.areConfirming = areConfirming;
         this.subscriptions = subscriptions;
         this.own = own;
         this.wished = wished;
@@ -137,6 +158,14 @@ final class Neighbours implements PeerService {
             }
             case PublishMessage.Counted counted -> {
                 if (!node.take(counted)) ask(from, node, now);
+                else if (confirms(from))
+                    say(from, new PublishMessage.Known(self.start(), counted.start(), counted.number()));
+            }
+            case PublishMessage.Known known -> {
+                if (known.ofStart() != self.start()) return;
+                node.reportKnown = Math.max(node.reportKnown, known.number());
+                node.isLate = false;
+                endRounds();
             }
             case PublishMessage.Reported reported -> {
                 if (!node.knows(reported.number())) ask(from, node, now);
@@ -187,6 +216,52 @@ final class Neighbours implements PeerService {
             if (its.reportSent == 0) reportAll(node, its);
             else report(node, its, counts, false);
         }
+        if (!unreported.isEmpty()) beginRound();
+    }
+
+    /// The other shards of this node need not confirm: they get each report before a reply leaves.
+    private boolean confirms(ShardId other) {
+        return !other.isBeside(shard) && areConfirming.getAsBoolean();
+    }
+
+    /// Runs a task once the other nodes count this shard's subscriptions as they are now, or are late.
+    void whenCounted(Runnable task) {
+        if (!changes.isEmpty() && others.get().stream().anyMatch(this::confirms)) unreported.add(task);
+        else if (!rounds.isEmpty()) rounds.getLast().tasks().add(task);
+        else task.run();
+    }
+
+    private void beginRound() {
+        Map<ShardId, Long> reports = new TreeMap<>();
+        for (ShardId other : others.get()) if (confirms(other)) reports.put(other, of(other).reportSent);
+        rounds.add(new Round(reports, unreported, env.monotonicNanos()));
+        unreported = new ArrayList<>();
+        env.schedule(0, this::endRounds); // all may be late
+    }
+
+    private void endRounds() {
+        for (Round first; (first = rounds.peek()) != null; ) {
+            long leftNanos = first.sinceNanos() + CONFIRMATION_NANOS - env.monotonicNanos();
+            for (var report : first.reports().entrySet()) {
+                Neighbour its = of(report.getKey());
+                if (its.isLate || its.reportKnown >= report.getValue()) continue;
+                if (leftNanos > 0) {
+                    endRoundsAfter(leftNanos);
+                    return;
+                }
+                its.isLate = true;
+            }
+            rounds.remove().tasks().forEach(Runnable::run);
+        }
+    }
+
+    private void endRoundsAfter(long nanos) {
+        if (isTimerSet) return;
+        isTimerSet = true;
+        env.schedule(nanos, () -> {
+            isTimerSet = false;
+            endRounds();
+        });
     }
 
     private void reportAll(ShardId node, Neighbour its) {

@@ -37,6 +37,11 @@ sealed interface PublishMessage {
     /// @param isFirst true if all earlier reports are void
     record Counted(long start, long number, boolean isFirst, List<Count> counts) implements PublishMessage {}
 
+    /// Says up to which report the sender counts the receiver's subscribers. From `FeatureLevel.ONE_REDIS` on.
+    ///
+    /// @param ofStart start of the process that has sent the report
+    record Known(long start, long ofStart, long number) implements PublishMessage {}
+
     /// Names the newest report, in case it was lost.
     record Reported(long start, long number) implements PublishMessage {}
 
@@ -57,6 +62,7 @@ sealed interface PublishMessage {
     int REPORTED = 4;
     int LOST = 5;
     int WISHED = 6;
+    int KNOWN = 7;
 
     /// Writes it to the end of a sink.
     default void encode(ByteSink sink) {
@@ -88,6 +94,11 @@ sealed interface PublishMessage {
             case Reported reported -> {
                 begin(sink, REPORTED);
                 sink.putVarint(reported.number());
+            }
+            case Known known -> {
+                begin(sink, KNOWN);
+                sink.putVarint(known.ofStart());
+                sink.putVarint(known.number());
             }
             case Lost _ -> begin(sink, LOST);
             case Wished wished -> {
@@ -130,6 +141,7 @@ sealed interface PublishMessage {
                 yield new Counted(start, number, isFirst, counts);
             }
             case REPORTED -> new Reported(start, source.getVarint());
+            case KNOWN -> new Known(start, source.getVarint(), source.getVarint());
             case LOST -> new Lost(start);
             case WISHED -> new Wished(start, source.getText());
             default -> throw new MalformedException("a message between exchanges of the unknown kind " + code);

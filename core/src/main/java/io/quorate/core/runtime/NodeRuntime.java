@@ -149,6 +149,7 @@ public final class NodeRuntime {
                 .transactions()
                 .network()
                 .join(self, node.shard(), partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
+        shard.shard().transactions().joinTurns(node.replicas()::carry);
         shard.shard()
                 .followerReads()
                 .join(

@@ -62,6 +62,16 @@ final class OneServer implements WholeCluster {
         clients.ask(nodesOf(client).stream().map(ShardId::first).toList(), request, then);
     }
 
+    @Override
+    public boolean hasOthers() {
+        return map.hasLevel(FeatureLevel.ONE_REDIS) && !listeners().isEmpty();
+    }
+
+    @Override
+    public void askOthers(byte[][] request, Consumer<List<Reply>> then) {
+        clients.askAll(listeners().stream().map(ShardId::first).toList(), request, then);
+    }
+
     private List<NodeId> nodesOf(long client) {
         return others().filter(other -> ClientIds.mayBeOf(other, client)).toList();
     }

@@ -2,6 +2,7 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.partition.KeyCounts;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,4 +19,12 @@ public interface WholeCluster {
     /// @param request a command whose reply is 1 if it has found the client, and else 0
     /// @param then receives the reply, never inside the call
     void askNodeOf(long client, byte[][] request, Consumer<Reply> then);
+
+    /// True if [#askOthers] would ask a node.
+    boolean hasOthers();
+
+    /// Carries out a command about clients on all other nodes that are not known to be down.
+    ///
+    /// @param then see [io.quorate.core.clients.RemoteClients#askAll]
+    void askOthers(byte[][] request, Consumer<List<Reply>> then);
 }

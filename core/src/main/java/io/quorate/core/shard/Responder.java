@@ -79,6 +79,15 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
             answer(request, later, seen, done); // the log begins the work
             return;
         }
+        if (later.isPassed() && !later.isComplete()) {
+            PendingReply held = PendingReply.waiting(Reply.OK, false);
+            shard.gate().answer(request.connection(), held);
+            later.whenComplete(() -> {
+                held.replaceWith(later.reply());
+                shard.gate().deliver(request.connection());
+            });
+            return;
+        }
         later.begin();
         Runnable answer = () -> answer(request, shard.errors().lateReply(request.command(), later::reply), seen, done);
         if (later.isComplete()) answer.run();

@@ -1,7 +1,10 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.blocking.Turns;
 import io.quorate.core.shard.coordinator.Attempts;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.coordinator.ScriptOrder;
@@ -23,6 +26,7 @@ import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnNetwork;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,7 @@ public final class Transactions {
     final ScriptOrder scripts;
     private final TxnNetwork network;
     private final Cuts cuts;
+    private final Turns turns;
     private final ShardContext shard;
 
     /// @param forms prepares the data folder for a form of rows
@@ -64,6 +69,7 @@ public final class Transactions {
                 network);
         requests = new SpanningRequests(shard, storage, attempts, blocking, commitWait, longScript, scatter::divide);
         scripts = new ScriptOrder(shard);
+        turns = blocking.turns();
         cuts = new Cuts(attempts);
         network.deliverTo((from, message) -> {
             if (!shard.lifecycle().isServing()) return;
@@ -73,6 +79,11 @@ public final class Transactions {
                 case TxnMessage.Changed changed -> blocking.changed(changed.row());
             }
         });
+    }
+
+    /// Connects the pops that wait for several partitions to the other shards of a cluster.
+    public void joinTurns(Function<PeerService, PeerChannel> carriage) {
+        turns.join(network, carriage);
     }
 
     /// The network, which a cluster's node joins to the others.

@@ -86,19 +86,21 @@ class NeighboursTest {
 
     private Exchange join(Exchange exchange, NodeId self, NodeId other, long start) {
         List<ShardId> others = List.of(ShardId.first(other));
-        exchange.join(new ProcessId(self, start), 0, time, () -> areMembers ? others : List.of(), passenger -> {
-            passengers.add(passenger);
-            return (to, message) -> {
-                var sink = new ByteSink(64);
-                message.accept(sink);
-                byte[] bytes = sink.toByteArray();
-                int target = (int) to.node().value() - 1;
-                for (int i = 0; i < copies && !isCut; i++) {
-                    time.schedule(
-                            1_000, () -> passengers.get(target).receive(ShardId.first(self), new ByteSource(bytes)));
-                }
-            };
-        });
+        exchange.join(
+                new ProcessId(self, start), 0, time, () -> areMembers ? others : List.of(), () -> true, passenger -> {
+                    passengers.add(passenger);
+                    return (to, message) -> {
+                        var sink = new ByteSink(64);
+                        message.accept(sink);
+                        byte[] bytes = sink.toByteArray();
+                        int target = (int) to.node().value() - 1;
+                        for (int i = 0; i < copies && !isCut; i++) {
+                            time.schedule(
+                                    1_000,
+                                    () -> passengers.get(target).receive(ShardId.first(self), new ByteSource(bytes)));
+                        }
+                    };
+                });
         exchanges.add(exchange);
         return exchange;
     }
@@ -111,6 +113,37 @@ class NeighboursTest {
         var subscriber = new Subscriber(inbox::add);
         exchange.subscriptions().subscribe(subscriber, Kind.CHANNEL, CHANNEL);
         return subscriber;
+    }
+
+    @Test
+    void aSubscriptionIsConfirmedOnceTheOtherNodeCountsIt() {
+        Exchange a = join(A, B, 1);
+        Exchange b = join(B, A, 1);
+        List<Long> counts = new ArrayList<>();
+        Subscriber subscriber = subscriber(b, new ArrayList<>());
+        b.whenCounted(() -> counts.add(a.receivers(Kind.CHANNEL, CHANNEL)));
+        time.run(1);
+        b.subscriptions().forget(subscriber);
+        b.whenCounted(() -> counts.add(a.receivers(Kind.CHANNEL, CHANNEL)));
+        time.run(1);
+
+        assertThat(counts).containsExactly(1L, 0L);
+    }
+
+    @Test
+    void aSilentNodeDelaysOnlyTheFirstConfirmation() {
+        join(A, B, 1);
+        Exchange b = join(B, A, 1);
+        isCut = true;
+        List<Long> waitedNanos = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            long since = time.now;
+            subscriber(b, new ArrayList<>());
+            b.whenCounted(() -> waitedNanos.add(time.now - since));
+            time.run(1);
+        }
+
+        assertThat(waitedNanos).containsExactly(500_000_000L, 0L);
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -255,15 +256,26 @@ final class ClientCommands {
                         host.clients().node().find(Arguments.integer(execution, i, "ERR Invalid client ID"));
                 if (client != null) found.add(client);
             }
+            if (found.size() == execution.count() - 3) return report(found);
         } else if (execution.count() == 2) {
             found.addAll(host.clients().node().list());
         } else {
             throw new Refusal(Errors.SYNTAX);
         }
-        return report(found);
+        String own = report(found).text();
+        // The clients of a node that does not answer are left out.
+        return ClientNodes.withOthers(
+                host,
+                execution,
+                execution.arguments(),
+                others -> new Reply.Verbatim(
+                        "txt",
+                        others.stream()
+                                .map(each -> each instanceof Reply.Verbatim list ? list.text() : "")
+                                .collect(Collectors.joining("", own, ""))));
     }
 
-    private static Reply report(List<ClientConnection> clients) {
+    private static Reply.Verbatim report(List<ClientConnection> clients) {
         return new Reply.Verbatim(
                 "txt",
                 clients.stream().map(client -> ClientLine.of(client) + "\n").collect(Collectors.joining()));
@@ -286,7 +298,8 @@ final class ClientCommands {
             ClientConnection found = host.clients().node().list().stream()
                     .filter(client -> client.state().address().equals(address))
                     .findFirst()
-                    .orElseThrow(() -> new Refusal("ERR No such client"));
+                    .orElse(null);
+            if (found == null) return killElsewhere(execution);
             return kill(execution, self, List.of(found)) ? new Reply.Closing(Reply.OK) : Reply.OK;
         }
         var filter = ClientFilter.parse(
@@ -296,8 +309,34 @@ final class ClientCommands {
         List<ClientConnection> found = host.clients().node().list().stream()
                 .filter(client -> filter.fits(client, self))
                 .toList();
-        Reply count = Reply.integer(found.size());
-        return kill(execution, self, found) ? new Reply.Closing(count) : count;
+        boolean isClosing = kill(execution, self, found);
+        Function<List<Reply>, Reply> total = others -> {
+            Reply count = errorOr(others, Reply.integer(found.size() + sum(others)));
+            return isClosing ? new Reply.Closing(count) : count;
+        };
+        return filter.id().isPresent()
+                ? total.apply(List.of())
+                : ClientNodes.withOthers(host, execution, execution.arguments(), total);
+    }
+
+    /// The old form of `KILL`, for an address that no client of this node has.
+    private Reply killElsewhere(Execution execution) {
+        byte[][] request = {execution.argument(0), execution.argument(1), {'A', 'D', 'D', 'R'}, execution.argument(2)};
+        return ClientNodes.withOthers(
+                host,
+                execution,
+                request,
+                others -> sum(others) > 0 ? Reply.OK : errorOr(others, Reply.error("ERR No such client")));
+    }
+
+    private static long sum(List<Reply> counts) {
+        return counts.stream()
+                .mapToLong(each -> each instanceof Reply.Int(long count) ? count : 0)
+                .sum();
+    }
+
+    private static Reply errorOr(List<Reply> others, Reply otherwise) {
+        return others.stream().filter(Reply.Error.class::isInstance).findFirst().orElse(otherwise);
     }
 
     /// @param self the calling client; null if it belongs to another node
@@ -323,12 +362,16 @@ final class ClientCommands {
         }
         Pause.Scope wanted = scope;
         execution.effect(() -> host.onAll(its -> its.clients().pause().begin(wanted, millis)));
-        return Reply.OK;
+        return onOthersToo(execution);
     }
 
     private Reply unpause(Execution execution) {
         execution.effect(() -> host.onAll(its -> its.clients().pause().end()));
-        return Reply.OK;
+        return onOthersToo(execution);
+    }
+
+    private Reply onOthersToo(Execution execution) {
+        return ClientNodes.withOthers(host, execution, execution.arguments(), others -> errorOr(others, Reply.OK));
     }
 
     private Reply unblock(Execution execution, Totals all) {

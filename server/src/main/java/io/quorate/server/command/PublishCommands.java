@@ -173,7 +173,7 @@ final class PublishCommands {
                 confirmations.add(subscriptions().subscribe(client.subscriber(), kind, execution.argument(i)));
             }
         });
-        return new Reply.Sequence(confirmations);
+        return whenCounted(execution, new Reply.Sequence(confirmations));
     }
 
     private Reply unsubscribe(Execution execution, Kind kind) {
@@ -186,7 +186,15 @@ final class PublishCommands {
                 confirmations.add(subscriptions().unsubscribe(client.subscriber(), kind, execution.argument(i)));
             }
         });
-        return new Reply.Sequence(confirmations);
+        return whenCounted(execution, new Reply.Sequence(confirmations));
+    }
+
+    /// Delays confirmations until `PUBLISH` and `PUBSUB` count the change on every node. A transaction does not wait.
+    private Reply whenCounted(Execution execution, Reply confirmations) {
+        if (!execution.isAlone() || host.wholeCluster().isEmpty()) return confirmations;
+        Reply.Later later = Reply.Later.passed();
+        execution.effect(() -> exchange().whenCounted(() -> later.complete(confirmations)));
+        return later;
     }
 
     // ---- Messages ----

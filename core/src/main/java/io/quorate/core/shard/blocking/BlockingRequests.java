@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Commands that wait for data in their keys, such as `BLPOP`: serves them in order, and ends them in time.
 ///
 /// [KeyWaits] has the lines. If another node leads the keys, a request waits on both nodes: in [ForwardedWaits] on that
-/// of its client, and in [RemoteWaiters] on the leader.
+/// of its client, and in [RemoteWaiters] on the leader. A pop over several partitions takes [Turns].
 public final class BlockingRequests implements PartitionObserver {
     private static final Reply UNBLOCKED = Reply.error("UNBLOCKED client unblocked via CLIENT UNBLOCK");
 
@@ -44,6 +44,7 @@ public final class BlockingRequests implements PartitionObserver {
     private final PresenceChecks checks = new PresenceChecks();
     private final RemoteWaiters remote;
     private final ForwardedWaits forwarded;
+    private final Turns turns;
     /// Time when the timer for the first timeout is due; [Long#MAX_VALUE] if there is none.
     private long timerDueNanos = Long.MAX_VALUE;
     /// Numbers the timers: only the newest runs.
@@ -57,13 +58,19 @@ public final class BlockingRequests implements PartitionObserver {
         pollNanos = env.monotonicNanos();
         scheduler = shard.scheduler();
         keyWaits = new KeyWaits(
-                partition -> partition < 0 ? 0 : forwarding.leaders().epochOf(partition));
+                partition -> partition < 0 ? 0 : forwarding.leaders().epochOf(partition),
+                (request, row) -> turns().isAtLeader(request, row));
+        turns = new Turns(shard, this, keyWaits);
         remote = new RemoteWaiters(shard, this, keyWaits, checks);
         forwarded = new ForwardedWaits(shard, this, forwarding);
     }
 
     public KeyWaits keyWaits() {
         return keyWaits;
+    }
+
+    public Turns turns() {
+        return turns;
     }
 
     public RemoteWaiters remote() {
@@ -124,6 +131,7 @@ public final class BlockingRequests implements PartitionObserver {
             KeyWaits.Wait wait = keyWaits.await(request, Objects.requireNonNull(state.blocked), env.monotonicNanos());
             if (state.isForwarded) keyWaits.stepAside(wait); // its place is in the leader's line
             else if (shard.rules().hold(Rule.WAITER_FOLLOWS_KEYS)) keyWaits.stepBack(wait);
+            if (wait.rows().stream().anyMatch(row -> turns.isAtLeader(request, row))) turns.waits.waits(wait);
             Reply answer = wait.answer();
             if (answer != null) env.schedule(0, () -> end(wait, answer));
             else setTimer();
@@ -138,22 +146,27 @@ public final class BlockingRequests implements PartitionObserver {
         List<Key> keys = request.isExec()
                 ? MultiState.writtenKeys(request)
                 : request.invocation().keys();
-        boolean isHeld =
-                checks.holdsUp(request, keys) || !state.hasGivenWay && keyWaits.holdsUp(request.connection(), keys);
+        boolean isHeld = checks.holdsUp(request, keys)
+                || turns.guests.holdsUp(request)
+                || !state.hasGivenWay && keyWaits.holdsUp(request.connection(), keys);
         state.hasGivenWay |= isHeld;
         return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
     }
 
     /// True while a waiter is about to take data, which other requests must not see meanwhile.
     public boolean isAnyTaking() {
-        return !checks.isEmpty() || keyWaits.isAnyReading();
+        return !checks.isEmpty() || keyWaits.isAnyReading() || turns.guests.isAnyTaking();
     }
 
     /// Learns that any request waits for a reason; null if it has run or ended.
     public void waits(Request request, @Nullable WaitReason reason) {
         KeyWaits.Wait wait = BlockingState.waitOf(request);
-        if (wait != null && reason == null) keyWaits.leave(request);
-        else if (wait != null) keyWaits.reads(wait, reason == WaitReason.ROWS);
+        if (wait != null && reason == null) {
+            keyWaits.leave(request);
+            turns.waits.leave(wait);
+        } else if (wait != null) {
+            keyWaits.reads(wait, reason == WaitReason.ROWS);
+        }
         scheduler.wakeSoon(keyWaits.released());
     }
 
@@ -200,6 +213,8 @@ public final class BlockingRequests implements PartitionObserver {
         keyWaits.mayHaveData(keyWaits.outdated(shard.partitions().version())).forEach(this::runAgain);
         keyWaits.mayHaveData(remote.backInReach()).forEach(this::runAgain);
         poll();
+        turns.waits.tick(env.monotonicNanos());
+        turns.guests.tick(env.monotonicNanos());
         serveKeys();
     }
 
@@ -209,7 +224,8 @@ public final class BlockingRequests implements PartitionObserver {
         serveKeys();
     }
 
-    /// Looks for the data of requests over several partitions: the news of a change may be lost with a leader.
+    /// Looks for the data of requests over several partitions that take no turns: the news of a change may be lost with
+    /// a leader.
     private void poll() {
         long now = env.monotonicNanos();
         if (now - pollNanos < 0) return;

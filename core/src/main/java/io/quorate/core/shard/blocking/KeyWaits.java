@@ -16,10 +16,12 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +38,13 @@ public final class KeyWaits {
     /// Another node ends the waits of its own clients. This node does so if it has not heard of that for so long.
     private static final long ELSEWHERE_MORE_NANOS = 10_000_000_000L;
 
-    /// A waiting request with its place in the lines of its keys.
+    /// A waiting request with its place in the lines of its keys, or the place of a guest ([Guests]).
     static final class Wait {
         private final long place;
-        private final Connection connection;
-        private Request request;
+        /// Null for a guest.
+        private @Nullable Request request;
+        /// Has a guest run; null for a request.
+        private @Nullable Runnable offer;
         private final Reply.Blocked blocked;
         private int partition;
         private final long deadlineNanos;
@@ -61,27 +65,41 @@ public final class KeyWaits {
 
         private Wait(long place, Request request, Reply.Blocked blocked, long nowNanos) {
             this.place = place;
-            connection = request.connection();
             this.request = request;
             this.blocked = blocked;
             partition = request.target().number();
-            long more = connection.kind() == Connection.Kind.REMOTE ? ELSEWHERE_MORE_NANOS : 0;
+            long more = request.connection().kind() == Connection.Kind.REMOTE ? ELSEWHERE_MORE_NANOS : 0;
             long nanosMax = Long.MAX_VALUE - Math.max(0, nowNanos) - more;
             boolean isForEver = blocked.timeoutMillis() == 0 || blocked.timeoutMillis() >= nanosMax / NANOS_PER_MILLI;
             deadlineNanos = isForEver ? Long.MAX_VALUE : nowNanos + blocked.timeoutMillis() * NANOS_PER_MILLI + more;
         }
 
+        private Wait(long place, Reply.Blocked blocked, Runnable offer) {
+            this.place = place;
+            this.blocked = blocked;
+            this.offer = offer;
+            deadlineNanos = Long.MAX_VALUE;
+        }
+
         Connection connection() {
-            return connection;
+            return request().connection();
         }
 
         Request request() {
-            return request;
+            return Objects.requireNonNull(request);
         }
 
         /// False once the request has ended.
         boolean isCurrent() {
             return equals(BlockingState.waitOf(request));
+        }
+
+        boolean isRunning() {
+            return isRunning;
+        }
+
+        int type() {
+            return blocked.type();
         }
 
         /// Learns that the request runs again now.
@@ -113,7 +131,7 @@ public final class KeyWaits {
             return deadlineNanos <= nowNanos;
         }
 
-        private long place() {
+        long place() {
             return place;
         }
 
@@ -177,6 +195,7 @@ public final class KeyWaits {
 
     private final SortedMap<Integer, Group> groups = new TreeMap<>();
     private final IntToLongFunction epochs;
+    private final BiPredicate<Request, RowKey> isElsewhere;
     private long lastPlace;
     /// Counts the times that keys got data.
     private long lastMoment;
@@ -184,7 +203,9 @@ public final class KeyWaits {
     private boolean isServing;
 
     /// @param epochs the newest epoch of each partition: `RemoteLeaders#epochOf`
-    KeyWaits(IntToLongFunction epochs) {
+    /// @param isElsewhere see [Turns#isAtLeader]
+    KeyWaits(IntToLongFunction epochs, BiPredicate<Request, RowKey> isElsewhere) {
+        this.isElsewhere = isElsewhere;
         this.epochs = epochs;
     }
 
@@ -196,17 +217,29 @@ public final class KeyWaits {
         if (wait == null) {
             wait = new Wait(++lastPlace, request, blocked, nowNanos);
             BlockingState.of(request).keyWait = wait;
-            for (byte[] row : blocked.rows()) join(wait, new RowKey(row), blocked.type());
+            stepBack(wait);
             if (wait.deadlineNanos < Long.MAX_VALUE) deadlines.add(wait);
             enter(wait);
         } else if (wait.partition != request.target().number()) {
             // The keys have moved to another partition meanwhile.
             exit(wait);
             wait.partition = request.target().number();
+            if (request.target().spans() && !wait.lines.isEmpty()) {
+                leaveLines(wait);
+                stepBack(wait);
+            }
             enter(wait);
         }
         goOnBehind(wait);
         return wait;
+    }
+
+    /// The next place, for a guest. It enters its lines with [#stepBack].
+    ///
+    /// @param offer runs when its turn has come; the lines then wait for [#passOver] or [#stepAside]
+    Wait guest(List<RowKey> rows, int type, Runnable offer) {
+        List<byte[]> heads = rows.stream().map(RowKey::bytes).toList();
+        return new Wait(++lastPlace, new Reply.Blocked(heads, type, 0, Reply.NULL, new byte[0][]), offer);
     }
 
     private void enter(Wait wait) {
@@ -214,7 +247,7 @@ public final class KeyWaits {
         if (group == null) {
             group = new Group();
             group.epoch = epochs.applyAsLong(wait.partition);
-            group.version = wait.request.target().version();
+            group.version = wait.request().target().version();
             groups.put(wait.partition, group);
         }
         group.waits.put(wait.place, wait);
@@ -240,7 +273,7 @@ public final class KeyWaits {
 
     /// Continues a wait with the same request, which another node has sent again.
     void resume(Wait wait, Request request) {
-        BlockingState.of(wait.request).keyWait = null;
+        BlockingState.of(wait.request()).keyWait = null;
         wait.request = request;
         BlockingState.of(request).keyWait = wait;
         wait.runs();
@@ -260,7 +293,8 @@ public final class KeyWaits {
     /// Returns a request to its lines, if it has left them.
     void stepBack(Wait wait) {
         if (!wait.lines.isEmpty()) return;
-        for (byte[] row : wait.blocked.rows()) join(wait, new RowKey(row), wait.blocked.type());
+        for (RowKey row : wait.rows())
+            if (wait.request == null || !isElsewhere.test(wait.request, row)) join(wait, row, wait.type());
     }
 
     /// Takes the requests of a partition out of their lines whose run has lasted since the last call, with all that
@@ -357,7 +391,10 @@ public final class KeyWaits {
     private boolean isTaken(Key key, Connection connection) {
         for (Line line : lines.getOrDefault(key.head(), List.of())) {
             Wait last = line.last;
-            if (line.hasData && last != null && last.isReading && !last.connection.equals(connection)) return true;
+            if (line.hasData
+                    && last != null
+                    && last.isReading
+                    && !last.connection().equals(connection)) return true;
         }
         return false;
     }
@@ -417,6 +454,15 @@ public final class KeyWaits {
         for (Line line : lines.getOrDefault(row, List.of())) wrote(List.of(line), line.type);
     }
 
+    /// Makes the lines of a key ready that was found to have a value of a type.
+    void hasData(RowKey head, int type) {
+        wrote(
+                lines.getOrDefault(head, List.of()).stream()
+                        .filter(line -> line.type == type)
+                        .toList(),
+                type);
+    }
+
     /// Learns that a key of another node does not exist now: the rest of its line need not run.
     public void foundEmpty(RowKey head) {
         for (Line line : lines.getOrDefault(head, List.of()))
@@ -443,7 +489,8 @@ public final class KeyWaits {
     /// True if the request of a client waits for a lock.
     public boolean isInLine(RowKey lock, Caller caller) {
         return lines.getOrDefault(lock, List.of()).stream()
-                .anyMatch(line -> line.waits.values().stream().anyMatch(wait -> wait.connection.equals(caller)));
+                .anyMatch(line -> line.waits.values().stream()
+                        .anyMatch(wait -> wait.connection().equals(caller)));
     }
 
     /// @param type of the key's new value; `ANY_CHANGE` if it was deleted
@@ -510,7 +557,9 @@ public final class KeyWaits {
             }
             line.last = next;
             next.moment = line.moment;
-            return next;
+            if (next.offer == null) return next;
+            next.runs();
+            next.offer.run();
         }
         return null;
     }

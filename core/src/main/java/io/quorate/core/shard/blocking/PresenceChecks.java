@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// Waiting requests of other nodes that have data, until their node confirms that their clients are still there.
 ///
 /// A pop is never undone, so the leader asks first (`Client#isPresent`). Other requests for the same keys wait for
-/// that round trip, or they would take the data.
+/// that round trip, or they would take the data. [Guests] holds requests up in the same way, for its offers.
 final class PresenceChecks {
     /// The checks under way for one key, and the connections that wait for them.
     private static final class Hold {
@@ -76,7 +76,11 @@ final class PresenceChecks {
 
     /// True for reads, and for quick commands that need memory, such as `LPUSH`, `ZADD` and `XADD`.
     private static boolean takesNothing(Command command) {
-        return command.is(Command.Flag.READONLY) || command.is(Command.Flag.DENYOOM) && command.is(Command.Flag.FAST);
+        return command.is(Command.Flag.READONLY) || onlyAdds(command);
+    }
+
+    static boolean onlyAdds(Command command) {
+        return command.is(Command.Flag.DENYOOM) && command.is(Command.Flag.FAST);
     }
 
     /// Removes and returns the connections whose keys have no check under way any more.

@@ -46,6 +46,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -372,14 +373,16 @@ final class SpanningRequest implements RowSource {
     /// Frees the keys of a run that has found no data, and has their leaders tell this node of the next change.
     ///
     /// @param empty takes each key that does not exist
-    void block(Reply.Blocked wait, Consumer<RowKey> empty) {
+    /// @param hasTurn true for the keys whose leaders have the request run by themselves
+    void block(Reply.Blocked wait, Consumer<RowKey> empty, Predicate<RowKey> hasTurn) {
         blocked = wait;
         RemoteRows its = Objects.requireNonNull(rows);
         Map<Integer, List<RowKey>> awaited = new TreeMap<>();
         for (byte[] bytes : wait.rows()) {
             var row = new RowKey(bytes);
-            awaited.computeIfAbsent(its.partitionOf(row), _ -> new ArrayList<>())
-                    .add(row);
+            if (!hasTurn.test(row))
+                awaited.computeIfAbsent(its.partitionOf(row), _ -> new ArrayList<>())
+                        .add(row);
             if (its.isAbsent(row)) empty.accept(row);
         }
         Objects.requireNonNull(attempt).releaseFor(awaited, its.terms().demand());

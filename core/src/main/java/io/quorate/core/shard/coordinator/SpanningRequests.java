@@ -170,7 +170,11 @@ public final class SpanningRequests implements Holder {
         if (reply instanceof Reply.Continued(Continuation rest))
             return of(request).build(execution, rest);
         if (!(reply instanceof Reply.Blocked blocked)) return of(request).commit(execution, answer);
-        of(request).block(blocked, blocking.keyWaits()::foundEmpty);
+        of(request)
+                .block(
+                        blocked,
+                        blocking.keyWaits()::foundEmpty,
+                        row -> blocking.turns().isAtLeader(request, row));
         return answer.get();
     }
 

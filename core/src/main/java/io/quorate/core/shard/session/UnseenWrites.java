@@ -40,8 +40,11 @@ public final class UnseenWrites {
         Position version = receipt.version();
         if (mayWrite) {
             if (version.epoch() == 0 || PartitionId.of(partition).isLeaderless()) return;
-            if (write == null) byPartition.put(partition, write = new Write(version));
-            else if (version.compareTo(write.position) > 0) write.position = version;
+            if (write == null) {
+                write = new Write(version);
+                byPartition.put(partition, write);
+            }
+            if (version.compareTo(write.position) > 0) write.position = version;
             postpone(write);
         } else if (write != null && write.asked != null) {
             if (!write.asked.equals(receipt.answeredBy())) postpone(write);

@@ -44,6 +44,7 @@ public final class TransactionSimulation {
         tests.put(Rule.BUILT_AT_HOME, "SpanningBuildStoryTest.noIntentNamesThePieces");
         tests.put(Rule.CHANGE_RESTARTS_BUILD, "SpanningBuildStoryTest.aFlushOnEitherSideRestartsTheBuild");
         tests.put(Rule.WRITER_AWAITS_BUILD, "SpanningBuildStoryTest.aBuildEndsBesideASteadyWriter");
+        tests.put(Rule.WAITERS_TAKE_TURNS, "TurnStoryTest.aStoryFailsWithoutItsRule");
         tests.put(Rule.CUT_PAUSES_ALL, "TransactionStoryTest.aCutHasNoEffectWithoutItsCause");
         tests.put(Rule.REPLY_AWAITS_STAMP, "CommitWaitStoryTest.aLaterWriteHasTheHigherStamp");
         tests.put(
