@@ -11,6 +11,7 @@ import io.quorate.sim.cluster.log.ClusterSimulation;
 import io.quorate.sim.cluster.moves.MoveSimulation;
 import io.quorate.sim.cluster.once.OnceSimulation;
 import io.quorate.sim.cluster.outage.OutageSimulation;
+import io.quorate.sim.cluster.programs.ProgramSimulation;
 import io.quorate.sim.cluster.quorum.QuorumSimulation;
 import io.quorate.sim.cluster.session.SessionSimulation;
 import io.quorate.sim.cluster.tables.TableSimulation;
@@ -38,6 +39,7 @@ enum Storm {
     SESSION,
     TRANSACTIONS,
     MOVES,
+    PROGRAMS,
     CLOCKS,
     OUTAGE,
     ADMIN,
@@ -89,6 +91,7 @@ enum Storm {
             case SESSION -> SessionSimulation.run(seed);
             case TRANSACTIONS -> TransactionSimulation.run(seed);
             case MOVES -> MoveSimulation.run(seed);
+            case PROGRAMS -> ProgramSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
             case ADMIN -> AdminSimulation.run(seed);

@@ -11,6 +11,7 @@ import io.quorate.sim.cluster.log.ClusterSimulation;
 import io.quorate.sim.cluster.moves.MoveSimulation;
 import io.quorate.sim.cluster.once.OnceSimulation;
 import io.quorate.sim.cluster.outage.OutageSimulation;
+import io.quorate.sim.cluster.programs.ProgramSimulation;
 import io.quorate.sim.cluster.quorum.QuorumSimulation;
 import io.quorate.sim.cluster.session.SessionSimulation;
 import io.quorate.sim.cluster.tables.TableSimulation;
@@ -92,6 +93,13 @@ public enum Profile {
             MoveSimulation.UNIT_TESTED,
             MoveSimulation::run,
             MoveSimulation::runWithout),
+    /// A cluster that must answer generated programs as one Redis does.
+    PROGRAMS(
+            ProgramSimulation.RULES,
+            ProgramSimulation.RARE_EVENTS,
+            Map.of(),
+            ProgramSimulation::run,
+            ProgramSimulation::runWithout),
     /// A cluster that loses nodes for good, so that tables lose their majority.
     OUTAGE(
             OutageSimulation.RULES,

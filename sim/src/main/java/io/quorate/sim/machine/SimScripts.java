@@ -21,6 +21,7 @@ import java.util.TreeMap;
 ///
 /// Each line of a script is a command. In it `K1` stands for the first key, and `A1` for the first argument. The script
 /// returns the last reply, or the first error. The line `SLOW` takes longer than a turn of the shard's thread.
+/// A line that begins with `--` is a comment, as in Lua.
 public final class SimScripts implements Interpreter {
     /// Time after which other requests are refused while a slow script runs.
     public static final Duration PATIENCE = Duration.ofMillis(100);
@@ -51,6 +52,7 @@ public final class SimScripts implements Interpreter {
     private Reply run(byte[] code, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
         Reply last = Reply.NULL;
         for (String line : new String(code, StandardCharsets.UTF_8).split("\n", -1)) {
+            if (line.startsWith("--")) continue;
             if (line.equals("SLOW")) {
                 aside.look();
                 continue;
@@ -67,11 +69,10 @@ public final class SimScripts implements Interpreter {
         byte[][] words = new byte[texts.length][];
         for (int i = 0; i < texts.length; i++) {
             String text = texts[i];
-            words[i] = switch (text) {
-                case "K1", "K2" -> keys.get(text.charAt(1) - '1');
-                case "A1" -> arguments.getFirst();
-                default -> text.getBytes(StandardCharsets.UTF_8);
-            };
+            int index = text.length() == 2 ? "123456789".indexOf(text.charAt(1)) : -1;
+            if (index >= 0 && text.charAt(0) == 'K') words[i] = keys.get(index);
+            else if (index >= 0 && text.charAt(0) == 'A') words[i] = arguments.get(index);
+            else words[i] = text.getBytes(StandardCharsets.UTF_8);
         }
         return words;
     }

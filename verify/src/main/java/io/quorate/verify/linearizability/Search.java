@@ -136,7 +136,7 @@ final class Search<S, O, R> {
             configuration.ended++;
             return true;
         }
-        if (isPlaced(configuration, move)) return false;
+        if (isPlaced(configuration, move) || isEarly(configuration, move)) return false;
         int twin = twins[move];
         if (twin != NOTHING && isUnderWay(configuration, twin) && !isPlaced(configuration, twin)) return false;
         S state = states.get(configuration.state);
@@ -158,7 +158,7 @@ final class Search<S, O, R> {
         while (configuration.ended < ending) {
             S state = states.get(configuration.state);
             for (int call : underWay[configuration.ended]) {
-                if (isOptional(call) || isPlaced(configuration, call)) continue;
+                if (isOptional(call) || isPlaced(configuration, call) || isEarly(configuration, call)) continue;
                 R result = results.get(call).orElseThrow();
                 O operation = operations.get(call);
                 if (model.isObservation(state, operation, result) && model.allows(state, operation, result)) {
@@ -171,6 +171,17 @@ final class Search<S, O, R> {
             configuration.ended++;
         }
         return true;
+    }
+
+    /// True if a call [follows][Model#follows] one that is in progress, and not placed yet.
+    private boolean isEarly(Configuration configuration, int call) {
+        int client = calls.get(call).client();
+        for (int other : underWay[configuration.ended]) {
+            if (other == call || calls.get(other).client() != client) continue;
+            if (isOptional(other) || isPlaced(configuration, other)) continue;
+            if (model.follows(operations.get(call), operations.get(other))) return true;
+        }
+        return false;
     }
 
     private boolean isOptional(int call) {

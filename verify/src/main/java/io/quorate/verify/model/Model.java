@@ -32,6 +32,13 @@ public interface Model<S, O, R> {
         return false;
     }
 
+    /// True if an operation must take effect after another one of the same client, although it was invoked before that
+    /// one returned, as in a pipeline. Asked only if `earlier` has a result. An operation that follows another one,
+    /// or is followed, must not be equal to any other operation of its history.
+    default boolean follows(O later, O earlier) {
+        return false;
+    }
+
     /// A condition that all states meet if all these results are right, so that the search can turn back early. Tested
     /// only on states that follow one that has met it.
     ///

@@ -29,7 +29,9 @@ final class BruteForce {
     private static <S, O, R> boolean mayComeFirst(
             Model<S, O, R> model, S state, Call<O, R> first, List<Call<O, R>> left) {
         for (var other : left) {
-            if (other.outcome() instanceof Completed<R> && other.precedes(first)) return false;
+            if (!(other.outcome() instanceof Completed<R>)) continue;
+            if (other.precedes(first)) return false;
+            if (other.client() == first.client() && model.follows(first.operation(), other.operation())) return false;
         }
         return !(first.outcome() instanceof Completed<R>(long _, R result))
                 || model.allows(state, first.operation(), result);

@@ -3,14 +3,17 @@ package io.quorate.verify.linearizability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.verify.history.Call;
+import io.quorate.verify.history.History;
 import io.quorate.verify.history.Outcome.Completed;
 import io.quorate.verify.history.Outcome.Unknown;
 import io.quorate.verify.linearizability.Verdict.Linearizable;
 import io.quorate.verify.linearizability.Verdict.Violation;
+import io.quorate.verify.model.Model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,6 +37,59 @@ class BruteForceTest {
     @MethodSource("workloads")
     void theVerdictIsThatOfTheDefinition(Workload<?, ?, ?> workload) {
         compare(workload);
+    }
+
+    /// Clients send writes and reads of a register without waiting for replies. Some follow the earlier ones.
+    @Test
+    void theVerdictOnPipelinesIsThatOfTheDefinition() {
+        var model = new Pipelined();
+        int violations = 0;
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            var random = new SplittableRandom(seed);
+            var history = new History<Step, Integer>();
+            for (int number = 0; number < 6; number++) {
+                var step = new Step(number, random.nextBoolean() ? random.nextInt(3) : -1, random.nextInt(4) > 0);
+                var call = history.invoke(random.nextInt(2), "key", step, 10L * number);
+                if (random.nextInt(8) > 0)
+                    history.complete(call, random.nextInt(3), 10L * (number + random.nextInt(6)) + number + 1);
+            }
+            boolean expected = BruteForce.isLinearizable(model, history.calls());
+            assertThat(Linearizability.check(model, history))
+                    .as("seed %d: %s", seed, history.calls())
+                    .isInstanceOf(expected ? Linearizable.class : Violation.class);
+            if (!expected) violations++;
+        }
+        assertThat(violations).isBetween(HISTORIES / 10, HISTORIES * 9 / 10);
+    }
+
+    /// @param written -1 for a read
+    private record Step(int number, int written, boolean isOrdered) {}
+
+    private static final class Pipelined implements Model<Integer, Step, Integer> {
+        @Override
+        public Integer initial() {
+            return 0;
+        }
+
+        @Override
+        public Integer after(Integer state, Step step) {
+            return step.written() < 0 ? state : step.written();
+        }
+
+        @Override
+        public boolean allows(Integer state, Step step, Integer result) {
+            return step.written() >= 0 || state.equals(result);
+        }
+
+        @Override
+        public boolean isObservation(Integer state, Step step, Integer result) {
+            return step.written() < 0;
+        }
+
+        @Override
+        public boolean follows(Step later, Step earlier) {
+            return later.isOrdered() && earlier.number() < later.number();
+        }
     }
 
     private static <S, O, R> void compare(Workload<S, O, R> workload) {

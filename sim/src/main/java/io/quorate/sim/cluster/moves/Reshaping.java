@@ -48,6 +48,9 @@ public final class Reshaping implements ClusterWorkload {
             "pages",
             "quota",
             "stamped",
+            "hashed",
+            "single",
+            "sorted",
             SaltWorkload.TABLE);
 
     private static final List<String> DIVISIONS =

@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Reply;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.commitlog.CommitLog;
@@ -24,6 +25,8 @@ import io.quorate.core.node.Node;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.publish.Exchange;
+import io.quorate.core.publish.Kind;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
 import io.quorate.core.rule.Rules;
@@ -125,6 +128,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                 .services(life(), files, () -> users.present().accounts(), settings.rules());
         List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS));
         commands.addAll(new TableCommands(() -> shards.get(number).node().tables()).commands());
+        commands.add(publishing(services.exchange()));
         Machine.Drive drive = machine.drive(number);
         var runtime = new NodeRuntime(
                 new NodeRuntime.Settings(
@@ -148,6 +152,28 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         runtime.shard().longScript().refuseOthersAfter(SimScripts.PATIENCE);
         if (shardEnv instanceof SteadyShardEnv steady) steady.look(runtime);
         return new SimShard(runtime, services);
+    }
+
+    /// `PUBLISH`, as the server declares it.
+    private static Command publishing(Exchange exchange) {
+        return Command.named("publish")
+                .arity(3)
+                .flags(
+                        Command.Flag.PUBSUB,
+                        Command.Flag.LOADING,
+                        Command.Flag.STALE,
+                        Command.Flag.MAY_REPLICATE,
+                        Command.Flag.FAST)
+                .group("pubsub")
+                .since("2.0.0")
+                .summary("Posts a message to a channel.")
+                .does(execution -> {
+                    byte[] channel = execution.argument(1);
+                    byte[] payload = execution.argument(2);
+                    Client client = ((Connection) execution.caller()).client();
+                    execution.effect(() -> exchange.publish(client.origin(), Kind.CHANNEL, channel, payload));
+                    return Reply.integer(exchange.receivers(Kind.CHANNEL, channel));
+                });
     }
 
     /// A node with empty disks that runs this program.

@@ -6,6 +6,7 @@ import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,8 +33,13 @@ public final class OpenConnection implements Client {
     /// @param line words with blanks between them; `~` stands for a blank within a word
     /// @param then takes the reply, unless the connection or its process ends before
     public void send(String line, Consumer<Reply> then) {
-        byte[][] words = Stream.of(line.split(" ", -1))
-                .map(word -> word.replace('~', ' ').getBytes(StandardCharsets.ISO_8859_1))
+        send(Stream.of(line.split(" ", -1)).map(word -> word.replace('~', ' ')).toList(), then);
+    }
+
+    /// As above, with the request as its words.
+    public void send(List<String> request, Consumer<Reply> then) {
+        byte[][] words = request.stream()
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toArray(byte[][]::new);
         awaited.add(then);
         use(open -> shard.shard().receive(open, words));

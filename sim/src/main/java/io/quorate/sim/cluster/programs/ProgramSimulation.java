@@ -1,0 +1,66 @@
+package io.quorate.sim.cluster.programs;
+
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.moves.MoreShards;
+import io.quorate.sim.cluster.moves.Reshaping;
+import io.quorate.sim.cluster.node.Convergence;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.transactions.CommitFaults;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.SeedResult;
+import java.util.List;
+
+/// Runs seeds of a cluster that must answer generated programs as one Redis does. The seed draws the tables, the
+/// shards, the node of each connection, and whether keys move meanwhile.
+public final class ProgramSimulation {
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = List.of(
+            ProgramWorkload.EXPLAINED,
+            ProgramWorkload.UNCERTAIN,
+            ProgramWorkload.WHOLE_DATABASE,
+            ProgramRun.REACTED,
+            MoreShards.RAISED,
+            Reshaping.RELOCATED,
+            Reshaping.SPLIT);
+
+    /// The rules that this simulation tests.
+    public static final List<Rule> RULES = List.of();
+
+    private static final long STORM_NANOS_MIN = 20_000_000_000L;
+
+    /// Time in which a cluster forms, and creates its tables.
+    private static final long HEAD_START_NANOS = 4_000_000_000L;
+
+    private ProgramSimulation() {}
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> cluster(run, run.faults().in(rules), seed))
+                .run(STORM_NANOS_MIN, 0);
+    }
+
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
+        Chance chance = run.chance().split();
+        boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, seed);
+        var cluster = new NodeCluster(run, rules);
+        if (gainsShards) cluster.with(new MoreShards(run));
+        if (gainsShards || chance.oneIn(2)) cluster.with(new Reshaping(run));
+        cluster.with(new Convergence(run))
+                .with(new ProgramWorkload(run, 3, true))
+                .with(() -> run.runUntil(HEAD_START_NANOS));
+        return chance.oneIn(3) ? cluster.with(new CommitFaults(run)) : cluster;
+    }
+}

@@ -1,0 +1,306 @@
+package io.quorate.sim.program;
+
+import io.quorate.core.command.Reply;
+import io.quorate.sim.program.OneRedis.Operation;
+import io.quorate.sim.program.OneRedis.Result;
+import io.quorate.verify.history.History;
+import io.quorate.verify.linearizability.Linearizability;
+import io.quorate.verify.linearizability.Verdict;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The requests, replies and messages of one run of a [Program], in the order in which they happened.
+///
+/// [#check] demands one serial order of the requests in which a single Redis gives all replies. In that order:
+///
+/// - A request takes effect between its sending and its reply, and before any of its messages arrives.
+/// - A request follows the answered requests before it on its connection, as far as the [Order] says.
+/// - A refused request has no place. An uncertain one may have any later place, or none.
+///
+/// Messages may be lost. Those of a connection arrive in their order, and at most once.
+///
+/// Not thread-safe. Record a request before it is sent, and a reply or a message after it has come.
+public final class Transcript {
+    /// The values of `pipeline-order`.
+    public enum Order {
+        /// A request follows all earlier ones.
+        CONNECTION,
+        /// A request follows earlier ones that use one of its keys. A message follows earlier writes and messages.
+        KEY
+    }
+
+    /// The result of a check.
+    public sealed interface Finding {
+        /// A single Redis could have given these replies.
+        record Explained() implements Finding {}
+
+        /// The search gave up, so nothing is known. That takes many uncertain writes.
+        record Undecided() implements Finding {}
+
+        /// No single Redis behaves like this.
+        ///
+        /// @param report the reason, and all requests with their replies
+        record Wrong(String report) implements Finding {}
+    }
+
+    /// The beginnings of the errors that faults cause, and that promise that nothing was done.
+    private static final List<String> REFUSALS = List.of(
+            "-TRYAGAIN", "-CLUSTERDOWN", "-MISCONF", "-BUSY", "-NOQUORUM", "-OVERLOADED", "-ERR cannot read the data");
+
+    private static final String DISCARDED = "-EXECABORT Transaction discarded because of: ";
+
+    private static final List<String> KEYSPACE = List.of("KEYS", "SCAN", "DBSIZE", "RANDOMKEY", "FLUSHDB");
+
+    private static final List<String> NO_WRITES = List.of(
+            ("GET MGET EXISTS TYPE LLEN LRANGE SCARD SISMEMBER SMEMBERS HGET HLEN HGETALL ZSCORE ZCARD ZRANGE KEYS SCAN"
+                            + " DBSIZE RANDOMKEY PUBLISH WATCH INFO CLIENT CONFIG SCRIPT WAIT")
+                    .split(" ", -1));
+
+    /// Bounds the memory of a search: the elements and keys of all its states together.
+    private static final int SEARCHED_ELEMENTS_MAX = 100_000_000;
+
+    private static final int STATES_MAX = 50_000;
+
+    /// A request that was sent.
+    public final class Sent {
+        private final int number = requests.size();
+        private final long sentAt = ++now;
+        private final int connection;
+        private final Request request;
+        private final int lineCount;
+        private final Set<String> keys = new TreeSet<>();
+        private final List<String> messages = new ArrayList<>();
+        private final List<Answer> answers = new ArrayList<>();
+        private final @Nullable Sent watch;
+        private Order order;
+        private long answeredAt = Long.MAX_VALUE;
+
+        private Sent(int connection, Request request, Order order) {
+            this.connection = connection;
+            this.request = request;
+            this.order = order;
+            lineCount = request instanceof Request.Multi multi ? multi.parts().size() + 2 : 1;
+            watch = request instanceof Request.Multi multi && multi.isWatched() ? watches.remove(connection) : null;
+            if (watch != null) keys.addAll(watch.keys);
+            request.commands().forEach(command -> {
+                if (command.name().equals("PUBLISH"))
+                    messages.add(command.words().getLast());
+                else command.words().stream().filter(Transcript.this::isKey).forEach(keys::add);
+            });
+        }
+
+        /// Takes the reply to the next of the request's [lines][Request#lines].
+        public void answered(Reply reply) {
+            answers.add(Answer.of(reply));
+            if (isAnswered()) answeredAt = ++now;
+        }
+
+        /// True if all its replies have come.
+        public boolean isAnswered() {
+            return answers.size() == lineCount;
+        }
+
+        /// True if the reply is neither missing, nor uncertain, nor a refusal.
+        public boolean isDone() {
+            return !isUncertain() && !isRefused();
+        }
+
+        /// Demands only [Order#KEY] for this request, because the setting has changed meanwhile.
+        public void relax() {
+            order = Order.KEY;
+        }
+
+        private boolean isUncertain() {
+            return !isAnswered() || answers.getLast().text().startsWith("-UNCERTAIN");
+        }
+
+        private boolean isRefused() {
+            if (!isAnswered()) return false;
+            String last = answers.getLast().text();
+            if (last.startsWith(DISCARDED)) return isRefusal("-" + last.substring(DISCARDED.length()));
+            if (last.startsWith("-EXECABORT")) return answers.stream().anyMatch(each -> isRefusal(each.text()));
+            return isRefusal(last);
+        }
+
+        private boolean has(List<String> names) {
+            return request.commands().anyMatch(command -> names.contains(command.name()));
+        }
+
+        private boolean writes() {
+            return request.commands().anyMatch(command -> !NO_WRITES.contains(command.name()));
+        }
+
+        private boolean follows(Sent earlier) {
+            if (earlier.connection != connection || !earlier.isDone()) return false;
+            if (order == Order.CONNECTION && earlier.order == Order.CONNECTION) return true;
+            if (!messages.isEmpty() && (earlier.writes() || !earlier.messages.isEmpty())) return true;
+            if (has(KEYSPACE) && !earlier.keys.isEmpty() || earlier.has(KEYSPACE) && !keys.isEmpty()) return true;
+            return !Collections.disjoint(keys, earlier.keys);
+        }
+
+        @Override
+        public String toString() {
+            Stream<Answer> errors = answers.stream().limit(lineCount - 1).filter(Answer::isError);
+            return "#" + number + " connection " + connection + (order == Order.KEY ? " (key)" : "") + " at " + sentAt
+                    + (isAnswered() ? ".." + answeredAt : "") + ": " + request + " -> "
+                    + errors.map(error -> error + ", ").collect(Collectors.joining())
+                    + (isAnswered() ? answers.getLast() : "no reply")
+                    + arrivalsOf(this).stream()
+                            .map(arrival -> "; " + arrival.message() + " comes at " + arrival.at())
+                            .collect(Collectors.joining());
+        }
+    }
+
+    private record Arrival(String message, long at) {}
+
+    private final Program program;
+    private final List<Sent> requests = new ArrayList<>();
+    private final List<Arrival> arrivals = new ArrayList<>();
+
+    /// The `WATCH` of each connection that no `EXEC` has followed yet.
+    private final Map<Integer, Sent> watches = new TreeMap<>();
+
+    /// Counts the events.
+    private long now;
+
+    public Transcript(Program program) {
+        this.program = program;
+    }
+
+    /// Records a request.
+    ///
+    /// @param connection any number that no other connection has
+    /// @param order the order that the server promises now
+    public Sent send(int connection, Request request, Order order) {
+        var sent = new Sent(connection, request, order);
+        requests.add(sent);
+        if (sent.has(List.of("WATCH"))) watches.put(connection, sent);
+        return sent;
+    }
+
+    /// Records that the subscriber has received a message.
+    public void received(String message) {
+        arrivals.add(new Arrival(message, ++now));
+    }
+
+    /// Number of requests.
+    public int requestCount() {
+        return requests.size();
+    }
+
+    /// Number of requests that are not [done][Sent#isDone].
+    public long failedCount() {
+        return requests.stream().filter(sent -> !sent.isDone()).count();
+    }
+
+    /// True if a write may still take effect.
+    public boolean hasUncertainWrite() {
+        return requests.stream().anyMatch(sent -> sent.isUncertain() && sent.writes());
+    }
+
+    private boolean isKey(String word) {
+        return word.endsWith(program.name());
+    }
+
+    private static boolean isRefusal(String text) {
+        return REFUSALS.stream().anyMatch(text::startsWith);
+    }
+
+    // ---- The check ----
+
+    /// @param isCalm true if no leader has changed and no key has moved, so that only a write breaks a watch
+    public Finding check(boolean isCalm) {
+        Optional<String> plain = wrongQueueing().or(this::wrongMessage);
+        if (plain.isPresent()) return wrong(plain.get());
+        var history = new History<Operation, Result>();
+        for (Sent sent : requests) record(sent, isCalm, history);
+        int statesMax = Math.min(STATES_MAX, SEARCHED_ELEMENTS_MAX / program.weight());
+        return switch (Linearizability.check(new OneRedis(), history, statesMax)) {
+            case Verdict.Linearizable _ -> new Finding.Explained();
+            case Verdict.Undecided _ -> new Finding.Undecided();
+            case Verdict.Violation violation ->
+                wrong("no serial order explains the replies up to that of "
+                        + violation.unexplained().operation());
+        };
+    }
+
+    /// Before `EXEC`, a transaction gets `+OK` and `+QUEUED`, or is refused as a whole.
+    private Optional<String> wrongQueueing() {
+        for (Sent sent : requests) {
+            for (int i = 0; i < Math.min(sent.answers.size(), sent.lineCount - 1); i++) {
+                String text = sent.answers.get(i).text();
+                if (text.equals(i == 0 ? "+OK" : "+QUEUED") || i > 0 && isRefusal(text) && !sent.isDone()) continue;
+                return Optional.of("#" + sent.number + " gets " + text + " before EXEC");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> wrongMessage() {
+        Map<String, Sent> publishers = new LinkedHashMap<>();
+        for (Sent sent : requests) for (String message : sent.messages) publishers.put(message, sent);
+        List<String> sentOrder = List.copyOf(publishers.keySet());
+        Map<Integer, Integer> newest = new TreeMap<>();
+        for (Arrival arrival : arrivals) {
+            String message = arrival.message();
+            Sent sent = publishers.remove(message);
+            if (sent == null) return Optional.of("the message " + message + " comes twice, or was never sent");
+            if (sent.isRefused()) return Optional.of("the message " + message + " of a refused request comes");
+            if (!sent.isDone()) continue;
+            int place = sentOrder.indexOf(message);
+            if (newest.merge(sent.connection, place, Math::max) != place)
+                return Optional.of("the message " + message + " comes behind a later one of its connection");
+        }
+        return Optional.empty();
+    }
+
+    private void record(Sent sent, boolean isCalm, History<Operation, Result> history) {
+        List<Arrival> its = arrivalsOf(sent);
+        boolean isSilent = its.isEmpty();
+        boolean hasLostWatch = !isCalm
+                && sent.watch != null
+                && sent.isAnswered()
+                && sent.answers.getLast().text().equals(Answer.NIL);
+        if (sent.isRefused() || isSilent && (hasLostWatch || sent.isUncertain() && !sent.writes())) return;
+
+        var predecessors = new BitSet();
+        for (Sent earlier : requests.subList(0, sent.number)) predecessors.set(earlier.number, sent.follows(earlier));
+        OptionalInt watch =
+                sent.watch != null && sent.watch.isDone() ? OptionalInt.of(sent.watch.number) : OptionalInt.empty();
+        boolean isRead = !sent.writes() && watch.isEmpty() && !sent.has(List.of("WATCH"));
+        var operation = new Operation(sent.number, sent.request, predecessors, watch, isRead);
+        var call = history.invoke(sent.connection, program.name(), operation, sent.sentAt);
+        if (isSilent && sent.isUncertain()) return;
+
+        Optional<Answer> answer = sent.isDone() ? Optional.of(sent.answers.getLast()) : Optional.empty();
+        long end = Math.min(
+                sent.isDone() ? sent.answeredAt : Long.MAX_VALUE,
+                isSilent ? Long.MAX_VALUE : its.getFirst().at());
+        history.complete(
+                call, new Result(answer, its.stream().map(Arrival::message).toList()), end);
+    }
+
+    private List<Arrival> arrivalsOf(Sent sent) {
+        return arrivals.stream()
+                .filter(arrival -> sent.messages.contains(arrival.message()))
+                .toList();
+    }
+
+    private Finding wrong(String reason) {
+        var report = new StringBuilder("program " + program.name() + ": " + reason);
+        for (Sent sent : requests) report.append("\n    ").append(sent);
+        return new Finding.Wrong(report.toString());
+    }
+}
